@@ -51,7 +51,7 @@ record FigureBars(List<FigureSpread> cases, IntFunction<Color> colors) {
   }
 
   private void drawHeading(ChartPainter pen, Rectangle2D area) {
-    String text = cases.getFirst().figure().description();
+    String text = cases.getFirst().figure().label();
     double room = area.getWidth() - 6;
     int cut = pen.width(text) <= room ? -1 : text.lastIndexOf(' ', text.length() / 2 + 4);
     pen.text(text.substring(0, Math.max(0, cut)), area.getX(), area.getY() - 22, room);

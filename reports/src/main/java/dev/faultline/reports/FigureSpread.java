@@ -17,10 +17,9 @@ public record FigureSpread(Metric figure, List<MetricValue> seeds) {
         figure,
         runs.stream()
             .map(run ->
-                run.value(figure.key())
-                    .filter(value -> value.figure().unit() == figure.unit())
-                    .orElseGet(
-                        () -> new MetricValue.Unmeasured(figure, "the system has no such figure")))
+                run.value(figure.name())
+                    .filter(value -> value.metric().unit() == figure.unit())
+                    .orElseGet(() -> figure.unmeasured("the system has no such figure")))
             .toList());
   }
 
@@ -29,8 +28,8 @@ public record FigureSpread(Metric figure, List<MetricValue> seeds) {
     Map<List<?>, Metric> figures = new LinkedHashMap<>();
     runs.stream()
         .flatMap(run -> run.values().stream())
-        .map(MetricValue::figure)
-        .forEach(figure -> figures.putIfAbsent(List.of(figure.key(), figure.unit()), figure));
+        .map(MetricValue::metric)
+        .forEach(figure -> figures.putIfAbsent(List.of(figure.name(), figure.unit()), figure));
     return List.copyOf(figures.values());
   }
 
@@ -55,7 +54,7 @@ public record FigureSpread(Metric figure, List<MetricValue> seeds) {
   }
 
   public boolean isExact() {
-    return seeds.stream().allMatch(MetricValue.Exact.class::isInstance);
+    return seeds.stream().allMatch(MetricValue::isExact);
   }
 
   /** Returns the mean as a table's cell; {@code (2/3)} says that two of three seeds measured it. */
@@ -72,9 +71,9 @@ public record FigureSpread(Metric figure, List<MetricValue> seeds) {
   private MetricValue mean(SeedSpread range) {
     // Floating-point error must not move the mean of equal amounts.
     double mean = Math.clamp(range.middle(), range.low(), range.high());
-    return seeds.stream().anyMatch(MetricValue.AtLeast.class::isInstance)
-        ? new MetricValue.AtLeast(figure, mean, "a seed has only a lower bound")
-        : new MetricValue.Exact(figure, mean);
+    return seeds.stream().anyMatch(MetricValue::isLowerBound)
+        ? figure.atLeast(mean, "a seed has only a lower bound")
+        : figure.exactly(mean);
   }
 
   private DoubleStream amounts() {

@@ -26,11 +26,11 @@ class FigureDataTest {
 
   @Test
   void aMeanIsExactOnlyIfAllSeedsAre() {
-    MetricValue exact = new MetricValue.Exact(TIME, 1e9);
-    MetricValue bound = new MetricValue.AtLeast(TIME, 2.999e9, "unfinished");
-    MetricValue none = new MetricValue.Unmeasured(TIME, "no move");
+    MetricValue exact = TIME.exactly(1e9);
+    MetricValue bound = TIME.atLeast(2.999e9, "unfinished");
+    MetricValue none = TIME.unmeasured("no move");
 
-    assertThat(mean(exact, new MetricValue.Exact(TIME, 2.999e9))).isEqualTo("2 s");
+    assertThat(mean(exact, TIME.exactly(2.999e9))).isEqualTo("2 s");
     assertThat(mean(exact, bound)).isEqualTo(">= 1.99 s");
     assertThat(mean(exact, none)).isEqualTo("1 s (1/2)");
     assertThat(mean(exact, bound, none)).isEqualTo(">= 1.99 s (2/3)");

@@ -1,7 +1,6 @@
 package dev.faultline.calibration;
 
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.blocks.metrics.LossRisk;
 import dev.faultline.protocols.blocks.metrics.ReplicaSets;
 import dev.faultline.protocols.blocks.placement.Placement;
@@ -118,7 +117,7 @@ final class BlockFigures {
   }
 
   private static double exact(Measurements measured, String key) {
-    return ((MetricValue.Exact) measured.value(key).orElseThrow()).amount();
+    return measured.value(key).orElseThrow().amount();
   }
 
   private static RunResult run(String name, String... overrides) {

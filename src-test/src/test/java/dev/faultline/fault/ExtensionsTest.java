@@ -65,7 +65,7 @@ class ExtensionsTest {
     }
 
     @Override
-    public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+    public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
       return List.of(new Counter(this::isLateLeader));
     }
   }
@@ -79,7 +79,7 @@ class ExtensionsTest {
     }
 
     @Override
-    public List<Metric> figures() {
+    public List<Metric> metrics() {
       return List.of(LATE_LEADERS);
     }
 

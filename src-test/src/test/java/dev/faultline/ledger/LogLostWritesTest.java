@@ -217,7 +217,7 @@ class LogLostWritesTest {
 
   private static void assertLost(RunResult result, long expected) {
     assertThat(expected).isPositive();
-    assertThat(lost(result)).isEqualTo(lost(result).figure().exactly(expected));
+    assertThat(lost(result)).isEqualTo(lost(result).metric().exactly(expected));
     assertThat(gate(result).verdict()).isEqualTo(Verdict.VIOLATION);
   }
 

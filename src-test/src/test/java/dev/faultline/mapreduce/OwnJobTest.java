@@ -121,8 +121,7 @@ public class OwnJobTest {
   void itsMistakeIsExplained(String job, String message) throws IOException {
     RunResult result = run(job, 8);
     assertThat(result.violations().getFirst().message()).contains(message);
-    assertThat(result.measurements().value("jobTime"))
-        .containsInstanceOf(MetricValue.AtLeast.class);
+    assertThat(result.measurements().value("jobTime")).get().matches(MetricValue::isLowerBound);
   }
 
   @Test

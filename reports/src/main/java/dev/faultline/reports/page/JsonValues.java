@@ -52,6 +52,7 @@ public final class JsonValues {
       case Boolean truth -> json.writeBoolean(truth);
       case Double number -> json.writeNumber(number);
       case Float number -> json.writeNumber(number);
+      case BigDecimal number -> json.writeNumber(number);
       case Number number -> json.writeNumber(number.longValue());
       case NodeId node -> json.writeString(node.name());
       case Duration duration -> json.writeNumber(millis(duration.toNanos()));

@@ -52,8 +52,8 @@ record MeasurementsData(
     Panels panels = new Panels(measured.panels());
     return new MeasurementsData(
         measured.withoutInapplicable().values().stream()
-            .map(value ->
-                new Value(value.figure().description(), value.text(), value.caveat().orElse("")))
+            .map(
+                value -> new Value(value.metric().label(), value.text(), value.caveat().orElse("")))
             .toList(),
         measured.notes(),
         panels.series().stream().map(MeasurementsData::series).toList(),

@@ -103,7 +103,7 @@ final class RunData {
         WindowedMetricsData.of(result, run.limits()),
         result.readings().callGraph().map(graph -> callGraph(graph, share)),
         result.log().map(LogData::of),
-        result.readings().figures().map(figures -> MeasurementsData.of(figures.get())),
+        Optional.of(result.measurements()).filter(all -> !all.isEmpty()).map(MeasurementsData::of),
         NodeLogsData.deflated(recording.logs(), nodes, LogExcerpt.end(story), share),
         result.checks().stream().map(this::check).toList(),
         coverage(),

@@ -5,9 +5,9 @@ import dev.faultline.check.Verdict;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.figures.Problem;
 import dev.faultline.history.Symptoms;
-import dev.faultline.metrics.FigureThreshold;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
@@ -62,14 +62,16 @@ public final class UncheckedProblemFinder {
     return Stream.concat(
         problem.equivalentChecks().stream(),
         lostWrites
-            .filter(problem.figure()::equals)
+            .filter(problem.metric()::equals)
             .map(figure -> GateCoverage.WRITES_LOST)
             .stream());
   }
 
   private Stream<UncheckedProblem> ofMeter(Problem problem) {
-    String key = problem.figure().key();
-    String check = new FigureThreshold(key, List.of()).name();
+    String key = problem.metric().key();
+    String check = problem.metric().checkName();
+    MetricSubject subject = problem.metric().subject();
+    String of = subject.isSystem() ? "" : ", of: \"" + subject + "\"";
     if (gates.has(check) || equivalentChecks(problem).anyMatch(gates::has)) {
       return Stream.empty();
     }
@@ -78,7 +80,7 @@ public final class UncheckedProblemFinder {
             check,
             names.in(problem.summary()),
             problem.cause().map(names::in),
-            Optional.of("{ figure: { " + key + ": \"" + problem.limit() + "\" } }")));
+            Optional.of("{ figure: { " + key + ": \"" + problem.limit() + "\"" + of + " } }")));
   }
 
   /** The gates of these names read the figures of a partitioned log, if the system is one. */

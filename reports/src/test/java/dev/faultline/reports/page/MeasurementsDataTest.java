@@ -14,9 +14,9 @@ class MeasurementsDataTest {
   void figuresOfUnusedFeaturesAreLeftOut() {
     Metric used = new Metric("lostWrites", "lost writes", MetricUnit.COUNT);
     Metric unused = new Metric("lostUpdates", "lost updates", MetricUnit.COUNT);
-    List<MetricValue> zeros =
-        List.of(new MetricValue.Exact(used, 0), new MetricValue.Exact(unused, 0));
-    Measurements measured = new Measurements(zeros, List.of(), List.of(), List.of(unused));
+    List<MetricValue> zeros = List.of(used.exactly(0), unused.exactly(0));
+    Measurements measured =
+        new Measurements(zeros, List.of(), List.of()).withInapplicable(List.of(unused));
     assertThat(MeasurementsData.of(measured).values())
         .extracting(MeasurementsData.Value::name)
         .containsExactly("lost writes");

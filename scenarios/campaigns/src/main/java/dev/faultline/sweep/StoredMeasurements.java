@@ -1,51 +1,108 @@
 package dev.faultline.sweep;
 
-import dev.faultline.figures.LazyMeasurements;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricAlias;
+import dev.faultline.figures.MetricSubject;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
+import dev.faultline.figures.Section;
 import dev.faultline.reports.Panels;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What a sweep keeps of a run's {@link Measurements}, in a form that its journal can store. */
 public record StoredMeasurements(List<Value> values, List<Panel.Curve> curves, List<String> notes) {
-  /** A {@link MetricValue}: an amount with a caveat is a lower bound. */
-  public record Value(Metric figure, Optional<Double> amount, Optional<String> caveat) {
-    private MetricValue restore() {
-      if (amount.isEmpty()) {
-        return new MetricValue.Unmeasured(figure, caveat.orElseThrow());
+  /**
+   * A {@link Metric}.
+   *
+   * @param subject the kind and then the names; empty for the whole system
+   */
+  public record Definition(
+      String key,
+      String description,
+      MetricUnit unit,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> subject,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<MetricAlias> alias) {
+    public Definition {
+      subject = List.copyOf(Objects.requireNonNullElse(subject, List.of()));
+      alias = Objects.requireNonNullElse(alias, Optional.empty());
+    }
+
+    private static Definition of(Metric metric) {
+      MetricSubject subject = metric.subject();
+      return new Definition(
+          metric.key(),
+          metric.description(),
+          metric.unit(),
+          subject.isSystem()
+              ? List.of()
+              : Stream.concat(Stream.of(subject.kind()), subject.names().stream()).toList(),
+          metric.alias());
+    }
+
+    private Metric restore() {
+      Metric metric = new Metric(key, description, unit);
+      if (!subject.isEmpty()) {
+        String[] names = subject.stream().skip(1).toArray(String[]::new);
+        metric = metric.about(MetricSubject.of(subject.getFirst(), names));
       }
-      return caveat.isPresent()
-          ? new MetricValue.AtLeast(figure, amount.get(), caveat.get())
-          : new MetricValue.Exact(figure, amount.get());
+      return alias.isPresent() ? metric.aliased(alias.get()) : metric;
     }
   }
 
-  /** Returns nothing for a system without meters. A run that stopped early is not comparable. */
+  /** A {@link MetricValue}: an amount with a caveat is a lower bound. */
+  public record Value(Definition figure, Optional<Double> amount, Optional<String> caveat) {
+    static Value of(MetricValue value) {
+      return new Value(Definition.of(value.metric()), value.knownAmount(), value.caveat());
+    }
+
+    private MetricValue restore() {
+      Metric metric = figure.restore();
+      if (amount.isEmpty()) {
+        return metric.unmeasured(caveat.orElseThrow());
+      }
+      return caveat.isPresent()
+          ? metric.atLeast(amount.get(), caveat.get())
+          : metric.exactly(amount.get());
+    }
+  }
+
+  /** Returns nothing if there is nothing to store. A run that stopped early is not comparable. */
   static Optional<StoredMeasurements> of(RunResult result) {
     boolean isComplete = result.end() >= result.duration();
-    Function<MetricValue, Value> store =
-        value ->
-            isComplete
-                ? new Value(value.figure(), value.knownAmount(), value.caveat())
-                : new Value(value.figure(), Optional.empty(), Optional.of("the run stopped early"));
-    return result
-        .readings()
-        .figures()
-        .map(LazyMeasurements::get)
-        .map(measured ->
+    Measurements measured = result.measurements();
+    List<Value> values =
+        Stream.concat(
+                measured.values().stream()
+                    .map(value ->
+                        isComplete ? value : value.metric().unmeasured("the run stopped early")),
+                measured.aliasedValues().stream()
+                    .filter(
+                        value -> value.metric().alias().flatMap(MetricAlias::column).isPresent()))
+            .map(Value::of)
+            .toList();
+    return values.isEmpty() && measured.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
             new StoredMeasurements(
-                measured.values().stream().map(store).toList(),
-                isComplete ? Panels.of(result).curves() : List.of(),
-                measured.notes()));
+                values, isComplete ? Panels.of(result).curves() : List.of(), measured.notes()));
   }
 
   Measurements restore() {
-    return new Measurements(
-        values.stream().map(Value::restore).toList(), List.copyOf(curves), notes);
+    return new Measurements(restore(false), List.copyOf(curves), notes)
+        .withSection(Section.of(restore(true)));
+  }
+
+  private List<MetricValue> restore(boolean areAliased) {
+    return values.stream()
+        .filter(value -> value.figure().alias().isPresent() == areAliased)
+        .map(Value::restore)
+        .toList();
   }
 }

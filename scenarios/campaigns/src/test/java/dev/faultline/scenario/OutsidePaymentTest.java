@@ -276,7 +276,8 @@ class OutsidePaymentTest {
     Run run = run("saga", "recovery=false", "faults=[{ at: 4500ms, crash: { target: depot } }]");
 
     assertThat(run.result().measurements().value("halfDone"))
-        .containsInstanceOf(MetricValue.AtLeast.class);
+        .get()
+        .matches(MetricValue::isLowerBound);
   }
 
   @ParameterizedTest

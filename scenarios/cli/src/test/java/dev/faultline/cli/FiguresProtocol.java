@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
@@ -14,6 +15,8 @@ import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -25,7 +28,8 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
 
   public record Config(
       @About("The kilobytes that a crash moves, and the size of the panels; 0 for no meter.")
-          int size) {}
+          int size,
+      @About("Whether to count the crashes of each node instead.") boolean byNode) {}
 
   @Override
   public String name() {
@@ -39,7 +43,7 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
 
   @Override
   public Config defaults() {
-    return new Config(2);
+    return new Config(2, false);
   }
 
   @Override
@@ -49,14 +53,57 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
 
   @Override
   public Deployment<?> deploy(Config config, List<NodeId> nodes, Optional<String> flaw) {
-    return new Measuring<>(probe.deploy(probe.defaults(), nodes, flaw), config.size());
+    return new Measuring<>(
+        probe.deploy(probe.defaults(), nodes, flaw), config.size(), config.byNode());
   }
 
-  private record Measuring<M>(Deployment<M> probe, int size)
+  private record Measuring<M>(Deployment<M> probe, int size, boolean byNode)
       implements ProbeWrapper<M>, MetricCollector.Provider {
     @Override
-    public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+    public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
+      if (byNode) {
+        return List.of(new CrashCounter());
+      }
       return size == 0 ? List.of() : List.of(new MoveMeter(size));
+    }
+  }
+
+  private static final class CrashCounter implements MetricCollector {
+    private static final Metric CRASHES = new Metric("crashes", "crashes", MetricUnit.COUNT);
+    private static final Metric HOPS = new Metric("hops", "hops", MetricUnit.COUNT);
+
+    private final List<String> crashed = new ArrayList<>();
+
+    @Override
+    public List<Metric> metrics() {
+      return measure(0).values().stream().map(MetricValue::metric).toList();
+    }
+
+    @Override
+    public void on(Fact fact, NodeId node, long time) {
+      if (fact instanceof Crashed) {
+        crashed.add(node.name());
+      }
+    }
+
+    @Override
+    public Measurements measure(long end) {
+      MetricValue first = crashesOf("n1");
+      return new Measurements(
+              List.of(
+                  first,
+                  crashesOf("n2"),
+                  HOPS.about(MetricSubject.of("link", "c1", "n1")).exactly(1)),
+              List.of(),
+              List.of())
+          .withProblems(
+              first.metric().problemIfAny(crashed.size(), "node", "stopped").stream().toList());
+    }
+
+    private MetricValue crashesOf(String node) {
+      return CRASHES
+          .about(MetricSubject.of("node", node))
+          .exactly(Collections.frequency(crashed, node));
     }
   }
 
@@ -77,7 +124,7 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
     }
 
     @Override
-    public List<Metric> figures() {
+    public List<Metric> metrics() {
       return List.of(MOVED, TIME, SKEW, SEEN, WRITES);
     }
 
@@ -96,15 +143,11 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
     public Measurements measure(long end) {
       return new Measurements(
           List.of(
-              new MetricValue.Exact(MOVED, 1000.0 * size * crashes),
-              size > 1
-                  ? new MetricValue.AtLeast(TIME, 2e9, "a move is unfinished")
-                  : new MetricValue.Exact(TIME, 1e9),
-              size > 2
-                  ? new MetricValue.Exact(SKEW, 1.5)
-                  : new MetricValue.Unmeasured(SKEW, "too few shards"),
-              new MetricValue.Exact(SEEN, operations),
-              new MetricValue.Exact(WRITES, writes)),
+              MOVED.exactly(1000.0 * size * crashes),
+              size > 1 ? TIME.atLeast(2e9, "a move is unfinished") : TIME.exactly(1e9),
+              size > 2 ? SKEW.exactly(1.5) : SKEW.unmeasured("too few shards"),
+              SEEN.exactly(operations),
+              WRITES.exactly(writes)),
           panels(end),
           List.of("a crash moves <data>"));
     }

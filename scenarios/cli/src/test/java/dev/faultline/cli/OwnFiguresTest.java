@@ -35,6 +35,8 @@ class OwnFiguresTest {
         - figure: { writes: ">= 1" }
       """;
 
+  private static final String BY_NODE = "--set=system.config.byNode=true";
+
   @TempDir Path folder;
 
   private Shell shell() {
@@ -84,6 +86,60 @@ class OwnFiguresTest {
         .contains("atLeast: 1kB", "atMost: 2KiB");
     assertThat(shell().probe("replay", results).out())
         .contains("PASS", "figure.bytesMoved", "figure.writes");
+  }
+
+  @Test
+  void figuresWithSubjectsAreTabulatedGatedAndReplayed() {
+    String gates =
+        "--set=checks=[{figure: {crashes: '<= 0', of: n1}}, {figure: {of: n2, crashes: '<= 0'}},"
+            + " {figure: {hops: '< 2', of: c1->n1}}]";
+
+    assertThat(run("run", BY_NODE, gates).out())
+        .containsPattern("node +crashes\n +n1 +1\n +n2 +0\n +link +hops\n +c1 -> n1 +1")
+        .contains("crashes (n1): 1, expected <= 0");
+    assertThat(shell().probe("replay", folder.resolve("out/own/seed-1")).out())
+        .contains("broken     figure.n1.crashes", "figure.c1.n1.hops, figure.n2.crashes");
+  }
+
+  @Test
+  void aProblemSuggestsTheGateOnItsSubject() {
+    assertThat(
+            run("run", "--no-files", BY_NODE, "--set=checks=[{figure: {crashes: '<= 0', of: n2}}]")
+                .out())
+        .contains("1 node was stopped", "{ figure: { crashes: \"<= 0\", of: \"n1\" } }");
+  }
+
+  @Test
+  void aSweepHasAColumnForEachSubject() throws IOException {
+    run(
+        "sweep",
+        BY_NODE,
+        "--set=checks=[linearizable]",
+        "--vary=network.latency=1ms,2ms",
+        "--seeds=1",
+        "--jobs=1",
+        "--out=" + folder.resolve("out"));
+
+    assertThat(written("sweep.csv"))
+        .contains("figure_n1_crashes,figure_n2_crashes,figure_c1_n1_hops\n", ",1,0,1\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "true  | crashes: '<= 0'         | crashes is measured for each node; add of: n1",
+        "true  | crashes: '<= 0', of: n3 | expected n1 or n2",
+        "false | writes: '<= 0', of: n1  | writes is measured only for the whole system"
+      })
+  void aGateOnAnUnknownSubjectIsRefused(boolean byNode, String gate, String error) {
+    assertThat(
+            run(
+                    "run",
+                    "--set=system.config.byNode=" + byNode,
+                    "--set=checks=[{figure: {" + gate + "}}]")
+                .err())
+        .contains(error);
   }
 
   @Test

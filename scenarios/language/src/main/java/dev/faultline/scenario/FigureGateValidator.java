@@ -1,14 +1,21 @@
 package dev.faultline.scenario;
 
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricAlias;
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.metrics.FigureLimit;
 import dev.faultline.metrics.FigureThreshold;
+import dev.faultline.metrics.GateAlias;
 import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.form.Words;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Meters;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /** Rejects gates on a figure that the system does not measure, and limits in the wrong unit. */
@@ -17,24 +24,72 @@ record FigureGateValidator(Scenario scenario, Deployment<?> system) {
   void refuse(List<Value> written) {
     for (int i = 0; i < written.size(); i++) {
       if (scenario.checks().get(i) instanceof Check.Limit(FigureThreshold gate)) {
-        validate(gate, written.get(i).get(FigureThresholdCodec.KEY).orElseThrow());
+        Value check = written.get(i);
+        if (gate.alias().isPresent()) {
+          validateAlias(gate, gate.alias().get(), check);
+        } else {
+          validate(gate, check.get(FigureThresholdCodec.KEY).orElseThrow());
+        }
       }
     }
   }
 
+  /** Returns the system's metrics in the namespace of a gate. */
+  private List<Metric> metricsOf(FigureThreshold gate) {
+    return Meters.of(system, scenario.extensions(), 0, scenario.duration().toNanos()).stream()
+        .flatMap(collector -> collector.metrics().stream())
+        .filter(metric ->
+            metric.alias().map(MetricAlias::namespace).equals(gate.alias().map(GateAlias::key)))
+        .toList();
+  }
+
+  private void validateAlias(FigureThreshold gate, GateAlias alias, Value check) {
+    List<Metric> metrics = metricsOf(gate);
+    if (metrics.isEmpty()) {
+      throw check.error(scenario.system().protocol() + " " + alias.absence());
+    }
+    List<GateAlias.SubjectKey> keys = new GateAliasCodec(alias).figureOf(gate).subject();
+    if (scenario.isStored() || keys.isEmpty()) {
+      return; // Shrinking may have removed the subject, which leaves the gate undecided.
+    }
+    List<List<String>> subjects =
+        metrics.stream()
+            .filter(metric -> metric.key().equals(gate.metricKey()) && !metric.subject().isSystem())
+            .map(metric -> metric.subject().names())
+            .toList();
+    if (subjects.isEmpty()) {
+      throw check.error(
+          gate.key() + " is a figure of a " + keys.getFirst().key() + ", but the system has none");
+    }
+    for (int i = 0; i < gate.subject().size(); i++) {
+      List<String> before = gate.subject().subList(0, i);
+      List<String> known =
+          subjects.stream()
+              .filter(names -> names.subList(0, before.size()).equals(before))
+              .map(names -> names.get(before.size()))
+              .distinct()
+              .toList();
+      EnumCodec.of(known)
+          .read(check.get(alias.key()).orElseThrow().get(keys.get(i).key()).orElseThrow());
+    }
+  }
+
   private void validate(FigureThreshold gate, Value written) {
-    SequencedMap<String, MetricUnit> units = new LinkedHashMap<>();
-    Meters.of(system, scenario.extensions(), 0, scenario.duration().toNanos())
-        .ifPresent(
-            meter -> meter.figures().forEach(figure -> units.put(figure.key(), figure.unit())));
-    if (scenario.isStored() && !units.containsKey(gate.key())) {
+    List<Metric> metrics = metricsOf(gate);
+    boolean isMeasured =
+        metrics.stream().anyMatch(metric -> metric.name().equals(gate.metricName()));
+    if (scenario.isStored() && !isMeasured) {
       return; // Shrinking may have removed what is measured, which leaves the gate undecided.
     }
-    if (units.isEmpty()) {
+    if (metrics.isEmpty()) {
       throw written.error(scenario.system().protocol() + " measures no figures of its own");
     }
-    MetricUnit unit =
-        new EnumCodec<>(units).read(written.keys(new FigureThresholdCodec()).getFirst());
+    SequencedMap<String, List<Metric>> byKey = new LinkedHashMap<>();
+    metrics.forEach(
+        metric -> byKey.computeIfAbsent(metric.key(), key -> new ArrayList<>()).add(metric));
+    List<Metric> named =
+        new EnumCodec<>(byKey).read(new FigureThresholdCodec().figureKeys(written).getFirst());
+    MetricUnit unit = withSubject(gate, named, written).unit();
     Value limits = written.get(gate.key()).orElseThrow();
     for (FigureLimit limit : gate.limits()) {
       limits
@@ -43,6 +98,30 @@ record FigureGateValidator(Scenario scenario, Deployment<?> system) {
           .checked(() -> limit.in(unit));
     }
     requireSatisfiable(gate.limits(), unit, limits);
+  }
+
+  /** Returns the one of the metrics with the gate's key that is about its subject. */
+  private static Metric withSubject(FigureThreshold gate, List<Metric> named, Value written) {
+    List<String> known =
+        named.stream()
+            .map(Metric::subject)
+            .filter(subject -> !subject.isSystem())
+            .map(MetricSubject::toString)
+            .toList();
+    return named.stream()
+        .filter(metric -> metric.subject().names().equals(gate.subject()))
+        .findFirst()
+        .orElseThrow(() -> {
+          Optional<Value> of = written.get(FigureThresholdCodec.OF);
+          if (of.isEmpty()) {
+            String kind = named.getFirst().subject().kind();
+            return written.error(
+                gate.key() + " is measured for each " + kind + "; add of: " + known.getFirst());
+          }
+          return known.isEmpty()
+              ? of.get().error(gate.key() + " is measured only for the whole system; remove of")
+              : of.get().unknownWord(Words.either(known), known);
+        });
   }
 
   private static void requireSatisfiable(List<FigureLimit> limits, MetricUnit unit, Value written) {

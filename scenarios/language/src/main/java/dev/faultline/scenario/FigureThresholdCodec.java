@@ -1,5 +1,7 @@
 package dev.faultline.scenario;
 
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.metrics.FigureLimit;
 import dev.faultline.metrics.FigureThreshold;
 import dev.faultline.metrics.Threshold.Comparison;
@@ -11,11 +13,14 @@ import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a gate on a system's own figure: {@code { bytesMoved: { atMost: 1GB } }}. */
 record FigureThresholdCodec() implements Codec<FigureThreshold> {
-  static final String KEY = "figure";
+  static final String KEY = Metric.GATE;
+  static final String OF = "of";
 
   private static final List<Comparison> COMPARISONS =
       List.of(Comparison.AT_LEAST, Comparison.ABOVE, Comparison.AT_MOST, Comparison.BELOW);
@@ -36,7 +41,7 @@ record FigureThresholdCodec() implements Codec<FigureThreshold> {
 
   @Override
   public FigureThreshold read(Value value) {
-    List<Value> keys = value.keys(this);
+    List<Value> keys = figureKeys(value);
     if (keys.isEmpty()) {
       throw value.expected(what());
     }
@@ -50,7 +55,17 @@ record FigureThresholdCodec() implements Codec<FigureThreshold> {
     if (limits.isEmpty()) {
       throw written.expected("a limit such as { atMost: 1GB } or \"<= 1GB\"");
     }
-    return new FigureThreshold(key, limits);
+    List<String> subject =
+        value.get(OF).map(Codecs.TEXT::read).stream()
+            .flatMap(names -> Stream.of(names.split(MetricSubject.SEPARATOR, -1)))
+            .map(String::strip)
+            .toList();
+    return new FigureThreshold(Optional.empty(), subject, key, limits);
+  }
+
+  /** Returns the keys that name a figure. */
+  List<Value> figureKeys(Value gate) {
+    return gate.keys(this).stream().filter(key -> !Codecs.TEXT.read(key).equals(OF)).toList();
   }
 
   private List<FigureLimit> fromKeys(Value value) {
@@ -77,12 +92,19 @@ record FigureThresholdCodec() implements Codec<FigureThreshold> {
 
   @Override
   public Tree write(FigureThreshold gate) {
-    return Tree.mapping(
-        gate.key(),
-        Tree.mapping(
-            gate.limits().stream()
-                .map(limit -> Tree.entry(keyOf(limit.comparison()), Tree.text(limit.amount())))
-                .toList()));
+    List<Tree.Entry> entries = new ArrayList<>();
+    entries.add(
+        Tree.entry(
+            gate.key(),
+            Tree.mapping(
+                gate.limits().stream()
+                    .map(limit -> Tree.entry(keyOf(limit.comparison()), Tree.text(limit.amount())))
+                    .toList())));
+    if (!gate.subject().isEmpty()) {
+      String names = String.join(" " + MetricSubject.SEPARATOR + " ", gate.subject());
+      entries.add(Tree.entry(OF, Tree.text(names)));
+    }
+    return Tree.mapping(entries);
   }
 
   @Override
@@ -94,9 +116,16 @@ record FigureThresholdCodec() implements Codec<FigureThreshold> {
       schemas.addProperty(properties, keyOf(comparison), about, Codecs.TEXT);
     }
     ObjectNode limits = schemas.closedObject(properties, List.of()).put("minProperties", 1);
-    return schemas
-        .mapOf(schemas.anyOf(List.of(limits, schemas.text("^ *(<=|>=|<|>).+$"))))
-        .put("minProperties", 1)
-        .put("maxProperties", 1);
+    ObjectNode gate =
+        schemas.mapOf(schemas.anyOf(List.of(limits, schemas.text("^ *(<=|>=|<|>).+$"))));
+    schemas.addProperty(
+        gate.putObject("properties"),
+        OF,
+        "The part of the system that the figure is about; the whole system by default.",
+        Codecs.TEXT);
+    gate.putObject("if").putArray("required").add(OF);
+    gate.putObject("then").put("minProperties", 2).put("maxProperties", 2);
+    gate.putObject("else").put("minProperties", 1).put("maxProperties", 1);
+    return gate;
   }
 }

@@ -9,15 +9,15 @@ public record CombinedMeter(List<MetricCollector> meters) implements MetricColle
   public CombinedMeter {
     meters = List.copyOf(meters);
     List<String> keys =
-        meters.stream().flatMap(meter -> meter.figures().stream()).map(Metric::key).toList();
+        meters.stream().flatMap(meter -> meter.metrics().stream()).map(Metric::name).toList();
     if (keys.stream().distinct().count() < keys.size()) {
       throw new IllegalStateException("two figures have the same key: " + keys);
     }
   }
 
   @Override
-  public List<Metric> figures() {
-    return meters.stream().flatMap(meter -> meter.figures().stream()).toList();
+  public List<Metric> metrics() {
+    return meters.stream().flatMap(meter -> meter.metrics().stream()).toList();
   }
 
   @Override
@@ -36,18 +36,6 @@ public record CombinedMeter(List<MetricCollector> meters) implements MetricColle
 
   @Override
   public Measurements measure(long end) {
-    List<Measurements> parts = meters.stream().map(meter -> meter.measure(end)).toList();
-    return new Measurements(
-        parts.stream().flatMap(part -> part.values().stream()).map(CombinedMeter::finite).toList(),
-        parts.stream().flatMap(part -> part.panels().stream()).toList(),
-        parts.stream().flatMap(part -> part.notes().stream()).toList(),
-        parts.stream().flatMap(part -> part.inapplicable().stream()).toList(),
-        parts.stream().flatMap(part -> part.problems().stream()).toList());
-  }
-
-  private static MetricValue finite(MetricValue value) {
-    return value.knownAmount().map(Double::isFinite).orElse(true)
-        ? value
-        : new MetricValue.Unmeasured(value.figure(), "the result is not a finite number");
+    return Measurements.combined(meters.stream().map(meter -> meter.measure(end)).toList());
   }
 }

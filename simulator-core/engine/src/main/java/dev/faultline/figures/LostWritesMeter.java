@@ -30,7 +30,7 @@ public interface LostWritesMeter extends MetricCollector {
         .findFirst();
   }
 
-  /** Returns the one of its {@link #figures} that counts them. */
+  /** Returns the one of its {@link #metrics} that counts them. */
   Metric lostWrites();
 
   /** Returns what that figure counts, in the singular, such as "block". */

@@ -1,55 +1,163 @@
 package dev.faultline.figures;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * What the meters of a system measured in one run.
- *
- * @param notes sentences for the summary, such as what the configuration guarantees
- * @param inapplicable the figures of features that the run did not use; summaries leave them out
- * @param problems the values that the verdict must not hide, the most serious first
- */
-public record Measurements(
-    List<MetricValue> values,
-    List<Panel> panels,
-    List<String> notes,
-    List<Metric> inapplicable,
-    List<Problem> problems) {
+/** What the collectors of a system measured in one run. It is immutable. */
+public final class Measurements {
   public static final Measurements NONE = new Measurements(List.of(), List.of(), List.of());
 
-  public Measurements {
-    values = List.copyOf(values);
-    panels = List.copyOf(panels);
-    notes = List.copyOf(notes);
-    inapplicable = List.copyOf(inapplicable);
-    problems = List.copyOf(problems);
-  }
+  private final List<MetricValue> values;
+  private final List<Panel> panels;
+  private final List<String> notes;
+  private final List<Metric> inapplicable;
+  private final List<Problem> problems;
+  private final List<Section> sections;
 
-  public Measurements(
-      List<MetricValue> values, List<Panel> panels, List<String> notes, List<Metric> inapplicable) {
-    this(values, panels, notes, inapplicable, List.of());
-  }
-
+  /**
+   * Creates the measurements of one collector.
+   *
+   * @param panels the data of charts
+   * @param notes sentences for the summary, such as what the configuration guarantees
+   */
   public Measurements(List<MetricValue> values, List<Panel> panels, List<String> notes) {
-    this(values, panels, notes, List.of());
+    this(values, panels, notes, List.of(), List.of(), List.of());
+  }
+
+  private Measurements(
+      List<MetricValue> values,
+      List<Panel> panels,
+      List<String> notes,
+      List<Metric> inapplicable,
+      List<Problem> problems,
+      List<Section> sections) {
+    this.values = List.copyOf(values);
+    this.panels = List.copyOf(panels);
+    this.notes = List.copyOf(notes);
+    this.inapplicable = List.copyOf(inapplicable);
+    this.problems = List.copyOf(problems);
+    this.sections = List.copyOf(sections);
+  }
+
+  /** Returns the measurements of several collectors as one. */
+  static Measurements combined(List<Measurements> parts) {
+    return new Measurements(
+        all(parts, Measurements::values),
+        all(parts, Measurements::panels),
+        all(parts, Measurements::notes),
+        all(parts, Measurements::inapplicable),
+        all(parts, Measurements::problems),
+        all(parts, Measurements::sections));
+  }
+
+  private static <T> List<T> all(List<Measurements> parts, Function<Measurements, List<T>> list) {
+    return parts.stream().flatMap(part -> list.apply(part).stream()).toList();
+  }
+
+  /**
+   * Returns a copy whose summaries leave out these metrics of features that the run did not use.
+   */
+  public Measurements withInapplicable(List<Metric> unused) {
+    return new Measurements(values, panels, notes, unused, problems, sections);
+  }
+
+  /** Returns a copy with the values that the verdict must not hide, the most serious first. */
+  public Measurements withProblems(List<Problem> found) {
+    return new Measurements(values, panels, notes, inapplicable, found, sections);
+  }
+
+  /** Returns a copy with one more section. */
+  public Measurements withSection(Section section) {
+    List<Section> all = Stream.concat(sections.stream(), Stream.of(section)).toList();
+    return new Measurements(values, panels, notes, inapplicable, problems, all);
   }
 
   public Measurements withoutInapplicable() {
     return new Measurements(
-        values.stream().filter(value -> !inapplicable.contains(value.figure())).toList(),
+        values.stream().filter(value -> !inapplicable.contains(value.metric())).toList(),
         panels,
         notes,
         List.of(),
-        problems);
+        problems,
+        sections);
   }
 
-  public Measurements withProblems(List<Problem> found) {
-    return new Measurements(values, panels, notes, inapplicable, found);
+  public List<MetricValue> values() {
+    return values;
   }
 
-  /** Returns the value of the figure with this key; empty if the system has no such figure. */
-  public Optional<MetricValue> value(String key) {
-    return values.stream().filter(value -> value.figure().key().equals(key)).findFirst();
+  public List<Panel> panels() {
+    return panels;
+  }
+
+  public List<String> notes() {
+    return notes;
+  }
+
+  public List<Metric> inapplicable() {
+    return inapplicable;
+  }
+
+  public List<Problem> problems() {
+    return problems;
+  }
+
+  public List<Section> sections() {
+    return sections;
+  }
+
+  public List<Section> sectionsAt(Section.Position position) {
+    return sections.stream().filter(section -> section.position() == position).toList();
+  }
+
+  /** Returns the values of the sections, which {@link #values} leaves out. */
+  public List<MetricValue> aliasedValues() {
+    return sections.stream().flatMap(section -> section.values().stream()).toList();
+  }
+
+  /** Returns the {@linkplain Section#details details} of this type, if a section has them. */
+  public <T> Optional<T> details(Class<T> type) {
+    return sections.stream()
+        .flatMap(section -> section.details().stream())
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findFirst();
+  }
+
+  /** Returns whether there are no values, panels and notes; there may be sections. */
+  public boolean isEmpty() {
+    return values.isEmpty() && panels.isEmpty() && notes.isEmpty();
+  }
+
+  /** Returns the value of the metric with this {@linkplain Metric#name name}, if there is one. */
+  public Optional<MetricValue> value(String name) {
+    return find(values, name).or(() -> find(aliasedValues(), name));
+  }
+
+  private static Optional<MetricValue> find(List<MetricValue> among, String name) {
+    return among.stream().filter(value -> value.metric().name().equals(name)).findFirst();
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Measurements that && parts().equals(that.parts());
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(values, notes);
+  }
+
+  @Override
+  public String toString() {
+    return "Measurements" + parts();
+  }
+
+  private List<List<?>> parts() {
+    return List.of(values, panels, notes, inapplicable, problems, sections);
   }
 }

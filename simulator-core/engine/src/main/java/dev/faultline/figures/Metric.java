@@ -1,30 +1,140 @@
 package dev.faultline.figures;
 
-import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The definition of a number that a system measures in a run.
- *
- * @param key the name in scenarios and files, such as {@code bytesMoved}
- * @param description a short phrase for tables, such as {@code bytes moved}
- */
-public record Metric(String key, String description, MetricUnit unit) {
+/** The definition of a number that a system measures in a run. Scenarios call it a figure. */
+public final class Metric {
+  /** The key of the gate on a metric without an alias, which begins the name of its check. */
+  public static final String GATE = "figure";
+
+  private final String key;
+  private final String description;
+  private final MetricUnit unit;
+  private final MetricSubject subject;
+  private final Optional<MetricAlias> alias;
+  private final String name;
+
+  /**
+   * Defines a metric about the whole system.
+   *
+   * @param key the name in scenarios and files, such as {@code bytesMoved}
+   * @param description a short phrase for tables, such as {@code bytes moved}
+   */
+  public Metric(String key, String description, MetricUnit unit) {
+    this(key, description, unit, MetricSubject.SYSTEM, Optional.empty());
+  }
+
+  private Metric(
+      String key,
+      String description,
+      MetricUnit unit,
+      MetricSubject subject,
+      Optional<MetricAlias> alias) {
+    this.key = key;
+    this.description = description;
+    this.unit = unit;
+    this.subject = subject;
+    this.alias = alias;
+    this.name = name(alias.map(MetricAlias::namespace), subject.names(), key);
+  }
+
+  /** Returns the {@link #name} of a metric with these parts. */
+  public static String name(Optional<String> namespace, List<String> subject, String key) {
+    List<String> parts = new ArrayList<>();
+    namespace.ifPresent(parts::add);
+    parts.addAll(subject);
+    parts.add(key);
+    return String.join(".", parts);
+  }
+
+  /**
+   * Returns the key after the names of the subject, which is unique in a run: {@code orders.lag}.
+   */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the same metric about one part of the system. */
+  public Metric about(MetricSubject part) {
+    return new Metric(key, description, unit, part, alias);
+  }
+
+  /** Returns the same metric under its released spellings. */
+  public Metric aliased(MetricAlias spellings) {
+    return new Metric(key, description, unit, subject, Optional.of(spellings));
+  }
+
+  public String key() {
+    return key;
+  }
+
+  public String description() {
+    return description;
+  }
+
+  public MetricUnit unit() {
+    return unit;
+  }
+
+  public MetricSubject subject() {
+    return subject;
+  }
+
+  public Optional<MetricAlias> alias() {
+    return alias;
+  }
+
+  /** Returns the description with the subject: {@code peak lag (orders)}. */
+  public String label() {
+    return subject.isSystem() ? description : description + " (" + subject + ")";
+  }
+
+  /** Returns the name of the check of a gate on this metric: {@code figure.orders.lag}. */
+  public String checkName() {
+    return alias.isPresent() ? name : GATE + "." + name;
+  }
+
+  /** Returns a value that the run measured in full. It is unmeasured unless it is finite. */
   public MetricValue exactly(Number amount) {
-    return new MetricValue.Exact(this, amount.doubleValue());
+    return MetricValue.of(this, amount.doubleValue(), Optional.empty());
   }
 
+  /** Returns a lower bound, such as the duration of a move that had not finished at the end. */
   public MetricValue atLeast(Number amount, String reason) {
-    return new MetricValue.AtLeast(this, amount.doubleValue(), reason);
+    return MetricValue.of(this, amount.doubleValue(), Optional.of(reason));
   }
 
+  /** Returns the value of a run that had nothing to measure. A gate on it is undecided. */
   public MetricValue unmeasured(String reason) {
-    return new MetricValue.Unmeasured(this, reason);
+    return MetricValue.unmeasured(this, reason);
   }
 
-  /** Returns a problem with this figure, whose suggested gate requires it to be zero. */
+  /**
+   * Returns the quotient, which is unmeasured if the denominator is zero. A gate on a share passes
+   * only if the denominator is large enough for its limit.
+   */
+  public MetricValue ratio(long numerator, long denominator, String reasonIfZero) {
+    if (denominator == 0) {
+      return unmeasured(reasonIfZero);
+    }
+    MetricValue quotient = exactly((double) numerator / denominator);
+    return unit == MetricUnit.SHARE ? quotient.sampled(denominator, OptionalInt.empty()) : quotient;
+  }
+
+  /**
+   * Returns the value of a percentile, such as 99, of this many observations. A gate passes only if
+   * there are enough of them.
+   */
+  public MetricValue percentile(int percent, Number amount, long observations) {
+    return exactly(amount).sampled(observations, OptionalInt.of(percent));
+  }
+
+  /** Returns a problem with this metric, whose suggested gate requires it to be zero. */
   public Problem problem(String summary) {
     return new Problem(this, summary, Optional.empty(), "<= 0", List.of());
   }
@@ -36,29 +146,29 @@ public record Metric(String key, String description, MetricUnit unit) {
    * @param fate follows "was" or "were"
    */
   public Optional<Problem> problemIfAny(long count, String noun, String fate) {
-
+    String counted = MetricUnit.COUNT.format((double) count) + " " + noun;
     return count == 0
         ? Optional.empty()
-        : Optional.of(problem(NumberFormats.countWithVerb(count, noun) + " " + fate));
+        : Optional.of(problem(counted + (count == 1 ? " was " : "s were ") + fate));
   }
 
-  /** Returns the quotient, which is unmeasured if the denominator is zero. */
-  public MetricValue ratio(long numerator, long denominator, String reasonIfZero) {
-    if (denominator == 0) {
-      return unmeasured(reasonIfZero);
-    }
-    return new MetricValue.Exact(
-        this,
-        (double) numerator / denominator,
-        Optional.of(new MetricValue.Sample(denominator, OptionalInt.empty()))
-            .filter(sample -> unit == MetricUnit.SHARE));
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Metric that
+        && key.equals(that.key)
+        && description.equals(that.description)
+        && unit == that.unit
+        && subject.equals(that.subject)
+        && alias.equals(that.alias);
   }
 
-  /** Returns the value of a percentile, such as 99, of this many observations. */
-  public MetricValue percentile(int percent, Number amount, long observations) {
-    return new MetricValue.Exact(
-        this,
-        amount.doubleValue(),
-        Optional.of(new MetricValue.Sample(observations, OptionalInt.of(percent))));
+  @Override
+  public int hashCode() {
+    return Objects.hash(name, description);
+  }
+
+  @Override
+  public String toString() {
+    return name;
   }
 }

@@ -9,11 +9,11 @@ public interface MetricCollector {
   /** A deployment that has figures of its own. */
   interface Provider {
     /** Creates the meters for a run whose warm-up and fault phase end at these times. */
-    List<MetricCollector> meters(long warmUpNanos, long durationNanos);
+    List<MetricCollector> collectors(long warmUpNanos, long durationNanos);
   }
 
   /** Returns the figures that it measures, so that gates can be validated before a run. */
-  List<Metric> figures();
+  List<Metric> metrics();
 
   /** Receives every fact, including silent ones and {@link dev.faultline.trace.Crashed}. */
   void on(Fact fact, NodeId node, long time);
@@ -21,6 +21,6 @@ public interface MetricCollector {
   /** Receives each operation of the fault phase, whatever its outcome, in no particular order. */
   default void onOperation(long scheduled, long ended, boolean succeeded) {}
 
-  /** Returns a value for each of {@link #figures}. Called on demand, after the run has ended. */
+  /** Returns a value for each of {@link #metrics}. Called on demand, after the run has ended. */
   Measurements measure(long end);
 }

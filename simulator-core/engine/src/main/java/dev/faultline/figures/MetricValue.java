@@ -2,65 +2,149 @@ package dev.faultline.figures;
 
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
-/** What one run measured for a figure. */
-public sealed interface MetricValue {
-  Metric figure();
+/**
+ * What one run measured for a metric: an exact amount, a lower bound, or nothing. The methods of
+ * {@link Metric} create it.
+ */
+public final class MetricValue {
+  private final Metric metric;
+  private final Optional<Double> amount;
+  private final Optional<String> caveat;
+  private final Optional<Sample> sample;
+  private final Optional<String> statement;
+
+  /**
+   * The observations behind a value. A gate passes only if there are enough.
+   *
+   * @param percentile such as 99; empty for a share
+   * @param noun what was observed, in the plural; if it is named, the check reports the size as its
+   *     number of evaluations
+   */
+  public record Sample(long size, OptionalInt percentile, Optional<String> noun) {}
+
+  private MetricValue(
+      Metric metric,
+      Optional<Double> amount,
+      Optional<String> caveat,
+      Optional<Sample> sample,
+      Optional<String> statement) {
+    this.metric = metric;
+    this.amount = amount;
+    this.caveat = caveat;
+    this.sample = sample;
+    this.statement = statement;
+  }
+
+  static MetricValue of(Metric metric, double amount, Optional<String> caveat) {
+    return Double.isFinite(amount)
+        ? new MetricValue(metric, Optional.of(amount), caveat, Optional.empty(), Optional.empty())
+        : unmeasured(metric, "the result is not a finite number");
+  }
+
+  static MetricValue unmeasured(Metric metric, String reason) {
+    return new MetricValue(
+        metric, Optional.empty(), Optional.of(reason), Optional.empty(), Optional.empty());
+  }
+
+  MetricValue sampled(long size, OptionalInt percentile) {
+    return with(new Sample(size, percentile, Optional.empty()));
+  }
+
+  /** Returns a copy that was computed from this many observations, such as 90 "reads". */
+  public MetricValue withSample(long size, String noun) {
+    return with(
+        new Sample(
+            size, sample.map(Sample::percentile).orElse(OptionalInt.empty()), Optional.of(noun)));
+  }
+
+  private MetricValue with(Sample observed) {
+    return new MetricValue(metric, amount, caveat, Optional.of(observed), statement);
+  }
+
+  /** Returns a copy that gates report with this clause: {@code 3 of 90 reads were stale}. */
+  public MetricValue withStatement(String clause) {
+    return new MetricValue(metric, amount, caveat, sample, Optional.of(clause));
+  }
+
+  public Metric metric() {
+    return metric;
+  }
+
+  public boolean isExact() {
+    return caveat.isEmpty();
+  }
+
+  public boolean isLowerBound() {
+    return isMeasured() && !isExact();
+  }
+
+  public boolean isMeasured() {
+    return amount.isPresent();
+  }
 
   /** Returns the exact amount or the lower bound; empty if nothing was measured. */
-  default Optional<Double> knownAmount() {
-    return switch (this) {
-      case Exact exact -> Optional.of(exact.amount());
-      case AtLeast bound -> Optional.of(bound.amount());
-      case Unmeasured none -> Optional.empty();
-    };
+  public Optional<Double> knownAmount() {
+    return amount;
+  }
+
+  /**
+   * Returns the exact amount.
+   *
+   * @throws IllegalStateException if the value is a lower bound, or was not measured
+   */
+  public double amount() {
+    if (!isExact()) {
+      throw new IllegalStateException("no exact amount: " + this);
+    }
+    return amount.orElseThrow();
   }
 
   /** Returns why the value is not exact; empty if it is. */
-  default Optional<String> caveat() {
-    return switch (this) {
-      case Exact exact -> Optional.empty();
-      case AtLeast bound -> Optional.of(bound.reason());
-      case Unmeasured none -> Optional.of(none.reason());
-    };
+  public Optional<String> caveat() {
+    return caveat;
+  }
+
+  public Optional<Sample> sample() {
+    return sample;
+  }
+
+  public Optional<String> statement() {
+    return statement;
   }
 
   /** Returns the value as a table's cell: {@code 2 s}, {@code >= 2 s} or {@code -}. */
-  default String text() {
-    return switch (this) {
-      case Exact exact -> figure().unit().format(exact.amount());
-      case AtLeast bound ->
-          ">= "
-              + figure()
-                  .unit()
-                  .format(bound.amount(), new MathContext(MetricUnit.DIGITS, RoundingMode.FLOOR));
-      case Unmeasured none -> "-";
-    };
-  }
-
-  /**
-   * A value that the run measured in full.
-   *
-   * @param sample what a share or a quantile was computed from; empty for other figures
-   */
-  record Exact(Metric figure, double amount, Optional<Sample> sample) implements MetricValue {
-    public Exact(Metric figure, double amount) {
-      this(figure, amount, Optional.empty());
+  public String text() {
+    if (amount.isEmpty()) {
+      return Table.NONE;
     }
+    MathContext down = new MathContext(MetricUnit.DIGITS, RoundingMode.FLOOR);
+    return isExact()
+        ? metric.unit().format(amount.get())
+        : ">= " + metric.unit().format(amount.get(), down);
   }
 
-  /**
-   * The observations behind a share or a quantile. A gate passes only if there are enough.
-   *
-   * @param percentile such as 99; empty for a share
-   */
-  record Sample(long size, OptionalInt percentile) {}
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof MetricValue that
+        && metric.equals(that.metric)
+        && amount.equals(that.amount)
+        && caveat.equals(that.caveat)
+        && sample.equals(that.sample)
+        && statement.equals(that.statement);
+  }
 
-  /** A lower bound, such as the duration of a move that had not finished when the run ended. */
-  record AtLeast(Metric figure, double amount, String reason) implements MetricValue {}
+  @Override
+  public int hashCode() {
+    return Objects.hash(metric, amount, caveat);
+  }
 
-  /** The run had nothing to measure, so a gate on the figure is undecided. */
-  record Unmeasured(Metric figure, String reason) implements MetricValue {}
+  @Override
+  public String toString() {
+    return metric + ": " + text() + caveat.map(why -> " (" + why + ")").orElse("");
+  }
 }

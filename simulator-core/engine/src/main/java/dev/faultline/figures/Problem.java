@@ -14,7 +14,7 @@ import java.util.Optional;
  *     Each covers this problem too, and this problem replaces the one that would suggest it
  */
 public record Problem(
-    Metric figure,
+    Metric metric,
     String summary,
     Optional<String> cause,
     String limit,
@@ -24,19 +24,19 @@ public record Problem(
   }
 
   public Problem withCause(String sentence) {
-    return new Problem(figure, summary, Optional.of(sentence), limit, equivalentChecks);
+    return new Problem(metric, summary, Optional.of(sentence), limit, equivalentChecks);
   }
 
   public Problem withLimit(String comparison) {
-    return new Problem(figure, summary, cause, comparison, equivalentChecks);
+    return new Problem(metric, summary, cause, comparison, equivalentChecks);
   }
 
   /** Suggests a round limit well below the measured amount, which must be positive. */
   public Problem withLimitBelow(double amount) {
-    return withLimit(SuggestedLimit.below(amount, figure.unit()));
+    return withLimit(SuggestedLimit.below(amount, metric.unit()));
   }
 
   public Problem withEquivalentChecks(String... names) {
-    return new Problem(figure, summary, cause, limit, List.of(names));
+    return new Problem(metric, summary, cause, limit, List.of(names));
   }
 }

@@ -20,6 +20,12 @@ public record FigureLimit(Threshold.Comparison comparison, String amount) {
   /** Rates and bandwidths are positive elsewhere, but a limit may be zero. */
   private static final Pattern ZERO_RATE = Pattern.compile("0 *([kKMGT]?i?(B|bit))?/s");
 
+  public static FigureLimit of(Threshold threshold) {
+    String symbol = threshold.comparison().symbol();
+    return new FigureLimit(
+        threshold.comparison(), threshold.toString().substring(symbol.length()).strip());
+  }
+
   /**
    * Returns the amount in the given unit. Zero needs no unit.
    *

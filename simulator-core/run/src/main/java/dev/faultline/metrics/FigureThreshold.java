@@ -3,6 +3,7 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Validation.Judgement;
+import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.values.About;
@@ -12,18 +13,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A gate on one of a system's own figures, which has to meet all the limits. */
+/**
+ * A gate on one of a system's own figures, which has to meet all the limits.
+ *
+ * @param alias the spelling of the gate; empty for {@code figure}
+ * @param subject the names of the metric's subject; empty for the whole system
+ */
 @About("A limit on a figure that the system measures itself, such as bytesMoved.")
-public record FigureThreshold(String key, List<FigureLimit> limits) implements Validation {
+public record FigureThreshold(
+    Optional<GateAlias> alias, List<String> subject, String key, List<FigureLimit> limits)
+    implements Validation {
   private static final MathContext SHORT = new MathContext(4);
 
   public FigureThreshold {
+    subject = List.copyOf(subject);
     limits = List.copyOf(limits);
   }
 
   @Override
   public String name() {
-    return "figure." + key;
+    return Metric.name(Optional.of(alias.map(GateAlias::key).orElse(Metric.GATE)), subject, key);
+  }
+
+  /** Returns the name of the metric that it limits. */
+  public String metricName() {
+    return Metric.name(alias.map(GateAlias::key), subject, metricKey());
+  }
+
+  public String metricKey() {
+    return alias.map(it -> it.metricKey(key, limits.getFirst().comparison())).orElse(key);
   }
 
   @Override
@@ -33,58 +51,67 @@ public record FigureThreshold(String key, List<FigureLimit> limits) implements V
 
   @Override
   public Judgement judge(Ending ending) {
-    return judgeAs(name(), ending);
+    Judgement judgement = judge(name(), metricName(), limits, ending);
+    return PassVerdictDowngrader.downgradeIf(
+        judgement, () -> alias.flatMap(it -> it.doubt(this, ending)));
   }
 
-  /** Evaluates the gate, and reports a violation under the given name. */
-  Judgement judgeAs(String check, Ending ending) {
-    if (ending.end() < ending.readings().period().until()) {
+  /** Evaluates limits on the metric with a name, and reports a violation as that of a check. */
+  static Judgement judge(String check, String metric, List<FigureLimit> limits, Ending ending) {
+    Optional<MetricValue> value = ending.readings().measurements().value(metric);
+    // The value of an aliased metric says itself what an early end means for it.
+    if (ending.end() < ending.readings().period().until()
+        && value.flatMap(it -> it.metric().alias()).isEmpty()) {
       return ThresholdResults.undecided("the run stopped early");
     }
-    return ending
-        .readings()
-        .measurements()
-        .value(key)
-        .map(value -> evaluate(check, value, ending))
-        .orElseGet(() -> ThresholdResults.undecided("the system does not measure " + key));
+    return value
+        .map(it -> evaluate(check, it, limits, ending))
+        .orElseGet(() -> ThresholdResults.undecided("the system does not measure " + metric));
   }
 
-  private Judgement evaluate(String check, MetricValue value, Ending ending) {
-    if (value instanceof MetricValue.Unmeasured none) {
-      return ThresholdResults.undecided(none.reason());
+  private static Judgement evaluate(
+      String check, MetricValue value, List<FigureLimit> limits, Ending ending) {
+    if (!value.isMeasured()) {
+      return ThresholdResults.undecided(value.caveat().orElseThrow());
     }
     double amount = value.knownAmount().orElseThrow();
-    MetricUnit unit = value.figure().unit();
+    MetricUnit unit = value.metric().unit();
     List<FigureLimit> missed =
         limits.stream().filter(limit -> !limit.admits(amount, unit)).toList();
-    String text = text(amount, unit);
-    String words =
-        value.figure().description()
-            + ": "
-            + value.caveat().map(why -> "at least " + text + " (" + why + ")").orElse(text);
-    if (value instanceof MetricValue.AtLeast && !holdsForLargerValues(missed)) {
+    String words = value.statement().orElseGet(() -> statement(value, limits));
+    if (value.isLowerBound() && !holdsForLargerValues(limits, missed)) {
       return ThresholdResults.undecided(words);
     }
     String expected =
         limits.stream().map(FigureLimit::toString).collect(Collectors.joining(" and "));
+    long evaluations =
+        value.sample().filter(it -> it.noun().isPresent()).map(MetricValue.Sample::size).orElse(1L);
     return PassVerdictDowngrader.downgradeIf(
-        ThresholdResults.judgement(check, missed.isEmpty(), 1, words, expected, ending),
-        () ->
-            value instanceof MetricValue.Exact exact
-                ? exact.sample().flatMap(sample -> shortfall(sample, ending))
-                : Optional.empty());
+        ThresholdResults.judgement(check, missed.isEmpty(), evaluations, words, expected, ending),
+        () -> value.sample().flatMap(sample -> shortfall(sample, unit, limits, ending)));
   }
 
-  private Optional<String> shortfall(MetricValue.Sample sample, Ending ending) {
+  private static String statement(MetricValue value, List<FigureLimit> limits) {
+    String text = text(value.knownAmount().orElseThrow(), value.metric().unit(), limits);
+    return value.metric().label()
+        + ": "
+        + value.caveat().map(why -> "at least " + text + " (" + why + ")").orElse(text);
+  }
+
+  private static Optional<String> shortfall(
+      MetricValue.Sample sample, MetricUnit unit, List<FigureLimit> limits, Ending ending) {
     return limits.stream()
-        .map(limit -> SampleSize.tolerating(tolerated(limit, sample)))
+        .map(limit -> SampleSize.tolerating(tolerated(limit, sample, unit)))
         .max(Comparator.comparingLong(SampleSize::required))
-        .flatMap(size -> size.shortfall(sample.size(), "samples", ending));
+        .flatMap(size -> size.shortfall(sample.size(), sample.noun().orElse("samples"), ending));
   }
 
-  private static double tolerated(FigureLimit limit, MetricValue.Sample sample) {
+  private static double tolerated(FigureLimit limit, MetricValue.Sample sample, MetricUnit unit) {
     if (sample.percentile().isPresent()) {
       return 1 - sample.percentile().getAsInt() / 100.0;
+    }
+    if (unit != MetricUnit.SHARE) {
+      return 0;
     }
     double share = limit.in(MetricUnit.SHARE);
     return limit.isUpper() ? share : 1 - share;
@@ -93,14 +120,14 @@ public record FigureThreshold(String key, List<FigureLimit> limits) implements V
   /**
    * Returns whether the verdict on an amount that misses these limits holds for all larger ones.
    */
-  private boolean holdsForLargerValues(List<FigureLimit> missed) {
+  private static boolean holdsForLargerValues(List<FigureLimit> limits, List<FigureLimit> missed) {
     return missed.isEmpty()
         ? limits.stream().noneMatch(FigureLimit::isUpper)
         : missed.stream().anyMatch(FigureLimit::isUpper);
   }
 
   /** Formats the amount, with all its digits if it would otherwise read the same as a limit. */
-  private String text(double amount, MetricUnit unit) {
+  private static String text(double amount, MetricUnit unit, List<FigureLimit> limits) {
     String text = unit.format(amount, SHORT);
     boolean isClose =
         limits.stream().anyMatch(limit -> unit.format(limit.in(unit), SHORT).equals(text));

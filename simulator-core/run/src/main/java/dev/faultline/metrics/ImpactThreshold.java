@@ -14,7 +14,6 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.values.About;
 import dev.faultline.values.NumberFormats;
-import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -250,10 +249,8 @@ public sealed interface ImpactThreshold extends Validation {
       }
       Optional<Metric> own = ending.readings().figures().flatMap(LazyMeasurements::lostWrites);
       if (own.isPresent()) {
-        String amount = BigDecimal.valueOf(threshold.limit()).stripTrailingZeros().toPlainString();
-        return new FigureThreshold(
-                own.get().key(), List.of(new FigureLimit(threshold.comparison(), amount)))
-            .judgeAs(name(), ending);
+        return FigureThreshold.judge(
+            name(), own.get().name(), List.of(FigureLimit.of(threshold)), ending);
       }
       return downgradeIf(
           total(this, ending, Symptoms::writesLost, "acknowledged writes lost"),

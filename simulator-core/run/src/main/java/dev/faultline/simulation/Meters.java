@@ -38,7 +38,7 @@ public final class Meters {
         Stream.concat(
                 GuardedDeployment.as(MetricCollector.Provider.class, system).stream(),
                 sections.all(MetricCollector.Provider.class).stream())
-            .flatMap(provider -> provider.meters(warmUpNanos, durationNanos).stream());
+            .flatMap(provider -> provider.collectors(warmUpNanos, durationNanos).stream());
     Stream<MetricCollector> onDemand =
         GuardedDeployment.as(LostWritesMeter.OnDemand.class, system).stream()
             .filter(provider -> gates.stream().anyMatch(WritesLost.class::isInstance))

@@ -5,7 +5,6 @@ import static dev.faultline.protocols.cache.TextStore.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.figures.MetricCollector;
-import dev.faultline.figures.MetricValue;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.cache.CacheFact.AnswerSource;
 import dev.faultline.protocols.cache.CacheFact.CallFinished;
@@ -39,8 +38,7 @@ class StaleEntryMeterTest {
       time++;
     }
     return meter.measure(time).values().stream()
-        .map(value ->
-            value instanceof MetricValue.Exact exact ? "" + (long) exact.amount() : "bound")
+        .map(value -> value.isExact() ? "" + (long) value.amount() : "bound")
         .toList();
   }
 

@@ -87,7 +87,7 @@ public final class HalfDoneMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     List<Metric> figures = new ArrayList<>(List.of(HALF_DONE, CUSTOMERS));
     amount.ifPresent(figures::add);
     figures.addAll(List.of(DUPLICATES, REFUND_DELAY));
@@ -188,7 +188,9 @@ public final class HalfDoneMeter implements MetricCollector {
     if (problems.isEmpty()) {
       noteOnProbes().ifPresent(notes::add);
     }
-    return new Measurements(values, List.of(), notes, inapplicable(values)).withProblems(problems);
+    return new Measurements(values, List.of(), notes)
+        .withInapplicable(inapplicable(values))
+        .withProblems(problems);
   }
 
   private boolean hasFailed(Txid id) {
@@ -218,11 +220,11 @@ public final class HalfDoneMeter implements MetricCollector {
   private List<Metric> inapplicable(List<MetricValue> values) {
     return values.stream()
         .filter(value ->
-            value.figure().equals(REFUND_DELAY)
+            value.metric().equals(REFUND_DELAY)
                 ? plan.steps().stream()
                     .allMatch(step -> step.isCancellable() && step.hasIdempotencyKey())
-                : !value.figure().equals(HALF_DONE) && value.knownAmount().equals(Optional.of(0.0)))
-        .map(MetricValue::figure)
+                : !value.metric().equals(HALF_DONE) && value.knownAmount().equals(Optional.of(0.0)))
+        .map(MetricValue::metric)
         .toList();
   }
 

@@ -27,7 +27,7 @@ public final class StepTimeoutMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of();
   }
 

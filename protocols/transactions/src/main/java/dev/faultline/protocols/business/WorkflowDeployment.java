@@ -111,7 +111,7 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends Sh
   }
 
   @Override
-  public final List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+  public final List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(
         new HalfDoneMeter(plan, durationNanos), new StepTimeoutMeter(plan, runsLateSteps()));
   }

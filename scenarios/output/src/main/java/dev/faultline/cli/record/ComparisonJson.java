@@ -5,6 +5,7 @@ import dev.faultline.comparison.Measures;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.Fingerprints;
 import dev.faultline.execution.FirstDifference;
+import dev.faultline.figures.Section;
 import dev.faultline.metrics.Latency;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.simulation.RunResult;
@@ -80,6 +81,7 @@ public final class ComparisonJson {
     WarmUpAndServerLoadJson.write(json, result.readings());
     LogJson.write(json, result);
     MeasurementsJson.write(json, result.measurements());
+    MeasurementsJson.sections(json, result.measurements(), Section.Position.OPERATIONS);
     side.run().consistency().staleness().ifPresent(reads -> StalenessJson.write(json, reads));
   }
 

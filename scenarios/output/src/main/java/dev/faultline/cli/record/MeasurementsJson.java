@@ -5,7 +5,9 @@ import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
+import dev.faultline.figures.Section;
 import dev.faultline.reports.Panels;
+import dev.faultline.reports.page.JsonValues;
 import java.math.BigDecimal;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
@@ -18,9 +20,23 @@ public final class MeasurementsJson {
     this.json = json;
   }
 
-  /** Writes the member {@code figures}, unless the system has none. */
+  /** Writes the members of the sections at a position. */
+  public static void sections(
+      JsonGenerator json, Measurements measured, Section.Position position) {
+    for (Section section : measured.sectionsAt(position)) {
+      section
+          .json()
+          .forEach((name, value) -> {
+            json.writeName(name);
+            JsonValues.value(json, value);
+          });
+    }
+  }
+
+  /** Writes the system's sections, and the member {@code figures} unless it would be empty. */
   public static void write(JsonGenerator json, Measurements measured) {
-    if (measured.equals(Measurements.NONE)) {
+    sections(json, measured, Section.Position.SYSTEM);
+    if (measured.isEmpty()) {
       return;
     }
     MeasurementsJson writer = new MeasurementsJson(json);
@@ -34,12 +50,16 @@ public final class MeasurementsJson {
   }
 
   private void value(MetricValue value) {
-    Metric figure = value.figure();
-    json.writeObjectPropertyStart(figure.key());
+    Metric figure = value.metric();
+    json.writeObjectPropertyStart(figure.name());
     json.writeStringProperty("description", figure.description());
+    if (!figure.subject().isSystem()) {
+      json.writeStringProperty("subjectKind", figure.subject().kind());
+      json.writeStringProperty("subject", figure.subject().toString());
+    }
     json.writeStringProperty("unit", name(figure.unit()));
-    if (value instanceof MetricValue.Exact exact) {
-      json.writeNumberProperty("value", number(exact.amount(), figure.unit()));
+    if (value.isExact()) {
+      json.writeNumberProperty("value", number(value.amount(), figure.unit()));
     } else {
       json.writeNullProperty("value");
       value

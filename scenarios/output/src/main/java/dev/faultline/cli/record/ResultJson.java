@@ -9,6 +9,7 @@ import dev.faultline.check.WorstSpan;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Fingerprints;
 import dev.faultline.fault.IdleFault;
+import dev.faultline.figures.Section;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.LevelCurve;
@@ -82,6 +83,7 @@ public final class ResultJson {
     clients(result.clientLoad());
     latency(result.latency());
     availability(result.availability());
+    MeasurementsJson.sections(json, result.measurements(), Section.Position.OPERATIONS);
     run.consistency().staleness().ifPresent(reads -> StalenessJson.write(json, reads));
     if (!result.levels().isEmpty()) {
       JsonText.objects(json, "levels", result.levels(), this::gauge);

@@ -5,6 +5,7 @@ import dev.faultline.cli.record.MeasurementsJson;
 import dev.faultline.consistency.Staleness;
 import dev.faultline.execution.Fingerprints;
 import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricAlias;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.metrics.TimeTo;
@@ -20,12 +21,14 @@ import dev.faultline.sweep.SweepResult;
 import dev.faultline.sweep.SweepResult.Row;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
@@ -69,6 +72,7 @@ final class SweepCsvTable {
     if (result.rows().anyMatch(row -> !row.run().log().isEmpty())) {
       log();
     }
+    aliasedColumns();
     if (result.rows().anyMatch(row -> row.run().staleness().isPresent())) {
       staleness("stale_reads_percent", reads -> 100.0 * reads.staleReads() / reads.reads());
       staleness("staleness_p50_ms", reads -> reads.ageNanos().p50() / 1e6);
@@ -79,11 +83,47 @@ final class SweepCsvTable {
         .forEach(this::figure);
   }
 
+  /** Adds the released columns of aliased metrics, which hold exact values and lower bounds. */
+  private void aliasedColumns() {
+    SequencedMap<String, List<Metric>> bounded = new LinkedHashMap<>();
+    result
+        .rows()
+        .flatMap(row -> row.run().measurements().aliasedValues().stream())
+        .map(MetricValue::metric)
+        .distinct()
+        .forEach(figure -> {
+          columns.put(
+              column(figure),
+              row ->
+                  amount(row, figure, MetricValue::isMeasured)
+                      .map(number -> number.setScale(DECIMALS, RoundingMode.DOWN)));
+          figure
+              .alias()
+              .flatMap(MetricAlias::lowerBoundsColumn)
+              .ifPresent(heading ->
+                  bounded.computeIfAbsent(heading, key -> new ArrayList<>()).add(figure));
+        });
+    bounded.forEach((heading, figures) ->
+        columns.put(
+            heading,
+            row ->
+                Optional.of(
+                    figures.stream()
+                        .filter(
+                            figure -> amount(row, figure, MetricValue::isLowerBound).isPresent())
+                        .map(SweepCsvTable::column)
+                        .collect(Collectors.joining(" ")))));
+  }
+
+  private static String column(Metric aliased) {
+    return aliased.alias().flatMap(MetricAlias::column).orElseThrow();
+  }
+
   /** Lower bounds get a column of their own, so that no formula takes them for exact values. */
   private void figure(Metric figure) {
     String heading =
         "figure_"
-            + figure.key()
+            + figure.name().replace('.', '_')
             + switch (figure.unit()) {
               case COUNT, RATIO -> "";
               case BYTES -> "_bytes";
@@ -92,18 +132,17 @@ final class SweepCsvTable {
               case PER_SECOND -> "_per_s";
               case BYTES_PER_SECOND -> "_bytes_per_s";
             };
-    columns.put(heading, row -> amount(row, figure, MetricValue.Exact.class));
-    if (result.rows().anyMatch(row -> amount(row, figure, MetricValue.AtLeast.class).isPresent())) {
-      columns.put(heading + "_at_least", row -> amount(row, figure, MetricValue.AtLeast.class));
+    columns.put(heading, row -> amount(row, figure, MetricValue::isExact));
+    if (result.rows().anyMatch(row -> amount(row, figure, MetricValue::isLowerBound).isPresent())) {
+      columns.put(heading + "_at_least", row -> amount(row, figure, MetricValue::isLowerBound));
     }
   }
 
-  private static Optional<BigDecimal> amount(
-      Row row, Metric figure, Class<? extends MetricValue> kind) {
+  private static Optional<BigDecimal> amount(Row row, Metric figure, Predicate<MetricValue> kind) {
     return row.run()
         .measurements()
-        .value(figure.key())
-        .filter(value -> kind.isInstance(value) && value.figure().unit() == figure.unit())
+        .value(figure.name())
+        .filter(value -> kind.test(value) && value.metric().unit() == figure.unit())
         .flatMap(MetricValue::knownAmount)
         .map(amount -> MeasurementsJson.number(amount, figure.unit()))
         .map(number -> figure.unit() == MetricUnit.SHARE ? number.movePointRight(2) : number);

@@ -24,7 +24,7 @@ record SweepFigureTables(SweepFigures data) {
   private static final int SHORT_NAMES = 14;
 
   static SweepFigureTables of(SweepResult result) {
-    if (result.rows().allMatch(row -> row.run().figures().isEmpty())) {
+    if (result.rows().allMatch(row -> row.run().measurements().isEmpty())) {
       return new SweepFigureTables(SweepFigures.NONE);
     }
     Grid grid = result.sweep().grid();
@@ -60,8 +60,8 @@ record SweepFigureTables(SweepFigures data) {
             .map(run -> run.percentile(percent))
             .<MetricValue>map(nanos ->
                 Double.isFinite(nanos)
-                    ? new MetricValue.Exact(figure, nanos)
-                    : new MetricValue.Unmeasured(figure, "too few operations succeeded"))
+                    ? figure.exactly(nanos)
+                    : figure.unmeasured("too few operations succeeded"))
             .toList());
   }
 
@@ -84,7 +84,7 @@ record SweepFigureTables(SweepFigures data) {
   private SweepSummaryTable table(List<Metric> figures) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(
-        SweepSummaryTable.row("mean of seeds", figures.stream().map(Metric::key).toList(), ""));
+        SweepSummaryTable.row("mean of seeds", figures.stream().map(Metric::name).toList(), ""));
     for (SweepFigures.Case point : data.cases()) {
       rows.add(
           SweepSummaryTable.row(
@@ -112,7 +112,7 @@ record SweepFigureTables(SweepFigures data) {
     List<String> constant =
         figures.stream()
             .filter(this::isConstant)
-            .map(figure -> figure.key() + " " + data.column(figure).getFirst().text())
+            .map(figure -> figure.name() + " " + data.column(figure).getFirst().text())
             .toList();
     if (!constant.isEmpty()) {
       remarks.add("the same at all points: " + String.join(", ", constant));
@@ -135,7 +135,7 @@ record SweepFigureTables(SweepFigures data) {
     List<String> unmeasured =
         all.stream()
             .filter(each -> each.range().isEmpty())
-            .map(each -> each.figure().key())
+            .map(each -> each.figure().name())
             .toList();
     List<String> sentences = new ArrayList<>();
     if (zeros > 0) {

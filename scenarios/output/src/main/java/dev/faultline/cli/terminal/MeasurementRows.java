@@ -4,6 +4,8 @@ import dev.faultline.comparison.Side;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.Section;
+import dev.faultline.figures.Table;
 import dev.faultline.reports.FigureSpread;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
@@ -11,27 +13,73 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /** Prints a system's own figures and notes. */
 final class MeasurementRows {
+  /** A table by subject has at most this many rows. */
+  private static final int SHOWN_SUBJECTS = 12;
+
   private MeasurementRows() {}
 
-  static void write(Rows rows, Measurements all) {
-    Measurements measured = all.withoutInapplicable();
+  /** Prints the sections at a position, in the format that their families give them. */
+  static void sections(Rows rows, Measurements measured, Section.Position position, Ink ink) {
+    for (Section section : measured.sectionsAt(position)) {
+      section.tables().forEach(table -> table(rows, table, ink));
+      for (Section.Row row : section.rows()) {
+        if (row.hasSentences()) {
+          rows.sentences(row.name(), row.items());
+        } else {
+          rows.items(row.name(), row.items());
+        }
+      }
+    }
+  }
+
+  private static void table(Rows rows, Table table, Ink ink) {
+    FigureTable<Table.Row> shown = new FigureTable<>(table.rows());
+    for (int i = 0; i < table.columns().size(); i++) {
+      int column = i;
+      shown.column(table.columns().get(i), row -> row.cells().get(column));
+    }
+    shown.write(rows, ink, table.heading(), row -> FigureTable.GAP + row.name());
+    table.note().ifPresent(note -> rows.row("", note));
+  }
+
+  private static Table abridged(Table table) {
+    int count = table.rows().size();
+    return count <= SHOWN_SUBJECTS
+        ? table
+        : new Table(
+            table.heading(),
+            table.columns(),
+            table.rows().subList(0, SHOWN_SUBJECTS),
+            Optional.of("the first " + SHOWN_SUBJECTS + " of " + count + "; --json has all"));
+  }
+
+  static void write(Rows rows, Measurements all, Ink ink) {
+    List<MetricValue> values = all.withoutInapplicable().values();
+    Measurements measured =
+        new Measurements(
+            values.stream().filter(value -> value.metric().subject().isSystem()).toList(),
+            List.of(),
+            List.of());
     List<Metric> shown = FigureSpread.worthShowing(List.of(measured));
     List<String> items =
         measured.values().stream()
-            .filter(value -> shown.contains(value.figure()))
-            .map(value -> value.figure().description() + ": " + value.text())
+            .filter(value -> shown.contains(value.metric()))
+            .map(value -> value.metric().label() + ": " + value.text())
             .toList();
     if (!items.isEmpty()) {
       rows.items("figures", items);
     }
     zeros(rows, "zero", List.of(measured));
-    rows.sentences("lower bounds", caveats(measured.values(), MetricValue.AtLeast.class));
-    rows.sentences("not measured", caveats(measured.values(), MetricValue.Unmeasured.class));
-    rows.sentences("notes", measured.notes());
+    Table.bySubject(values).forEach(table -> table(rows, abridged(table), ink));
+    rows.sentences("lower bounds", caveats(values, MetricValue::isLowerBound));
+    rows.sentences("not measured", caveats(values, value -> !value.isMeasured()));
+    rows.sentences("notes", all.notes());
   }
 
   /** Returns a table with a row per figure and a column per run; "" if no run has figures. */
@@ -51,17 +99,17 @@ final class MeasurementRows {
         List<Measurements> run = List.of(runs.get(i));
         table.column(headings.get(i), figure -> FigureSpread.of(figure, run).text());
       }
-      table.write(rows, ink, "", Metric::description);
+      table.write(rows, ink, "", Metric::label);
       rows.sentences(
           "stopped early", attributed(headings, i -> stoppedEarly(sides.get(i).run().result())));
     }
     zeros(rows, "zero in all", runs);
     rows.sentences(
         "lower bounds",
-        attributed(headings, i -> reasons(runs.get(i), shown, MetricValue.AtLeast.class)));
+        attributed(headings, i -> reasons(runs.get(i), shown, MetricValue::isLowerBound)));
     rows.sentences(
         "not measured",
-        attributed(headings, i -> reasons(runs.get(i), shown, MetricValue.Unmeasured.class)));
+        attributed(headings, i -> reasons(runs.get(i), shown, value -> !value.isMeasured())));
     rows.sentences("notes", attributed(headings, i -> runs.get(i).notes()));
     return rows.isEmpty() ? "" : "\n" + rows;
   }
@@ -74,7 +122,7 @@ final class MeasurementRows {
     List<String> zeros =
         applicableFigures(runs).stream()
             .filter(figure -> FigureSpread.of(figure, runs).isZero())
-            .map(Metric::description)
+            .map(Metric::label)
             .toList();
     if (!zeros.isEmpty()) {
       rows.items(name, zeros);
@@ -88,9 +136,9 @@ final class MeasurementRows {
   }
 
   private static List<String> reasons(
-      Measurements run, List<Metric> shown, Class<? extends MetricValue> kind) {
+      Measurements run, List<Metric> shown, Predicate<MetricValue> kind) {
     return run.values().stream()
-        .filter(value -> kind.isInstance(value) && shown.contains(value.figure()))
+        .filter(value -> kind.test(value) && shown.contains(value.metric()))
         .flatMap(value -> value.caveat().stream())
         .distinct()
         .toList();
@@ -112,14 +160,14 @@ final class MeasurementRows {
   }
 
   /** Returns a sentence for each reason, with the figures that it applies to. */
-  private static List<String> caveats(List<MetricValue> values, Class<? extends MetricValue> kind) {
+  private static List<String> caveats(List<MetricValue> values, Predicate<MetricValue> kind) {
     Map<String, String> byReason = new LinkedHashMap<>();
     values.stream()
-        .filter(kind::isInstance)
+        .filter(kind)
         .forEach(value ->
             byReason.merge(
                 value.caveat().orElseThrow(),
-                value.figure().description(),
+                value.metric().label(),
                 (first, next) -> first + ", " + next));
     return byReason.entrySet().stream()
         .map(each -> each.getValue() + ": " + each.getKey())

@@ -11,6 +11,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Fingerprints;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.Section;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
@@ -83,7 +84,8 @@ public final class Summary {
     }
     familyRows(Position.AFTER_OPERATIONS);
     result.log().ifPresent(log -> LogRows.write(rows, log));
-    MeasurementRows.write(rows, result.measurements());
+    MeasurementRows.sections(rows, result.measurements(), Section.Position.SYSTEM, ink);
+    MeasurementRows.write(rows, result.measurements(), ink);
     checks();
     if (result.readings().idleBandwidth()) {
       rows.row(
@@ -178,6 +180,7 @@ public final class Summary {
       rows.row("availability", availability(result.availability()));
       kinds(result.traffic().byKind());
     }
+    MeasurementRows.sections(rows, result.measurements(), Section.Position.OPERATIONS, ink);
     run.consistency()
         .staleness()
         .ifPresent(reads -> rows.row("staleness", StalenessText.of(reads)));

@@ -226,7 +226,7 @@ public abstract class LogLossMeter implements LostWritesMeter {
   }
 
   @Override
-  public final List<Metric> figures() {
+  public final List<Metric> metrics() {
     return List.of(LOST);
   }
 

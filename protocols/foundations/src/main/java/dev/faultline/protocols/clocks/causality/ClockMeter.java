@@ -63,7 +63,7 @@ public final class ClockMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of(
         EVENTS,
         CONCURRENT,
@@ -98,10 +98,10 @@ public final class ClockMeter implements MetricCollector {
     if (events.isEmpty() || history.whyIncomplete().isPresent()) {
       String reason = history.whyIncomplete().orElse("no event was stamped");
       return new Measurements(
-          figures().stream().map(figure -> figure.unmeasured(reason)).toList(),
-          List.of(),
-          List.of(),
-          inapplicable);
+              metrics().stream().map(figure -> figure.unmeasured(reason)).toList(),
+              List.of(),
+              List.of())
+          .withInapplicable(inapplicable);
     }
     List<CausalEvent> receipts = events.stream().filter(event -> event.send != null).toList();
     List<Panel> panels =
@@ -109,7 +109,8 @@ public final class ClockMeter implements MetricCollector {
             chart(INVERTED_MESSAGES, receipts, event -> isInverted(event) ? 1 : 0, end),
             chart(LEAD, events, ClockMeter::leadNanos, end),
             chart(COUNTER, events, ClockMeter::counter, end));
-    return new Measurements(values(events, receipts), panels, List.of(), inapplicable);
+    return new Measurements(values(events, receipts), panels, List.of())
+        .withInapplicable(inapplicable);
   }
 
   private List<MetricValue> values(List<CausalEvent> events, List<CausalEvent> receipts) {

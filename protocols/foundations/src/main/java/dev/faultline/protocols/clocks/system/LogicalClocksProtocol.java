@@ -147,7 +147,7 @@ public final class LogicalClocksProtocol extends DeclaredProtocol<ClocksConfig> 
           MetricCollector.Provider,
           HandlerStarted.Subscriber {
     @Override
-    public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+    public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
       return List.of(
           new ClockMeter(servers, config.maxOffset().isPresent(), warmUpNanos, durationNanos));
     }

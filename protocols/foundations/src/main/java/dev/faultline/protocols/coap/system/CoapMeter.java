@@ -78,7 +78,7 @@ final class CoapMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of(
         TRANSMISSIONS, GIVEN_UP, RETRANSMISSIONS, DUPLICATES, STORED_AGAIN, COLLISIONS, ID_WAITS);
   }

@@ -116,7 +116,7 @@ public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
   private record CoapDeployment(CoapConfig config, DeploymentSpec<CoapMessage> spec)
       implements DeclaredDeployment<CoapMessage>, MetricCollector.Provider {
     @Override
-    public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+    public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
       return List.of(new CoapMeter(config, warmUpNanos, durationNanos));
     }
 

@@ -52,7 +52,7 @@ final class AgreementMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of(AGREEMENTS, MESSAGES, OVERRULED);
   }
 

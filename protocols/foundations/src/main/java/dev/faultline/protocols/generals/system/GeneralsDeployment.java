@@ -121,7 +121,7 @@ record GeneralsDeployment(
   }
 
   @Override
-  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(new AgreementMeter(config, generals.size(), warmUpNanos, durationNanos));
   }
 }

@@ -24,7 +24,7 @@ record ChecksumMeter(LinkConfig config) implements MetricCollector {
           new Metric("missedTripleErrors", "3-bit errors missed in the sample", MetricUnit.COUNT));
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return MISSED;
   }
 
@@ -35,10 +35,10 @@ record ChecksumMeter(LinkConfig config) implements MetricCollector {
   public Measurements measure(long end) {
     if (config.errorSample().isEmpty()) {
       return new Measurements(
-          MISSED.stream().map(figure -> figure.unmeasured("errorSample is not set")).toList(),
-          List.of(),
-          List.of(),
-          MISSED);
+              MISSED.stream().map(figure -> figure.unmeasured("errorSample is not set")).toList(),
+              List.of(),
+              List.of())
+          .withInapplicable(MISSED);
     }
     byte[] sample = config.errorSample().get().getBytes(UTF_8);
     List<MetricValue> values = new ArrayList<>();

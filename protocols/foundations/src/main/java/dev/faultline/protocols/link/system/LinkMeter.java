@@ -59,7 +59,7 @@ final class LinkMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of(UTILIZATION, RETRANSMITTED, DROPPED, LATE, CORRUPT, UNDETECTED);
   }
 
@@ -99,18 +99,19 @@ final class LinkMeter implements MetricCollector {
       hidden.add(DROPPED);
     }
     return new Measurements(
-        List.of(
-            linkNanos > 0
-                ? UTILIZATION.exactly((double) delivered * config.frameTime().toNanos() / linkNanos)
-                : UTILIZATION.unmeasured(idle),
-            RETRANSMITTED.ratio(retransmitted, transmitted, idle),
-            DROPPED.exactly(dropped),
-            LATE.exactly(late),
-            CORRUPT.exactly(corrupt),
-            UNDETECTED.exactly(undetected)),
-        List.of(),
-        notes(),
-        hidden);
+            List.of(
+                linkNanos > 0
+                    ? UTILIZATION.exactly(
+                        (double) delivered * config.frameTime().toNanos() / linkNanos)
+                    : UTILIZATION.unmeasured(idle),
+                RETRANSMITTED.ratio(retransmitted, transmitted, idle),
+                DROPPED.exactly(dropped),
+                LATE.exactly(late),
+                CORRUPT.exactly(corrupt),
+                UNDETECTED.exactly(undetected)),
+            List.of(),
+            notes())
+        .withInapplicable(hidden);
   }
 
   private List<String> notes() {

@@ -58,7 +58,7 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
     }
 
     @Override
-    public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+    public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
       return List.of(
           new LinkMeter(config, rules, warmUpNanos, durationNanos), new ChecksumMeter(config));
     }

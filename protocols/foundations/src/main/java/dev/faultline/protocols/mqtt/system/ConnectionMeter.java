@@ -49,7 +49,7 @@ final class ConnectionMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of(BROKEN, ATTEMPTS, RECONNECT);
   }
 

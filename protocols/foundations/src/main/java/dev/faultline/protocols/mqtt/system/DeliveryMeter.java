@@ -67,7 +67,7 @@ final class DeliveryMeter implements LostWritesMeter {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of(DELIVERED, LOST, DUPLICATES, PACKETS, DELAY, UNACKNOWLEDGED, SHARE, QUEUE);
   }
 

@@ -105,7 +105,7 @@ final class MqttDeployment implements DeclaredDeployment<MqttMessage>, MetricCol
   }
 
   @Override
-  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(
         new DeliveryMeter(setup, warmUpNanos, durationNanos),
         new ConnectionMeter(setup.broker(), warmUpNanos, durationNanos));

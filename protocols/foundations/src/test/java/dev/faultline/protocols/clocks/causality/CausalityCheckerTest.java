@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
-import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.clocks.ClockFact.Recovered;
 import dev.faultline.protocols.clocks.ClockFact.Rejected;
 import dev.faultline.protocols.clocks.HybridTime;
@@ -98,7 +97,7 @@ class CausalityCheckerTest {
     assertThat(run.invariantRunner.results())
         .extracting(CheckResult::verdict)
         .containsOnly(Verdict.UNDECIDED);
-    assertThat(run.meter.measure(10).values()).hasOnlyElementsOfType(MetricValue.Unmeasured.class);
+    assertThat(run.meter.measure(10).values()).allMatch(value -> !value.isMeasured());
   }
 
   @Test

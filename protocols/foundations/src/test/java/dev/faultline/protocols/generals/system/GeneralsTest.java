@@ -265,7 +265,7 @@ class GeneralsTest {
       meter.on(new Learned(id, time < 2 ? Order.RETREAT : Order.ATTACK), id.client(), time);
     }
 
-    List<Metric> figures = meter.figures();
+    List<Metric> figures = meter.metrics();
     assertThat(meter.measure(6).values())
         .containsExactly(
             figures.get(0).exactly(3), figures.get(1).exactly(5), figures.get(2).ratio(1, 4, ""));

@@ -2,9 +2,7 @@ package dev.faultline.protocols.mqtt.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
-import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.mqtt.ApplicationMessage;
 import dev.faultline.protocols.mqtt.MqttConfig;
 import dev.faultline.protocols.mqtt.MqttFact.Cause;
@@ -31,13 +29,11 @@ class MetersTest {
   private static List<String> figures(MetricCollector meter) {
     return meter.measure(1000).values().stream()
         .map(value ->
-            switch (value) {
-              case MetricValue.Exact(Metric figure, double amount, var sample) ->
-                  figure.key() + " = " + (long) amount;
-              case MetricValue.AtLeast(Metric figure, double amount, String why) ->
-                  figure.key() + " >= " + (long) amount;
-              case MetricValue.Unmeasured none -> "unmeasured";
-            })
+            value
+                .knownAmount()
+                .map(amount ->
+                    value.metric().key() + (value.isExact() ? " = " : " >= ") + amount.longValue())
+                .orElse("unmeasured"))
         .toList();
   }
 

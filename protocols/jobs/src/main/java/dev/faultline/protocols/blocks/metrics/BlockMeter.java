@@ -57,7 +57,7 @@ public final class BlockMeter implements LostWritesMeter {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return BlockFigure.ALL;
   }
 
@@ -121,8 +121,8 @@ public final class BlockMeter implements LostWritesMeter {
                 .filter(BlockHistory::exists)
                 .mapToInt(block -> block.latentlyCorrupt().length)
                 .sum()));
-    List<Metric> order = figures();
-    values.sort(Comparator.comparingInt(value -> order.indexOf(value.figure())));
+    List<Metric> order = metrics();
+    values.sort(Comparator.comparingInt(value -> order.indexOf(value.metric())));
     List<String> notes = new ArrayList<>(risk.notes());
     if (repairs.lostBlocks() > 0) {
       notes.add(
@@ -133,21 +133,19 @@ public final class BlockMeter implements LostWritesMeter {
       }
     }
     return new Measurements(
-        values,
-        repairs.sawUnderReplication() ? List.of(repairs.chart(end)) : List.of(),
-        notes,
-        inapplicable(),
-        BlockFigure.LOST_BLOCKS.problemIfAny(repairs.lostBlocks(), "block", "lost").stream()
-            .toList());
+            values, repairs.sawUnderReplication() ? List.of(repairs.chart(end)) : List.of(), notes)
+        .withInapplicable(inapplicable())
+        .withProblems(
+            BlockFigure.LOST_BLOCKS.problemIfAny(repairs.lostBlocks(), "block", "lost").stream()
+                .toList());
   }
 
   /** A stale node would count from its last heartbeat if a longer run declared it dead. */
   private MetricValue allowForSuspects(MetricValue value) {
-    return nodes.hasSuspect() && value instanceof MetricValue.Exact exact
-        ? new MetricValue.AtLeast(
-            exact.figure(),
-            exact.amount(),
-            "a data node was stale but not yet dead when the load ended")
+    return nodes.hasSuspect() && value.isExact()
+        ? value
+            .metric()
+            .atLeast(value.amount(), "a data node was stale but not yet dead when the load ended")
         : value;
   }
 

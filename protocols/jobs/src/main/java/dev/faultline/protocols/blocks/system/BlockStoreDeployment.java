@@ -104,7 +104,7 @@ record BlockStoreDeployment(
   }
 
   @Override
-  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(new BlockMeter(cluster, config.failTogether(), durationNanos));
   }
 }

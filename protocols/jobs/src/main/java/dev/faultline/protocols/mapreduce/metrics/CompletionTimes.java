@@ -39,10 +39,10 @@ final class CompletionTimes {
 
   private MetricValue value(Metric figure, double amount) {
     if (failed == nanos.getCount()) {
-      return new MetricValue.Unmeasured(figure, failed == 0 ? NO_JOB : FAILED);
+      return figure.unmeasured(failed == 0 ? NO_JOB : FAILED);
     }
     return unfinished + failed == 0
-        ? new MetricValue.Exact(figure, amount)
-        : new MetricValue.AtLeast(figure, amount, failed > 0 ? FAILED : UNFINISHED);
+        ? figure.exactly(amount)
+        : figure.atLeast(amount, failed > 0 ? FAILED : UNFINISHED);
   }
 }

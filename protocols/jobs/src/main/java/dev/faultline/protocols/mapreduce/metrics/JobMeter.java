@@ -57,7 +57,7 @@ public final class JobMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return JobFigures.ALL;
   }
 
@@ -109,7 +109,9 @@ public final class JobMeter implements MetricCollector {
         values(all.stream().filter(attempt -> isMeasured(attempt.id())).toList(), until);
     List<Panel> panels =
         all.isEmpty() ? List.of() : List.of(new GanttChart(cluster, until).of(all));
-    return new Measurements(values, panels, notes(), inapplicable(values), problems(until));
+    return new Measurements(values, panels, notes())
+        .withInapplicable(inapplicable(values))
+        .withProblems(problems(until));
   }
 
   /** A job that is still running is a problem only if no job before it has ended either. */
@@ -186,21 +188,21 @@ public final class JobMeter implements MetricCollector {
 
   private MetricValue total(Metric figure, double amount) {
     if (started.isEmpty()) {
-      return new MetricValue.Unmeasured(figure, CompletionTimes.NO_JOB);
+      return figure.unmeasured(CompletionTimes.NO_JOB);
     }
     return allFinished()
-        ? new MetricValue.Exact(figure, amount)
-        : new MetricValue.AtLeast(figure, amount, CompletionTimes.UNFINISHED);
+        ? figure.exactly(amount)
+        : figure.atLeast(amount, CompletionTimes.UNFINISHED);
   }
 
   /** Waste and remote reads come late in a job, so the share of an unfinished one would mislead. */
   private MetricValue share(Metric figure, double part, double whole) {
     if (!allFinished()) {
-      return new MetricValue.Unmeasured(figure, CompletionTimes.UNFINISHED);
+      return figure.unmeasured(CompletionTimes.UNFINISHED);
     }
     return whole == 0
-        ? new MetricValue.Unmeasured(figure, "no task ran in the measured period")
-        : new MetricValue.Exact(figure, part / whole);
+        ? figure.unmeasured("no task ran in the measured period")
+        : figure.exactly(part / whole);
   }
 
   private boolean allFinished() {
@@ -223,9 +225,9 @@ public final class JobMeter implements MetricCollector {
     for (MetricValue value : values) {
       if (value.knownAmount().orElse(0.0) > 0) {
         unused.remove(
-            value.figure().equals(JobFigures.BACKUPS_STARTED)
+            value.metric().equals(JobFigures.BACKUPS_STARTED)
                 ? JobFigures.BACKUPS_WON
-                : value.figure());
+                : value.metric());
       }
     }
     if (submissions.size() < 2) {

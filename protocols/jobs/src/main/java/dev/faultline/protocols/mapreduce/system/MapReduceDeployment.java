@@ -182,7 +182,7 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
   }
 
   @Override
-  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(new JobMeter(cluster, warmUpNanos, durationNanos));
   }
 }

@@ -3,9 +3,6 @@ package dev.faultline.protocols.stream.metrics;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
-import dev.faultline.figures.MetricValue.AtLeast;
-import dev.faultline.figures.MetricValue.Exact;
-import dev.faultline.figures.MetricValue.Unmeasured;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Problem;
 import dev.faultline.figures.ProblemThresholds;
@@ -133,18 +130,17 @@ final class CheckpointMeter {
         all(end).stream().filter(each -> period.contains(each.to())).toList();
     return List.of(
         downtime(end),
-        new Exact(RESTARTS, Math.max(0, starts - 1)),
-        new Exact(
-            COMPLETED,
+        RESTARTS.exactly(Math.max(0, starts - 1)),
+        COMPLETED.exactly(
             (double) measured.stream().filter(each -> each.kind().equals(COMPLETE)).count()),
-        new Exact(EXPIRED, expired),
+        EXPIRED.exactly(expired),
         measured.stream()
             .max(Comparator.comparingLong(each -> each.to() - each.from()))
             .map(CheckpointMeter::duration)
-            .orElseGet(() -> new Unmeasured(DURATION, "no checkpoint started")),
+            .orElseGet(() -> DURATION.unmeasured("no checkpoint started")),
         alignment < 0
-            ? new Unmeasured(ALIGNMENT, "no barrier reached a window")
-            : new Exact(ALIGNMENT, (double) alignment));
+            ? ALIGNMENT.unmeasured("no barrier reached a window")
+            : ALIGNMENT.exactly(alignment));
   }
 
   /**
@@ -175,7 +171,7 @@ final class CheckpointMeter {
   /** The time before the job first runs is not downtime. */
   private MetricValue downtime(long end) {
     if (states.isEmpty()) {
-      return new Unmeasured(DOWNTIME, "the job did not start during the load");
+      return DOWNTIME.unmeasured("the job did not start during the load");
     }
     long nanos =
         states.stream()
@@ -184,9 +180,8 @@ final class CheckpointMeter {
             .mapToLong(each -> period.overlap(each.from(), each.to()))
             .sum();
     return running
-        ? new Exact(DOWNTIME, (double) nanos)
-        : new AtLeast(
-            DOWNTIME,
+        ? DOWNTIME.exactly(nanos)
+        : DOWNTIME.atLeast(
             (double) (nanos + period.overlap(stateSince, end)),
             "the job was down when the load ended");
   }
@@ -194,8 +189,8 @@ final class CheckpointMeter {
   private static MetricValue duration(Panel.Interval longest) {
     double nanos = (double) (longest.to() - longest.from());
     return longest.kind().equals(COMPLETE)
-        ? new Exact(DURATION, nanos)
-        : new AtLeast(DURATION, nanos, "a checkpoint did not complete");
+        ? DURATION.exactly(nanos)
+        : DURATION.atLeast(nanos, "a checkpoint did not complete");
   }
 
   Panel panel(long end) {

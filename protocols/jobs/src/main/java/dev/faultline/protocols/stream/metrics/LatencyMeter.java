@@ -3,8 +3,6 @@ package dev.faultline.protocols.stream.metrics;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
-import dev.faultline.figures.MetricValue.AtLeast;
-import dev.faultline.figures.MetricValue.Unmeasured;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Problem;
 import dev.faultline.figures.ProblemThresholds;
@@ -102,12 +100,12 @@ final class LatencyMeter {
 
   private MetricValue value(Metric figure, int percent, Latencies withOverdue) {
     if (withOverdue.count() == 0) {
-      return new Unmeasured(figure, "no window with records ended during the load");
+      return figure.unmeasured("no window with records ended during the load");
     }
     double amount = (double) withOverdue.percentile(percent);
     return 100 * latencies.count() >= percent * withOverdue.count()
         ? figure.percentile(percent, amount, withOverdue.count())
-        : new AtLeast(figure, amount, "results were lost, or overdue when the load ended");
+        : figure.atLeast(amount, "results were lost, or overdue when the load ended");
   }
 
   Panel panel(List<Missing> missing) {

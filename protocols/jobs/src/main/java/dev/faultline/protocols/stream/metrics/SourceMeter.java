@@ -3,8 +3,6 @@ package dev.faultline.protocols.stream.metrics;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
-import dev.faultline.figures.MetricValue.Exact;
-import dev.faultline.figures.MetricValue.Unmeasured;
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.kafka.metrics.LagSeries;
 import dev.faultline.protocols.stream.Setup;
@@ -133,15 +131,15 @@ final class SourceMeter {
         StreamMeter.count(REPLAYED, replayed, hasRecovered()),
         ofPeriod(MAX_LAG, (double) Math.max(lag, series.peak().records()), end),
         end < period.to()
-            ? new Unmeasured(FINAL_LAG, "the run ended before the end of the load")
-            : new Exact(FINAL_LAG, (double) lag),
+            ? FINAL_LAG.unmeasured("the run ended before the end of the load")
+            : FINAL_LAG.exactly(lag),
         ofPeriod(BACK_PRESSURE, (double) blocked / (double) period.overlap(0, end), end));
   }
 
   private MetricValue ofPeriod(Metric figure, double amount, long end) {
     return period.overlap(0, end) == 0
-        ? new Unmeasured(figure, "the run ended within the warm-up")
-        : new Exact(figure, amount);
+        ? figure.unmeasured("the run ended within the warm-up")
+        : figure.exactly(amount);
   }
 
   Panel panel(long end) {

@@ -4,9 +4,6 @@ import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricValue;
-import dev.faultline.figures.MetricValue.AtLeast;
-import dev.faultline.figures.MetricValue.Exact;
-import dev.faultline.figures.MetricValue.Unmeasured;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Problem;
 import dev.faultline.protocols.kafka.KafkaFact;
@@ -53,7 +50,7 @@ public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return Stream.of(
             LatencyMeter.FIGURES, SourceMeter.FIGURES, OutputMeter.FIGURES, CheckpointMeter.FIGURES)
         .flatMap(List::stream)
@@ -112,9 +109,9 @@ public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener
     List<Problem> problems = new ArrayList<>();
     checkpoints.outage(end).ifPresent(problems::add);
     if (topics.loss().isPresent()) {
-      figures().stream()
+      metrics().stream()
           .filter(figure -> !CheckpointMeter.FIGURES.contains(figure))
-          .forEach(figure -> values.add(new Unmeasured(figure, topics.loss().orElseThrow())));
+          .forEach(figure -> values.add(figure.unmeasured(topics.loss().orElseThrow())));
     } else {
       List<LatencyMeter.Missing> missing =
           latency.missing(output.expectedWindows(topics), output.lostWindows(topics), end);
@@ -132,17 +129,18 @@ public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener
     panels.add(checkpoints.panel(end));
     String note = job.permanentFailure().or(topics::loss).orElseGet(promises::inWords);
     return new Measurements(
-        values,
-        panels,
-        List.of(
-            note, "latency, availability and impact are those of the writes to the input topic"),
-        promises.hasCheckpoints() ? List.of() : CheckpointMeter.OF_CHECKPOINTS,
-        problems);
+            values,
+            panels,
+            List.of(
+                note,
+                "latency, availability and impact are those of the writes to the input topic"))
+        .withInapplicable(promises.hasCheckpoints() ? List.of() : CheckpointMeter.OF_CHECKPOINTS)
+        .withProblems(problems);
   }
 
   static MetricValue count(Metric figure, long count, boolean isFinal) {
     return isFinal
-        ? new Exact(figure, (double) count)
-        : new AtLeast(figure, (double) count, "the job had not caught up when the run ended");
+        ? figure.exactly(count)
+        : figure.atLeast(count, "the job had not caught up when the run ended");
   }
 }

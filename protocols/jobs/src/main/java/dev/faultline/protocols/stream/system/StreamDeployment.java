@@ -110,7 +110,7 @@ final class StreamDeployment
   }
 
   @Override
-  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(new StreamMeter(setup, warmUpNanos, durationNanos));
   }
 

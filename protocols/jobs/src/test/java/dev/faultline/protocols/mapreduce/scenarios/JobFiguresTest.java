@@ -85,8 +85,8 @@ class JobFiguresTest {
   void anUnfinishedJobGivesLowerBounds() {
     JobRun run = run("duration=15s");
     assertThat(run.value("jobTime").text()).isEqualTo(">= 15 s");
-    assertThat(run.value("slotTime")).isInstanceOf(MetricValue.AtLeast.class);
-    assertThat(run.value("wastedSlotTime")).isInstanceOf(MetricValue.Unmeasured.class);
+    assertThat(run.value("slotTime")).matches(MetricValue::isLowerBound);
+    assertThat(run.value("wastedSlotTime")).matches(value -> !value.isMeasured());
   }
 
   @Test
@@ -95,7 +95,7 @@ class JobFiguresTest {
         run(
             "system.config.hadoop.mapreduce.am.max-attempts=1",
             "faults=[{ at: 5s, for: 1s, crash: { target: a1 } }]");
-    assertThat(run.value("jobTime")).isInstanceOf(MetricValue.Unmeasured.class);
+    assertThat(run.value("jobTime")).matches(value -> !value.isMeasured());
     assertThat(run.result().measurements().notes())
         .anyMatch(note -> note.startsWith("job 1 failed"));
     assertThat(run.figure("jobsFailed")).isOne();

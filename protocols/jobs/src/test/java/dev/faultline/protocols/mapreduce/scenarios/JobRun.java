@@ -23,7 +23,7 @@ record JobRun(RunResult result) {
   }
 
   double figure(String key) {
-    assertThat(value(key)).isInstanceOf(MetricValue.Exact.class);
+    assertThat(value(key)).matches(MetricValue::isExact);
     return value(key).knownAmount().orElseThrow();
   }
 

@@ -7,7 +7,6 @@ import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.figures.MetricValue;
-import dev.faultline.figures.MetricValue.Exact;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
@@ -68,7 +67,7 @@ record JobRun(Scenario scenario, RunResult result, List<Sighting> facts) {
   }
 
   double figure(String key) {
-    return ((Exact) value(key)).amount();
+    return value(key).amount();
   }
 
   double seconds(String key) {

@@ -11,8 +11,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.MetricValue.AtLeast;
-import dev.faultline.figures.MetricValue.Unmeasured;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.kafka.KafkaFact.EndTxnRefused;
 import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.RecordEmitted;
@@ -106,7 +105,7 @@ class StreamOutcomesTest {
     JobRun expired = run("transaction-timeout");
     JobRun resumed = run("transaction-timeout", CONFIG + "producer.transaction.timeout.ms=900000");
     assertExactlyOnce(resumed);
-    assertThat(expired.value("endToEndP99")).isInstanceOf(AtLeast.class);
+    assertThat(expired.value("endToEndP99")).matches(MetricValue::isLowerBound);
     // The task manager is away for 80 s, and there is no spare one.
     assertThat(resumed.seconds("downtime")).isBetween(80.0, 82.0);
     assertThat(expired.figure("lostResults"))
@@ -192,16 +191,16 @@ class StreamOutcomesTest {
   void aStalledJobDoesNotLookFast() {
     JobRun run = run(CRASH, "faults=[{ at: 27s, crash: { target: taskmanagers } }]");
     assertThat(run.value("endToEndP99"))
-        .isInstanceOfSatisfying(
-            AtLeast.class, bound -> assertThat(bound.amount()).isGreaterThan(33e9));
-    assertThat(run.value("downtime")).isInstanceOf(AtLeast.class);
+        .matches(MetricValue::isLowerBound)
+        .satisfies(bound -> assertThat(bound.knownAmount().orElseThrow()).isGreaterThan(33e9));
+    assertThat(run.value("downtime")).matches(MetricValue::isLowerBound);
     assertThat(run.figure("finalLag")).isCloseTo(33 * 50, withinPercentage(10));
   }
 
   @Test
   void aLossInKafkaIsNotBlamedOnTheJob() {
     JobRun run = run(CRASH, "faults=[{ at: 27s, for: 2s, crash: { target: brokers } }]");
-    assertThat(run.value("lostResults")).isInstanceOf(Unmeasured.class);
+    assertThat(run.value("lostResults")).matches(value -> !value.isMeasured());
     assertThat(run.whyUndecided("stream/no-loss").orElseThrow())
         .contains("Kafka lost committed records");
   }
@@ -210,7 +209,7 @@ class StreamOutcomesTest {
   void afterAPermanentFailureTheCountsAreLowerBounds() {
     JobRun run = run(CRASH, CONFIG + "flink.restart-strategy.type=none");
     assertThat(Stream.of("results", "lateRecords").map(run::value))
-        .hasOnlyElementsOfType(AtLeast.class);
+        .allMatch(MetricValue::isLowerBound);
   }
 
   @Test
@@ -221,7 +220,7 @@ class StreamOutcomesTest {
     assertThat(
             Stream.of("maxLag", "finalLag", "backPressure")
                 .map(key -> early.value(key).orElseThrow()))
-        .hasOnlyElementsOfType(Unmeasured.class);
+        .allMatch(value -> !value.isMeasured());
   }
 
   @Test

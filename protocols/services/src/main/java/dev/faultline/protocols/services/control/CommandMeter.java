@@ -43,7 +43,7 @@ public final class CommandMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of(ROLLOUT_TIME, DRAIN_TIME);
   }
 
@@ -81,7 +81,9 @@ public final class CommandMeter implements MetricCollector {
         }
       }
     }
-    return new Measurements(values, List.of(), List.of(), unused, problems);
+    return new Measurements(values, List.of(), List.of())
+        .withInapplicable(unused)
+        .withProblems(problems);
   }
 
   private Stream<Command> ofKind(Kind kind) {

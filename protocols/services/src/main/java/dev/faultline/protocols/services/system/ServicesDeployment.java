@@ -161,7 +161,7 @@ final class ServicesDeployment
   }
 
   @Override
-  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(new CommandMeter(durationNanos));
   }
 

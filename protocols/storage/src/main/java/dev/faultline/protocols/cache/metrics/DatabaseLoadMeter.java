@@ -84,7 +84,7 @@ public final class DatabaseLoadMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of(HIT_RATE, READS, PEAK);
   }
 
@@ -126,8 +126,8 @@ public final class DatabaseLoadMeter implements MetricCollector {
     MetricValue hitRate = HIT_RATE.ratio(hits, lookups.measured, "no read used the cache");
     MetricValue peakRate =
         until - period.from() < SECOND
-            ? new MetricValue.Unmeasured(PEAK, "less than a second was measured")
-            : new MetricValue.Exact(PEAK, peak);
+            ? PEAK.unmeasured("less than a second was measured")
+            : PEAK.exactly(peak);
     Panel load =
         new Panel.TimeSeries(
             "Requests",
@@ -139,8 +139,6 @@ public final class DatabaseLoadMeter implements MetricCollector {
                 .filter(line -> line.points().stream().anyMatch(point -> point.y() > 0))
                 .toList());
     return new Measurements(
-        List.of(hitRate, new MetricValue.Exact(READS, (double) reads.measured), peakRate),
-        List.of(load),
-        notes);
+        List.of(hitRate, READS.exactly(reads.measured), peakRate), List.of(load), notes);
   }
 }

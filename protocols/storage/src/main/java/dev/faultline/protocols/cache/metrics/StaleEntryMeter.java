@@ -46,10 +46,9 @@ public final class StaleEntryMeter implements MetricCollector {
 
     MetricValue value(Metric figure, long amount) {
       return uncertain == 0
-          ? new MetricValue.Exact(figure, (double) amount)
-          : new MetricValue.AtLeast(
-              figure,
-              (double) amount,
+          ? figure.exactly(amount)
+          : figure.atLeast(
+              amount,
               "clients cannot tell the order of concurrent writes for " + uncertain + " more");
     }
   }
@@ -61,7 +60,7 @@ public final class StaleEntryMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of(SETS, HITS, LONGEST);
   }
 
@@ -86,18 +85,18 @@ public final class StaleEntryMeter implements MetricCollector {
   @Override
   public Measurements measure(long end) {
     return new Measurements(
-        List.of(
-            sets.value(SETS, sets.stale),
-            hits.value(HITS, hits.stale),
-            hits.value(LONGEST, hits.longestNanos)),
-        List.of(),
-        List.of(),
-        inapplicable());
+            List.of(
+                sets.value(SETS, sets.stale),
+                hits.value(HITS, hits.stale),
+                hits.value(LONGEST, hits.longestNanos)),
+            List.of(),
+            List.of())
+        .withInapplicable(inapplicable());
   }
 
   private List<Metric> inapplicable() {
     if (!sawWrite) {
-      return figures();
+      return metrics();
     }
     return hits.stale == 0 ? List.of(LONGEST) : List.of();
   }

@@ -41,7 +41,7 @@ public final class StampedeMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of(PER_EXPIRY);
   }
 
@@ -81,12 +81,9 @@ public final class StampedeMeter implements MetricCollector {
     long reads = ended.stream().mapToLong(stampede -> stampede.reads).sum();
     MetricValue value =
         ended.isEmpty()
-            ? new MetricValue.Unmeasured(PER_EXPIRY, "no expired entry was refilled")
-            : new MetricValue.Exact(PER_EXPIRY, (double) reads / ended.size());
-    return new Measurements(
-        List.of(value),
-        List.of(),
-        List.of(),
-        sawExpiry || !ended.isEmpty() ? List.of() : figures());
+            ? PER_EXPIRY.unmeasured("no expired entry was refilled")
+            : PER_EXPIRY.exactly((double) reads / ended.size());
+    return new Measurements(List.of(value), List.of(), List.of())
+        .withInapplicable(sawExpiry || !ended.isEmpty() ? List.of() : metrics());
   }
 }

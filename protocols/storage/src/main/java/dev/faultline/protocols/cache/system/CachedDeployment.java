@@ -142,7 +142,7 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
   }
 
   @Override
-  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     MeasuredPeriod period = new MeasuredPeriod(warmUpNanos, durationNanos);
     String promise =
         "Reads through the cache have no consistency model: a hit returns a value that the database held, for up to "
@@ -154,7 +154,7 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
             new StampedeMeter(period),
             new StaleEntryMeter(cache.store(), period)),
         backend instanceof MetricCollector.Provider store
-            ? store.meters(warmUpNanos, durationNanos)
+            ? store.collectors(warmUpNanos, durationNanos)
             : List.of());
   }
 

@@ -146,7 +146,7 @@ public final class QuorumMeter implements LostWritesMeter {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return Stream.of(Measure.values()).map(Measure::figure).toList();
   }
 
@@ -263,14 +263,15 @@ public final class QuorumMeter implements LostWritesMeter {
                     MetricUnit.COUNT,
                     List.of(new Panel.Line("all servers", List.copyOf(pendingHints)))));
     return new Measurements(
-        Stream.of(Measure.values()).map(measure -> value(measure, end)).toList(),
-        panels,
-        notes(),
-        Stream.of(Measure.values())
-            .filter(measure -> !applies(measure))
-            .map(Measure::figure)
-            .toList(),
-        problems());
+            Stream.of(Measure.values()).map(measure -> value(measure, end)).toList(),
+            panels,
+            notes())
+        .withInapplicable(
+            Stream.of(Measure.values())
+                .filter(measure -> !applies(measure))
+                .map(Measure::figure)
+                .toList())
+        .withProblems(problems());
   }
 
   private List<Problem> problems() {
@@ -329,24 +330,22 @@ public final class QuorumMeter implements LostWritesMeter {
               : figure.ratio(
                   (long) amount(Measure.LOST_UPDATES), appends, "no append was acknowledged");
       case MOVE_TIME -> moveTime(figure, end);
-      default -> new MetricValue.Exact(figure, amount(measure));
+      default -> figure.exactly(amount(measure));
     };
   }
 
   private MetricValue moveTime(Metric figure, long end) {
     double longest = amount(Measure.MOVE_TIME);
     if (blockedChange.outlastedLoad()) {
-      return new MetricValue.Unmeasured(
-          figure, "it was stuck until the recovery phase restarted a dead server");
+      return figure.unmeasured("it was stuck until the recovery phase restarted a dead server");
     }
     if (movingSince.isPresent()) {
-      return new MetricValue.AtLeast(
-          figure,
+      return figure.atLeast(
           Math.max(longest, (double) (Math.min(end, durationNanos) - movingSince.getAsLong())),
           "a range movement had not finished when the load ended; raise duration");
     }
     return amounts.containsKey(Measure.MOVE_TIME)
-        ? new MetricValue.Exact(figure, longest)
-        : new MetricValue.Unmeasured(figure, "no server joined or left during the load");
+        ? figure.exactly(longest)
+        : figure.unmeasured("no server joined or left during the load");
   }
 }

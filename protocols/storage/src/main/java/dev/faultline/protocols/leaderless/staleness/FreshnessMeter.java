@@ -47,7 +47,7 @@ public final class FreshnessMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of(AT_ZERO, TIME_TO_FRESH);
   }
 
@@ -81,7 +81,7 @@ public final class FreshnessMeter implements MetricCollector {
     Tally first = byDelay.firstEntry().getValue();
     return first.reads() < MIN_READS_FOR_SHARE
         ? tooFewReads(AT_ZERO, first, MIN_READS_FOR_SHARE)
-        : new MetricValue.Exact(AT_ZERO, first.freshShare());
+        : AT_ZERO.exactly(first.freshShare());
   }
 
   /** Finds the time from which all delays meet the target, and notes the counts behind it. */
@@ -93,19 +93,18 @@ public final class FreshnessMeter implements MetricCollector {
       }
       if (tally.staleShare() > STALE_TARGET) {
         if (later == null) {
-          return new MetricValue.AtLeast(
-              TIME_TO_FRESH, (double) tally.delay, "freshnessProbe has no longer delay");
+          return TIME_TO_FRESH.atLeast(tally.delay, "freshnessProbe has no longer delay");
         }
         notes.add(
             "t for 99.9 % is interpolated between "
                 + tally.describe()
                 + " and "
                 + later.describe());
-        return new MetricValue.Exact(TIME_TO_FRESH, crossing(tally, later));
+        return TIME_TO_FRESH.exactly(crossing(tally, later));
       }
       later = tally;
     }
-    return new MetricValue.Exact(TIME_TO_FRESH, 0);
+    return TIME_TO_FRESH.exactly(0);
   }
 
   /** Interpolates the stale share as an exponential decay. A count of zero is taken as a half. */
@@ -134,8 +133,7 @@ public final class FreshnessMeter implements MetricCollector {
   }
 
   private static MetricValue tooFewReads(Metric figure, Tally tally, int needed) {
-    return new MetricValue.Unmeasured(
-        figure,
+    return figure.unmeasured(
         "needs "
             + MetricUnit.COUNT.format(needed)
             + " probe reads at t = "

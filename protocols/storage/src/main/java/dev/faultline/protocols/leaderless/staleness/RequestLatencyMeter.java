@@ -32,7 +32,7 @@ public final class RequestLatencyMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of(READ, WRITE);
   }
 
@@ -52,8 +52,8 @@ public final class RequestLatencyMeter implements MetricCollector {
 
   private static MetricValue p99(Metric figure, Latencies latencies) {
     return latencies.count() < MIN_REQUESTS
-        ? new MetricValue.Unmeasured(
-            figure, "needs " + MIN_REQUESTS + " successful requests, got " + latencies.count())
+        ? figure.unmeasured(
+            "needs " + MIN_REQUESTS + " successful requests, got " + latencies.count())
         : figure.percentile(99, latencies.percentile(99), latencies.count());
   }
 }

@@ -126,7 +126,7 @@ final class QuorumDeployment
   }
 
   @Override
-  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     List<MetricCollector> meters = new ArrayList<>();
     if (!config.freshnessProbe().isEmpty()) {
       meters.add(new FreshnessMeter(config.freshnessProbe(), warmUpNanos, durationNanos));

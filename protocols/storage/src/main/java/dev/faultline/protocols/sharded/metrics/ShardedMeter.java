@@ -59,7 +59,7 @@ public final class ShardedMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return Stream.of(ShardFigure.values()).map(ShardFigure::figure).toList();
   }
 
@@ -125,14 +125,12 @@ public final class ShardedMeter implements MetricCollector {
             "Scheduled change "
                 + (number + 1)
                 + ", in order of time, was skipped: it would change nothing, or names a removed server."));
-    return new Measurements(
-        values,
-        panels,
-        notes,
-        Stream.of(ShardFigure.values())
-            .filter(figure -> !applies(figure))
-            .map(ShardFigure::figure)
-            .toList());
+    return new Measurements(values, panels, notes)
+        .withInapplicable(
+            Stream.of(ShardFigure.values())
+                .filter(figure -> !applies(figure))
+                .map(ShardFigure::figure)
+                .toList());
   }
 
   /** Returns whether the run used the feature that a figure is about. */
@@ -174,10 +172,10 @@ public final class ShardedMeter implements MetricCollector {
       return figure.unmeasured(reasonIfEmpty);
     }
     return failed * 100 > latencies.count()
-        ? new MetricValue.AtLeast(
-            figure.figure(),
-            (double) latencies.percentile(99),
-            "more than 1% of the operations did not succeed")
+        ? figure
+            .figure()
+            .atLeast(
+                (double) latencies.percentile(99), "more than 1% of the operations did not succeed")
         : figure.figure().percentile(99, latencies.percentile(99), latencies.count());
   }
 

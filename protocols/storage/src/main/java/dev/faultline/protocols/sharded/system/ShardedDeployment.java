@@ -151,7 +151,7 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster clust
   }
 
   @Override
-  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(
         new ShardedMeter(cluster.config(), cluster.servers(), warmUpNanos, durationNanos));
   }

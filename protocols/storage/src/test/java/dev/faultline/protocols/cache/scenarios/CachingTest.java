@@ -7,7 +7,6 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.ObservingValidation;
 import dev.faultline.check.Violation;
 import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricValue;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.cache.CacheFact.DatabaseCalled;
@@ -44,7 +43,7 @@ class CachingTest {
   }
 
   private static double figure(RunResult result, String key) {
-    return ((MetricValue.Exact) result.measurements().value(key).orElseThrow()).amount();
+    return result.measurements().value(key).orElseThrow().amount();
   }
 
   @ParameterizedTest

@@ -18,11 +18,11 @@ class StoreSummaryTest {
     Measurements cassandra = calm("workload.mix={get: 50%, put: 50%}");
     assertThat(cassandra.value("siblingReads")).isPresent();
     assertThat(cassandra.withoutInapplicable().values())
-        .map(value -> value.figure().key())
+        .map(value -> value.metric().key())
         .contains("lostWrites")
         .doesNotContain("siblingReads", "lostUpdates", "moveTime", "repairBytes");
     assertThat(calm("system.config={mode: dynamo}").withoutInapplicable().values())
-        .map(value -> value.figure().key())
+        .map(value -> value.metric().key())
         .contains("siblingReads", "lostUpdates", "repairBytes");
   }
 
@@ -58,8 +58,8 @@ class StoreSummaryTest {
   @Test
   void aMoveThatEndsInTheRecoveryPhaseHasALowerBound() {
     assertThat(calm("faults=[{at: 1997ms, remove: {target: n1}}]").value("moveTime").orElseThrow())
-        .isInstanceOfSatisfying(
-            MetricValue.AtLeast.class, bound -> assertThat(bound.amount()).isBetween(0.0, 3e6));
+        .matches(MetricValue::isLowerBound)
+        .satisfies(bound -> assertThat(bound.knownAmount().orElseThrow()).isBetween(0.0, 3e6));
   }
 
   @Test

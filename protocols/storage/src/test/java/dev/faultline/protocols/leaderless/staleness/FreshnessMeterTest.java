@@ -31,7 +31,7 @@ class FreshnessMeterTest {
   }
 
   private static List<Double> amounts(Measurements measured) {
-    return measured.values().stream().map(value -> ((MetricValue.Exact) value).amount()).toList();
+    return measured.values().stream().map(value -> value.amount()).toList();
   }
 
   @Test
@@ -51,17 +51,19 @@ class FreshnessMeterTest {
   @Test
   void givesALowerBoundIfTheLongestDelayIsTooShort() {
     assertThat(measure(10_000, 90, 50, 11).values().getLast())
-        .isInstanceOfSatisfying(
-            MetricValue.AtLeast.class, bound -> assertThat(bound.amount()).isEqualTo(200));
+        .matches(MetricValue::isLowerBound)
+        .satisfies(bound -> assertThat(bound.knownAmount().orElseThrow()).isEqualTo(200));
   }
 
   @Test
   void measuresEachFigureOnlyWithEnoughReads() {
     Measurements few = measure(999, 0, 0, 0);
-    assertThat(few.values()).hasOnlyElementsOfType(MetricValue.Unmeasured.class);
+    assertThat(few.values()).allMatch(value -> !value.isMeasured());
     assertThat(few.panels()).isEmpty();
     assertThat(measure(9_000, 0, 0, 0).values())
-        .hasExactlyElementsOfTypes(MetricValue.Exact.class, MetricValue.Unmeasured.class);
+        .satisfiesExactly(
+            first -> assertThat(first.isExact()).isTrue(),
+            second -> assertThat(second.isMeasured()).isFalse());
   }
 
   @Test

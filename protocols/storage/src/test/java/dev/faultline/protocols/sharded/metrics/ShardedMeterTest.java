@@ -80,11 +80,11 @@ class ShardedMeterTest {
   @Test
   void summariesShowTheFiguresOfMovesOnlyIfOneStarted() {
     assertThat(meter.measure(2_000).withoutInapplicable().values())
-        .map(value -> value.figure().key())
+        .map(value -> value.metric().key())
         .containsExactly("loadSkew");
     commit(100, new MoveStarted(1, SHARD, SERVERS));
     assertThat(meter.measure(2_000).withoutInapplicable().values())
-        .map(value -> value.figure().key())
+        .map(value -> value.metric().key())
         .contains("moves", "moveTime", "redirects")
         .doesNotContain("splits");
   }

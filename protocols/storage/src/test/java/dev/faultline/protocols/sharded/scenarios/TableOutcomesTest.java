@@ -71,8 +71,7 @@ class TableOutcomesTest {
             "duration=3s",
             CONFIG + "moves.throttle=1GB/s",
             "network.nodeBandwidth=400Mbit/s");
-    assertThat(result.measurements().value("moveTime"))
-        .containsInstanceOf(MetricValue.AtLeast.class);
+    assertThat(result.measurements().value("moveTime")).get().matches(MetricValue::isLowerBound);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.sharded.scenarios;
 
-import dev.faultline.figures.MetricValue;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
@@ -24,6 +23,6 @@ final class TableRuns {
   }
 
   static double figure(RunResult result, String key) {
-    return ((MetricValue.Exact) result.measurements().value(key).orElseThrow()).amount();
+    return result.measurements().value(key).orElseThrow().amount();
   }
 }

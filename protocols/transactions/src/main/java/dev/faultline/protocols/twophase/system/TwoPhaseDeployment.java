@@ -116,7 +116,7 @@ record TwoPhaseDeployment(
   }
 
   @Override
-  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return workflow
         .map(own ->
             List.of(

@@ -63,7 +63,7 @@ final class WorkflowMeter implements MetricCollector {
   }
 
   @Override
-  public List<Metric> figures() {
+  public List<Metric> metrics() {
     return List.of(HalfDoneMeter.HALF_DONE, RETRIES, LOCK_WAITS, MEAN_LOCK_TIME, LONGEST_LOCK_TIME);
   }
 
