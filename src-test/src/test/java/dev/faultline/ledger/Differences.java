@@ -7,7 +7,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.ledger.ImpactReference.Impact;
 import dev.faultline.ledger.Reference.Op;
 import dev.faultline.ledger.Reference.Span;
-import dev.faultline.service.LongRunningService;
+import dev.faultline.service.DefaultTimeout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -65,8 +65,8 @@ final class Differences {
     differences.classes();
     differences.availability();
     differences.latency();
-    if (Run.PROTOCOLS.service(run.completed().scenario()).orElseThrow()
-        instanceof LongRunningService) {
+    if (DefaultTimeout.isLongRunning(
+        Run.PROTOCOLS.service(run.completed().scenario()).orElseThrow())) {
       differences.noOutages();
       return differences.found;
     }

@@ -20,6 +20,7 @@ import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunRequirements;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 
 /** The servers and clients of one configuration. */
 record ProgramDeployment(ProcessSpecs specs, ClassLoader loader, List<Service> services)
-    implements Deployment<Segment>, ProgramSystem {
+    implements Deployment<Segment>, ProgramSystem, RunRequirements {
 
   @Override
   public ProgramNode node(Context<Segment> context) {
@@ -96,6 +97,16 @@ record ProgramDeployment(ProcessSpecs specs, ClassLoader loader, List<Service> s
   @Override
   public List<Misfit> misfits(RunSettings run) {
     return ConfigWarnings.of(specs.config(), run);
+  }
+
+  @Override
+  public boolean needsTcp() {
+    return true;
+  }
+
+  @Override
+  public boolean needsProbesLikeLoad() {
+    return true;
   }
 
   @Override

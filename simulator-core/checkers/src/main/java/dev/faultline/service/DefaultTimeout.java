@@ -2,8 +2,10 @@ package dev.faultline.service;
 
 import dev.faultline.values.Semantics;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /** A {@link Service} for which the usual timeout of an operation is too short. */
+@API(status = API.Status.STABLE)
 public interface DefaultTimeout {
   Duration USUAL = Duration.ofSeconds(1);
 
@@ -13,6 +15,19 @@ public interface DefaultTimeout {
   /** Returns the first version that has this default; earlier ones have the usual timeout. */
   default Semantics defaultTimeoutSince() {
     return Semantics.V1;
+  }
+
+  /**
+   * Returns whether operations take much longer than a request. A time without a success then says
+   * nothing about the system's health, so its runs have no outages and no recovery times.
+   */
+  default boolean isLongRunning() {
+    return false;
+  }
+
+  /** Returns {@link #isLongRunning()} for any service. */
+  static boolean isLongRunning(Service service) {
+    return service instanceof DefaultTimeout slow && slow.isLongRunning();
   }
 
   /** Returns the default of {@code workload.timeout} for any service. */

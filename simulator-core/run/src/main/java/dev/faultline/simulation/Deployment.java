@@ -23,7 +23,7 @@ import org.apiguardian.api.API;
  * every call creates fresh objects.
  *
  * <p>This interface is frozen and gets no more methods. A further capability is an optional
- * interface that a deployment also implements, as {@link Extensible} is for a {@link Protocol}.
+ * interface that a deployment also implements, and that {@link #capability} finds.
  *
  * @param <M> the messages of the protocol
  */
@@ -156,5 +156,14 @@ public interface Deployment<M> {
    */
   default Recovery recovery(Semantics semantics) {
     return recovery();
+  }
+
+  /**
+   * Returns the system's implementation of an optional interface, such as {@link ByzantineFaults}.
+   * Use it instead of {@code instanceof}, which does not see through a {@link
+   * ForwardingDeployment}.
+   */
+  default <T> Optional<T> capability(Class<T> type) {
+    return type.isInstance(this) ? Optional.of(type.cast(this)) : Optional.empty();
   }
 }

@@ -17,9 +17,10 @@ public record GuaranteedModels(List<ConsistencyModel> declared) {
 
   /** Reads the {@link ConsistencyGuarantees}, or else {@link Deployment#isLinearizable}. */
   public static GuaranteedModels of(Deployment<?> deployment, String service) {
-    return deployment instanceof ConsistencyGuarantees system
-        ? new GuaranteedModels(system.guarantees(service))
-        : linearizableIf(deployment.isLinearizable(service));
+    return deployment
+        .capability(ConsistencyGuarantees.class)
+        .map(system -> new GuaranteedModels(system.guarantees(service)))
+        .orElseGet(() -> linearizableIf(deployment.isLinearizable(service)));
   }
 
   /** Returns the guarantees of a system that is either linearizable or promises nothing. */

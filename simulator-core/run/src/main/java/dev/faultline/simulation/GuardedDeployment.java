@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * fallback is used and the run reports the violation, so a scenario can always be loaded, generated
  * and recorded.
  */
-public final class GuardedDeployment<M> implements Deployment<M>, ConsistencyGuarantees {
+public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
   static final FaultBudget FALLBACK_BUDGET = FaultBudget.majority(1);
 
   static final Recovery FALLBACK_RECOVERY =
@@ -124,30 +123,29 @@ public final class GuardedDeployment<M> implements Deployment<M>, ConsistencyGua
 
   /** Returns the class of the unwrapped system; with an upgrade, that of the first version. */
   public static Class<?> typeOf(Deployment<?> deployment) {
-    return unwrapped(deployment).getClass();
-  }
-
-  /** Returns the system without its guard; with an upgrade, the first version. */
-  static Deployment<?> unwrapped(Deployment<?> deployment) {
     Deployment<?> first = initial(deployment);
-    return first instanceof GuardedDeployment<?> guarded ? guarded.system : first;
+    return (first instanceof GuardedDeployment<?> guarded ? guarded.system : first).getClass();
   }
 
-  /** Returns the system behind all wrappers, if it implements an optional interface. */
-  static <T> Optional<T> as(Class<T> type, Deployment<?> deployment) {
-    Deployment<?> system = unwrapped(deployment);
-    // A protocol that delegates to a guarded one, as in a score, is guarded twice.
-    while (system instanceof GuardedDeployment<?>) {
-      system = unwrapped(system);
-    }
-    return Optional.of(system).filter(type::isInstance).map(type::cast);
-  }
-
-  /** Calls a method of an optional interface, under the system's guard if it has one. */
-  static <T> T call(Deployment<?> deployment, String method, Supplier<T> invocation, T fallback) {
-    return initial(deployment) instanceof GuardedDeployment<?> guarded
-        ? guarded.violations.call(guarded.system, method, invocation, fallback)
-        : invocation.get();
+  /**
+   * Calls a method of an optional interface, under the system's guard if it has one.
+   *
+   * @param fallback the result if the system lacks the interface, or the call fails
+   */
+  static <C, T> T call(
+      Deployment<?> deployment,
+      Class<C> type,
+      String method,
+      Function<C, T> invocation,
+      T fallback) {
+    return deployment
+        .capability(type)
+        .map(capability ->
+            initial(deployment) instanceof GuardedDeployment<?> guarded
+                ? guarded.violations.call(
+                    capability, method, () -> invocation.apply(capability), fallback)
+                : invocation.apply(capability))
+        .orElse(fallback);
   }
 
   /** Returns a service that the system offers, which may be the user's own. */
@@ -161,9 +159,12 @@ public final class GuardedDeployment<M> implements Deployment<M>, ConsistencyGua
 
   /** Adapts a service to a system, if that is a {@link ServiceConfigurer}. */
   public static Service configured(Service service, Deployment<?> deployment) {
-    return as(ServiceConfigurer.class, deployment)
-        .map(system -> system.configure(service))
-        .orElse(service);
+    return call(
+        deployment,
+        ServiceConfigurer.class,
+        "configure",
+        system -> system.configure(service),
+        service);
   }
 
   /** Returns a class whose class loader also provides the system's services. */
@@ -179,6 +180,20 @@ public final class GuardedDeployment<M> implements Deployment<M>, ConsistencyGua
    */
   static boolean multiplexes(Deployment<?> deployment) {
     return !(initial(deployment) instanceof GuardedDeployment<?> guarded) || guarded.multiplexes;
+  }
+
+  @Override
+  public Deployment<M> delegate() {
+    return system;
+  }
+
+  @Override
+  public <T> Optional<T> capability(Class<T> type) {
+    return type.isInstance(this) ? Optional.of(type.cast(this)) : capabilityOfSystem(type);
+  }
+
+  private <T> Optional<T> capabilityOfSystem(Class<T> type) {
+    return violations.call(system, "capability", () -> system.capability(type), Optional.empty());
   }
 
   // These two run inside handlers, which report their exceptions.
@@ -217,9 +232,10 @@ public final class GuardedDeployment<M> implements Deployment<M>, ConsistencyGua
 
   @Override
   public List<ConsistencyModel> guarantees(String service) {
-    if (system instanceof ConsistencyGuarantees declared) {
+    Optional<ConsistencyGuarantees> declared = capabilityOfSystem(ConsistencyGuarantees.class);
+    if (declared.isPresent()) {
       return violations.call(
-          system, "guarantees", () -> copy(declared.guarantees(service)), List.of());
+          system, "guarantees", () -> copy(declared.get().guarantees(service)), List.of());
     }
     boolean isLinearizable =
         violations.call(system, "isLinearizable", () -> system.isLinearizable(service), true);

@@ -9,7 +9,7 @@ import java.util.Optional;
 public interface LayeredDeployment {
   /** Returns the system behind all wrappers, if it has a layer. */
   static Optional<LayeredDeployment> of(Deployment<?> deployment) {
-    return GuardedDeployment.as(LayeredDeployment.class, deployment);
+    return deployment.capability(LayeredDeployment.class);
   }
 
   /** Creates the checks of the system behind the layer; none without a layer or a service. */

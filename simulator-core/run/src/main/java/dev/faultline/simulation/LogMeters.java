@@ -8,12 +8,13 @@ public final class LogMeters {
   private LogMeters() {}
 
   public static boolean isPartitionedLog(Deployment<?> system) {
-    return GuardedDeployment.as(LogMeter.Provider.class, system).isPresent();
+    return system.capability(LogMeter.Provider.class).isPresent();
   }
 
   /** Returns a new meter; empty if the system is no partitioned log. */
   public static Optional<LogMeter> of(Deployment<?> system, long warmUpNanos, long durationNanos) {
-    return GuardedDeployment.as(LogMeter.Provider.class, system)
+    return system
+        .capability(LogMeter.Provider.class)
         .map(provider -> provider.logMeter(warmUpNanos, durationNanos));
   }
 }

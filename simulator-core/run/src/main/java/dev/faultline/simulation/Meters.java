@@ -15,7 +15,7 @@ public final class Meters {
   private Meters() {}
 
   public static boolean isMetered(Deployment<?> system) {
-    return GuardedDeployment.as(MetricCollector.Provider.class, system).isPresent();
+    return system.capability(MetricCollector.Provider.class).isPresent();
   }
 
   /**
@@ -36,11 +36,11 @@ public final class Meters {
       List<Validation> gates) {
     Stream<MetricCollector> always =
         Stream.concat(
-                GuardedDeployment.as(MetricCollector.Provider.class, system).stream(),
+                system.capability(MetricCollector.Provider.class).stream(),
                 sections.all(MetricCollector.Provider.class).stream())
             .flatMap(provider -> provider.collectors(warmUpNanos, durationNanos).stream());
     Stream<MetricCollector> onDemand =
-        GuardedDeployment.as(LostWritesMeter.OnDemand.class, system).stream()
+        system.capability(LostWritesMeter.OnDemand.class).stream()
             .filter(provider -> gates.stream().anyMatch(WritesLost.class::isInstance))
             .map(LostWritesMeter.OnDemand::lostWritesMeter);
     List<MetricCollector> meters = Stream.concat(always, onDemand).toList();

@@ -29,7 +29,7 @@ public record Orchestration(
 
   /** Returns the orchestration of a system; empty if it runs no containers. */
   public static Optional<Orchestration> of(Deployment<?> deployment) {
-    return GuardedDeployment.as(Provider.class, deployment).map(Provider::orchestration);
+    return deployment.capability(Provider.class).map(Provider::orchestration);
   }
 
   /** Returns the names of the container groups. */

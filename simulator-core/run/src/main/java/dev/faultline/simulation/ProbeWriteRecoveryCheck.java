@@ -4,7 +4,7 @@ import dev.faultline.check.Standstill;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessage;
-import dev.faultline.service.LongRunningService;
+import dev.faultline.service.DefaultTimeout;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
@@ -143,8 +143,8 @@ final class ProbeWriteRecoveryCheck {
 
   private boolean hasLongOperations() {
     String service = simulation.settings().workload().orElseThrow().service();
-    return GuardedDeployment.service(service, simulation.deployment())
-        instanceof LongRunningService;
+    return DefaultTimeout.isLongRunning(
+        GuardedDeployment.service(service, simulation.deployment()));
   }
 
   /**

@@ -19,7 +19,7 @@ public interface ProgramSystem {
 
   /** Returns the system behind all wrappers, if it runs programs. */
   static Optional<ProgramSystem> of(Deployment<?> deployment) {
-    return GuardedDeployment.as(ProgramSystem.class, deployment);
+    return deployment.capability(ProgramSystem.class);
   }
 
   /** Returns the names of the facts that can trigger faults. */

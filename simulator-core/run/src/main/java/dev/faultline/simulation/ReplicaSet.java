@@ -2,12 +2,14 @@ package dev.faultline.simulation;
 
 import dev.faultline.values.NodeId;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The servers that replicate one part of a system's state.
  *
  * @param tolerated how many of them may be stopped at once while that part stays available
  */
+@API(status = API.Status.STABLE)
 public record ReplicaSet(List<NodeId> servers, int tolerated) {
   /** A deployment that survives more stopped servers than its budget if they share few replicas. */
   public interface Provider {
@@ -21,8 +23,7 @@ public record ReplicaSet(List<NodeId> servers, int tolerated) {
 
   /** Returns the replica sets of a system; empty if it declares none. */
   public static List<ReplicaSet> of(Deployment<?> system) {
-    return GuardedDeployment.as(Provider.class, system)
-        .map(Provider::replicaSets)
-        .orElse(List.of());
+    return GuardedDeployment.call(
+        system, Provider.class, "replicaSets", Provider::replicaSets, List.of());
   }
 }

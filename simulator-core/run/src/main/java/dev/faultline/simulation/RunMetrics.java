@@ -22,7 +22,7 @@ import dev.faultline.metrics.Windows;
 import dev.faultline.network.Network;
 import dev.faultline.node.World;
 import dev.faultline.partitioned.LogMeter;
-import dev.faultline.service.LongRunningService;
+import dev.faultline.service.DefaultTimeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
@@ -86,7 +86,7 @@ final class RunMetrics {
     long timeout = settings.workload().map(load -> load.timeout().toNanos()).orElse(0L);
     this.totals = new OperationStatsAccumulator(period, faults.times(), timeout, closedLoops > 0);
     if (service.isPresent()
-        && GuardedDeployment.service(service.get(), system) instanceof LongRunningService) {
+        && DefaultTimeout.isLongRunning(GuardedDeployment.service(service.get(), system))) {
       totals.ignoreOutages();
     }
     this.stats =

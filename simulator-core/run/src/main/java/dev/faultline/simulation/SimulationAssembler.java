@@ -7,6 +7,7 @@ import dev.faultline.check.FactObserver;
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.ObservingValidation;
 import dev.faultline.check.Violation;
+import dev.faultline.disk.Disk;
 import dev.faultline.engine.Engine;
 import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultInjector;
@@ -14,7 +15,6 @@ import dev.faultline.fault.RuleExpander;
 import dev.faultline.fault.Traitors;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.metrics.CallGraphMeter;
-import dev.faultline.network.FifoLinks;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.Network;
 import dev.faultline.network.NetworkSettings;
@@ -33,7 +33,6 @@ import dev.faultline.random.Ordinals;
 import dev.faultline.service.Service;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
-import dev.faultline.trace.HandlerStarted;
 import dev.faultline.trace.Level;
 import dev.faultline.trace.LogLine;
 import dev.faultline.trace.LogMark;
@@ -49,6 +48,7 @@ import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.SessionPool;
 import dev.faultline.workload.Workload;
 import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -108,6 +108,7 @@ final class SimulationAssembler {
     this.pooled =
         settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent()
             && !GuardedDeployment.multiplexes(deployment);
+    RequiredFeatures needs = RequiredFeatures.of(deployment);
     this.contract = new ContractChecker(deployment);
     this.recorder =
         new Recorder(
@@ -117,17 +118,13 @@ final class SimulationAssembler {
             new FactRouter(),
             options.tape().orElse(null));
     recorder.watch(invariantRunner.watched(), node -> cluster.get(node).disk().unsynced());
-    recorder.reportHandlers(
-        GuardedDeployment.as(HandlerStarted.Subscriber.class, deployment).isPresent());
+    recorder.reportHandlers(needs.handlerFacts());
     Choices choices =
         options
             .choices()
             .orElseGet(() -> settings.chance().choices(settings.seed(), settings.duration()));
     Ordinals ordinals = new Ordinals();
-    NetworkSettings links =
-        GuardedDeployment.as(FifoLinks.class, deployment)
-            .map(system -> system.applyTo(settings.network()))
-            .orElse(settings.network());
+    NetworkSettings links = needs.fifo() ? settings.network().withFifoLinks() : settings.network();
     this.network = new Network(engine, recorder, choices, ordinals, links, settings.placement());
     World world =
         new World(
@@ -167,7 +164,7 @@ final class SimulationAssembler {
     addAdministrator(deployment, world);
     orchestration.ifPresent(system -> addInfrastructure(deployment, system, world));
     this.workload = settings.workload().map(load -> addClients(load, world)).orElse(null);
-    if (workload != null && ProgramSystem.of(deployment).isPresent()) {
+    if (workload != null && needs.probesLikeLoad()) {
       workload.probeLikeLoad();
     }
     requireKnown(settings.network().classes());
@@ -329,8 +326,9 @@ final class SimulationAssembler {
       if (member) {
         machine.format(disk -> system.format(id, disk));
       } else {
-        GuardedDeployment.as(SpareFormatter.class, system)
-            .ifPresent(formatter -> machine.format(formatter::formatSpare));
+        system
+            .capability(SpareFormatter.class)
+            .ifPresent(formatter -> machine.format(this::formatSpare));
       }
       cluster.addServer(machine, member);
       onSetUpStep.run();
@@ -340,28 +338,39 @@ final class SimulationAssembler {
             cluster.addGroup(name, servers, servers.size() - system.budget(name).stopped()));
   }
 
+  private void formatSpare(Disk disk) {
+    GuardedDeployment.call(
+        deployment,
+        SpareFormatter.class,
+        "formatSpare",
+        formatter -> ContractViolations.ofVoid(() -> formatter.formatSpare(disk)).get(),
+        false);
+  }
+
   private void declareStandaloneServers() {
     List<NodeId> servers = settings.servers();
     cluster.declareStandalone(
         servers.size() == 1
             ? servers
-            : GuardedDeployment.as(StandaloneServers.class, deployment)
-                .map(system ->
-                    GuardedDeployment.call(
-                        deployment,
-                        "standaloneServers",
-                        system::standaloneServers,
-                        List.<NodeId>of()))
-                .orElse(List.of()));
+            : GuardedDeployment.call(
+                deployment,
+                StandaloneServers.class,
+                "standaloneServers",
+                StandaloneServers::standaloneServers,
+                List.of()));
   }
 
   private void declareNominalServiceTimes() {
-    GuardedDeployment.as(NominalServiceTime.class, deployment)
-        .ifPresent(system ->
-            cluster
-                .servers()
-                .forEach(server ->
-                    server.assumeServiceTime(system.nominalServiceTime(server.id()).toNanos())));
+    for (Machine<?> server : cluster.servers()) {
+      Duration time =
+          GuardedDeployment.call(
+              deployment,
+              NominalServiceTime.class,
+              "nominalServiceTime",
+              system -> system.nominalServiceTime(server.id()),
+              Duration.ZERO);
+      server.assumeServiceTime(time.toNanos());
+    }
   }
 
   @SuppressWarnings("unchecked") // One protocol deployed twice has the same messages.

@@ -12,15 +12,24 @@ import java.util.stream.Stream;
 public record TraitorSupport(int tolerated, SequencedMap<String, Forgery<?>> forgeries) {
   /** Returns the declaration of a system; empty if it does not support traitors. */
   public static Optional<TraitorSupport> of(Deployment<?> deployment) {
-    return GuardedDeployment.as(ByzantineFaults.class, deployment)
-        .map(system -> of(deployment, system));
-  }
-
-  private static TraitorSupport of(Deployment<?> deployment, ByzantineFaults<?> system) {
-    return new TraitorSupport(
-        GuardedDeployment.call(deployment, "toleratedTraitors", system::toleratedTraitors, 0),
+    if (deployment.capability(ByzantineFaults.class).isEmpty()) {
+      return Optional.empty();
+    }
+    int tolerated =
         GuardedDeployment.call(
-            deployment, "forgeries", () -> checkedForgeries(system), new LinkedHashMap<>()));
+            deployment,
+            ByzantineFaults.class,
+            "toleratedTraitors",
+            system -> system.toleratedTraitors(),
+            0);
+    SequencedMap<String, Forgery<?>> forgeries =
+        GuardedDeployment.call(
+            deployment,
+            ByzantineFaults.class,
+            "forgeries",
+            TraitorSupport::checkedForgeries,
+            new LinkedHashMap<>());
+    return Optional.of(new TraitorSupport(tolerated, forgeries));
   }
 
   private static SequencedMap<String, Forgery<?>> checkedForgeries(ByzantineFaults<?> system) {

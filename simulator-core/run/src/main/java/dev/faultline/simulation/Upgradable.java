@@ -4,18 +4,11 @@ import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.LostWrites;
 import dev.faultline.check.Sometimes;
-import dev.faultline.disk.Disk;
-import dev.faultline.node.Context;
-import dev.faultline.node.Node;
-import dev.faultline.order.Administrator;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeNames;
 import dev.faultline.values.Semantics;
-import dev.faultline.workload.Client;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -30,7 +23,7 @@ import java.util.stream.Stream;
  * @param after what a server runs once it was upgraded
  */
 public record Upgradable<M>(Deployment<M> before, Deployment<M> after)
-    implements Deployment<M>, ConsistencyGuarantees {
+    implements ForwardingDeployment<M> {
   /** Combines two versions of one protocol, which must use the same message type. */
   @SuppressWarnings("unchecked")
   public static <M> Upgradable<M> of(Deployment<M> before, Deployment<?> after) {
@@ -38,23 +31,8 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after)
   }
 
   @Override
-  public Node<M> node(Context<M> context) {
-    return before.node(context);
-  }
-
-  @Override
-  public void format(NodeId server, Disk disk) {
-    before.format(server, disk);
-  }
-
-  @Override
-  public Optional<Function<Context<M>, Administrator<M>>> administrator() {
-    return before.administrator();
-  }
-
-  @Override
-  public Client<M, ?, ?> client(String service, Context<M> context) {
-    return before.client(service, context);
+  public Deployment<M> delegate() {
+    return before;
   }
 
   @Override
@@ -72,11 +50,6 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after)
   @Override
   public boolean spreadsWork() {
     return before.spreadsWork() && after.spreadsWork();
-  }
-
-  @Override
-  public int mostClients() {
-    return before.mostClients();
   }
 
   @Override
@@ -115,16 +88,6 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after)
     return Stream.concat(first.stream(), second.stream())
         .filter(each -> seen.add(key.apply(each)))
         .toList();
-  }
-
-  @Override
-  public SequencedMap<String, List<NodeId>> groups() {
-    return before.groups();
-  }
-
-  @Override
-  public NodeNames names() {
-    return before.names();
   }
 
   @Override

@@ -29,10 +29,8 @@ class FrozenApiTest {
   @Test
   void deploymentGetsNoMoreMethods() {
     assertThat(Arrays.stream(Deployment.class.getDeclaredMethods()).filter(m -> !m.isSynthetic()))
-        .as(
-            "Deployment is frozen: declare an optional interface, as Extensible is for Protocol,"
-                + " and make GuardedDeployment and Upgradable pass it on")
-        .hasSize(20);
+        .as("Deployment is frozen: declare an optional interface, and find it with capability")
+        .hasSize(21);
   }
 
   @Test

@@ -13,7 +13,7 @@ class GuardedProtocolTest {
   void nothingThatAProtocolOrASystemSaysIsKeptBack() {
     assertThat(signatures(GuardedProtocol.class)).containsAll(signatures(Protocol.class));
     assertThat(signatures(GuardedDeployment.class)).containsAll(signatures(Deployment.class));
-    assertThat(signatures(Upgradable.class)).containsAll(signatures(Deployment.class));
+    assertThat(signatures(ForwardingDeployment.class)).containsAll(signatures(Deployment.class));
   }
 
   private static List<String> signatures(Class<?> type) {

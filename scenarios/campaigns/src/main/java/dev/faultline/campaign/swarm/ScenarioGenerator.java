@@ -23,7 +23,7 @@ import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.scenario.form.Roster;
-import dev.faultline.service.LongRunningService;
+import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
@@ -147,7 +147,7 @@ public final class ScenarioGenerator {
     return DefaultFuzzRanges.of(config)
         .withHighContention(hasHighContention())
         .withLongOperations(
-            service().filter(LongRunningService.class::isInstance).isPresent()
+            service().filter(each -> DefaultTimeout.isLongRunning(each)).isPresent()
                 || (config instanceof RandomizableConfig generated
                     && generated.hasLongOperations()));
   }

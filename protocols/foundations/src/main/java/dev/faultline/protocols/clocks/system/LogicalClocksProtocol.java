@@ -30,9 +30,9 @@ import dev.faultline.random.Distribution;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunRequirements;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
-import dev.faultline.trace.HandlerStarted;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import dev.faultline.workload.Client;
@@ -143,9 +143,12 @@ public final class LogicalClocksProtocol extends DeclaredProtocol<ClocksConfig> 
 
   private record Cluster(
       DeploymentSpec<ClockMessage> spec, List<NodeId> servers, ClocksConfig config)
-      implements DeclaredDeployment<ClockMessage>,
-          MetricCollector.Provider,
-          HandlerStarted.Subscriber {
+      implements DeclaredDeployment<ClockMessage>, MetricCollector.Provider, RunRequirements {
+    @Override
+    public boolean needsHandlerFacts() {
+      return true;
+    }
+
     @Override
     public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
       return List.of(

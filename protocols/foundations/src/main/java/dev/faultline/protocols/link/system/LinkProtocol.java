@@ -4,7 +4,6 @@ import static dev.faultline.simulation.InactiveSetting.unless;
 
 import dev.faultline.fault.Effect;
 import dev.faultline.figures.MetricCollector;
-import dev.faultline.network.FifoLinks;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.kit.DeclaredDeployment;
@@ -34,6 +33,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunRequirements;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.simulation.Timeout;
@@ -51,7 +51,7 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
   private static final String NAME = "link";
 
   private record Links(DeploymentSpec<LinkMessage> spec, LinkConfig config, LinkRules rules)
-      implements DeclaredDeployment<LinkMessage>, MetricCollector.Provider, FifoLinks {
+      implements DeclaredDeployment<LinkMessage>, MetricCollector.Provider, RunRequirements {
     @Override
     public boolean needsFifo() {
       return config.ordered();

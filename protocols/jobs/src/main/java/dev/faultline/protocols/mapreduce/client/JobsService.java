@@ -1,7 +1,7 @@
 package dev.faultline.protocols.mapreduce.client;
 
 import dev.faultline.check.Model;
-import dev.faultline.service.LongRunningService;
+import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
 import dev.faultline.values.About;
 import dev.faultline.values.Share;
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The service {@code jobs}. */
-public final class JobsService implements Service, LongRunningService {
+public final class JobsService implements Service, DefaultTimeout {
   public static final String NAME = "jobs";
 
   @About("Submits the system's job, waits until it ends, and lists its output.")
@@ -40,6 +40,11 @@ public final class JobsService implements Service, LongRunningService {
   @Override
   public Optional<Model<?, ?, ?>> model() {
     return Optional.empty();
+  }
+
+  @Override
+  public boolean isLongRunning() {
+    return true;
   }
 
   @Override

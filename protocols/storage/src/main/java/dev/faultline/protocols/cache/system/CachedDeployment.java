@@ -2,7 +2,6 @@ package dev.faultline.protocols.cache.system;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.LostWrites;
 import dev.faultline.check.Sometimes;
 import dev.faultline.check.Validation;
 import dev.faultline.disk.Disk;
@@ -23,20 +22,19 @@ import dev.faultline.protocols.cache.metrics.StaleEntryMeter;
 import dev.faultline.protocols.cache.metrics.StampedeMeter;
 import dev.faultline.service.ConsistencyChecks;
 import dev.faultline.service.Service;
-import dev.faultline.service.ServiceConfigurer;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.ForwardingDeployment;
 import dev.faultline.simulation.GuaranteedModels;
 import dev.faultline.simulation.LayeredDeployment;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
-import dev.faultline.simulation.SpareFormatter;
 import dev.faultline.simulation.StandaloneServers;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeNames;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -51,13 +49,16 @@ import java.util.stream.Stream;
  * messages of both, which therefore need no common type.
  */
 record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, CacheSetup cache)
-    implements Deployment<Object>,
+    implements ForwardingDeployment<Object>,
         LayeredDeployment,
         MetricCollector.Provider,
-        ServiceConfigurer,
-        SpareFormatter,
         StandaloneServers {
   private static final String DATABASE = "database";
+
+  @Override
+  public Deployment<Object> delegate() {
+    return backend;
+  }
 
   private boolean isCache(NodeId server) {
     return cache.nodes().contains(server);
@@ -91,13 +92,6 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
   }
 
   @Override
-  public void formatSpare(Disk disk) {
-    if (backend instanceof SpareFormatter store) {
-      store.formatSpare(disk);
-    }
-  }
-
-  @Override
   public Optional<Function<Context<Object>, Administrator<Object>>> administrator() {
     return backend
         .administrator()
@@ -109,15 +103,15 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
     return CacheMessage.class;
   }
 
-  @Override
-  public Service configure(Service service) {
-    return backend instanceof ServiceConfigurer store ? store.configure(service) : service;
-  }
-
   /** Any invalidation can be lost, so no configuration guarantees a consistency model. */
   @Override
   public boolean isLinearizable(String service) {
     return false;
+  }
+
+  @Override
+  public List<ConsistencyModel> guarantees(String service) {
+    return List.of();
   }
 
   /** Leaves out {@code eventual}, whose final reads the cache would answer. */
@@ -153,9 +147,10 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
             new DatabaseLoadMeter(cache.store(), period, List.of(promise)),
             new StampedeMeter(period),
             new StaleEntryMeter(cache.store(), period)),
-        backend instanceof MetricCollector.Provider store
-            ? store.collectors(warmUpNanos, durationNanos)
-            : List.of());
+        backend
+            .capability(MetricCollector.Provider.class)
+            .map(store -> store.collectors(warmUpNanos, durationNanos))
+            .orElse(List.of()));
   }
 
   @Override
@@ -204,10 +199,19 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
                 "every read goes to the database")));
   }
 
-  /** Cache nodes count among the servers that are up, and must not stand in for the store's. */
   @Override
   public Recovery recovery() {
-    Recovery store = backend.recovery().delayedBy(cache.config().timeout());
+    return withCache(backend.recovery());
+  }
+
+  @Override
+  public Recovery recovery(Semantics semantics) {
+    return withCache(backend.recovery(semantics));
+  }
+
+  /** Cache nodes count among the servers that are up, and must not stand in for the store's. */
+  private Recovery withCache(Recovery ofBackend) {
+    Recovery store = ofBackend.delayedBy(cache.config().timeout());
     return store.orLater(
         new Recovery(store.latency(), Duration.ZERO, store.core() + cache.nodes().size()));
   }
@@ -222,30 +226,10 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
     return concat(backend.misfits(run), new CacheWarnings(cache.config(), run).misfits());
   }
 
-  @Override
-  public boolean spreadsWork() {
-    return backend.spreadsWork();
-  }
-
-  @Override
-  public int mostClients() {
-    return backend.mostClients();
-  }
-
   /** Clients suspect a cache node that does not answer. */
   @Override
   public boolean detectsFailures() {
     return true;
-  }
-
-  @Override
-  public Optional<LostWrites> lostWrites() {
-    return backend.lostWrites();
-  }
-
-  @Override
-  public NodeNames names() {
-    return backend.names();
   }
 
   private static <T> List<T> concat(List<T> first, List<T> second) {

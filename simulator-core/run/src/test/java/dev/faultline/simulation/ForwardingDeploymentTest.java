@@ -1,0 +1,152 @@
+package dev.faultline.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.check.ConsistencyModel;
+import dev.faultline.check.Violation;
+import dev.faultline.node.ThreadGuard;
+import java.lang.reflect.Array;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class ForwardingDeploymentTest {
+  private record Wrapper(Deployment<Object> delegate) implements ForwardingDeployment<Object> {}
+
+  private record Weakening(Deployment<Object> delegate) implements ForwardingDeployment<Object> {
+    @Override
+    public boolean isLinearizable(String service) {
+      return false;
+    }
+  }
+
+  private record Ordered(Deployment<Object> delegate)
+      implements ForwardingDeployment<Object>, RunRequirements {
+    @Override
+    public boolean needsFifo() {
+      return true;
+    }
+  }
+
+  @Test
+  void everyMethodReachesTheDelegate() throws ReflectiveOperationException {
+    List<Method> called = new ArrayList<>();
+    Wrapper wrapper =
+        new Wrapper(
+            deployment((proxy, method, arguments) -> {
+              called.add(method);
+              return method.getReturnType() == Optional.class
+                  ? Optional.empty()
+                  : zero(method.getReturnType());
+            }));
+
+    for (Method method : Deployment.class.getMethods()) {
+      called.clear();
+      method.invoke(
+          wrapper,
+          Stream.of(method.getParameterTypes())
+              .map(type -> type == Class.class ? Runnable.class : null)
+              .toArray());
+
+      assertThat(called).contains(method);
+    }
+  }
+
+  @Test
+  void aCapabilityIsFoundBehindEveryWrapper() {
+    Deployment<Object> system = withDefaults(SpareFormatter.class);
+    Deployment<Object> wrapped = Upgradable.of(guarded(new Wrapper(system)), withDefaults());
+
+    assertThat(wrapped.capability(SpareFormatter.class).filter(found -> found == system))
+        .isPresent();
+    assertThat(wrapped.capability(ByzantineFaults.class)).isEmpty();
+  }
+
+  @Test
+  void aCapabilityOfTheWrapperTakesPrecedence() {
+    Deployment<Object> system = withDefaults(RunRequirements.class);
+
+    assertThat(RequiredFeatures.of(new Wrapper(system)).fifo()).isFalse();
+    assertThat(RequiredFeatures.of(new Ordered(system)).fifo()).isTrue();
+  }
+
+  @Test
+  void weakGuaranteesAreForwarded() {
+    Deployment<Object> causal = guaranteeing(ConsistencyModel.CAUSAL);
+
+    assertThat(new Wrapper(causal).guarantees("kv")).containsExactly(ConsistencyModel.CAUSAL);
+    assertThat(new Wrapper(causal).isLinearizable("kv")).isFalse();
+  }
+
+  @Test
+  void aWrapperThatIsNotLinearizableWithdrawsTheGuaranteeOfItsDelegate() {
+    Deployment<Object> system = new Weakening(guaranteeing(ConsistencyModel.LINEARIZABLE));
+
+    assertThat(GuaranteedModels.of(guarded(system), "kv").declared()).isEmpty();
+  }
+
+  @Test
+  void aCapabilityThatThrowsIsAViolation() {
+    Deployment<Object> system =
+        guarded(
+            deployment(
+                (proxy, method, arguments) -> {
+                  if (method.getName().equals("needsTcp")) {
+                    throw new IllegalStateException("broken");
+                  }
+                  return InvocationHandler.invokeDefault(proxy, method, arguments);
+                },
+                RunRequirements.class));
+
+    assertThat(RequiredFeatures.of(system).tcp()).isFalse();
+    assertThat(GuardedDeployment.violations(system))
+        .singleElement()
+        .extracting(Violation::message)
+        .asString()
+        .contains("needsTcp", "broken");
+  }
+
+  private static Deployment<Object> guarded(Deployment<Object> system) {
+    return new GuardedDeployment<>(
+        system,
+        ForwardingDeploymentTest.class,
+        List.of(),
+        type -> ThreadGuard.NONE,
+        new ContractViolations(),
+        true,
+        run -> {});
+  }
+
+  private static Deployment<Object> guaranteeing(ConsistencyModel model) {
+    return deployment(
+        (proxy, method, arguments) ->
+            method.isDefault()
+                ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                : List.of(model),
+        ConsistencyGuarantees.class);
+  }
+
+  private static Deployment<Object> withDefaults(Class<?>... capabilities) {
+    return deployment(InvocationHandler::invokeDefault, capabilities);
+  }
+
+  @SuppressWarnings("unchecked") // The proxy sends no messages.
+  private static Deployment<Object> deployment(
+      InvocationHandler handler, Class<?>... capabilities) {
+    Class<?>[] types =
+        Stream.concat(Stream.of(Deployment.class), Stream.of(capabilities))
+            .toArray(Class<?>[]::new);
+    return (Deployment<Object>)
+        Proxy.newProxyInstance(Deployment.class.getClassLoader(), types, handler);
+  }
+
+  private static @Nullable Object zero(Class<?> type) {
+    return type == void.class ? null : Array.get(Array.newInstance(type, 1), 0);
+  }
+}
