@@ -137,7 +137,8 @@ class ConceptsPageTest {
   }
 
   private static DynamicTest run(Concept concept) {
-    String[] arguments = Desk.words(concept.command() + " --no-files").toArray(String[]::new);
+    String[] arguments =
+        CommandExecutor.words(concept.command() + " --no-files").toArray(String[]::new);
     return DynamicTest.dynamicTest(
         concept.command(),
         () -> {

@@ -50,11 +50,11 @@ class DocumentationTest {
   @Test
   @DisplayName("every command of the README works, and so does every command that they print")
   void readme() throws IOException, InterruptedException {
-    try (Desk executor = new Desk(folder)) {
+    try (CommandExecutor executor = new CommandExecutor(folder)) {
       List<Ran> ran = PageFollower.follow(Page.read(README), executor, Scope.ALL);
 
       assertThat(ran)
-          .map(each -> Desk.words(each.command()).get(1) + " " + each.exit())
+          .map(each -> CommandExecutor.words(each.command()).get(1) + " " + each.exit())
           .containsExactly("run 0", "fuzz 1", "compare 0", "run 0", "check 1", "list 0");
       // Without this, a new layout of the summary would leave all printed commands untested.
       assertThat(ran.get(1).printed()).map(PrintedCommands.Printed::label).contains("replay");
@@ -71,7 +71,7 @@ class DocumentationTest {
   private Stream<DynamicTest> follow(Predicate<String> isIncluded, Scope scope) throws IOException {
     Pattern only = Pattern.compile(System.getProperty("faultline.docs.only", ""));
     List<Page> pages = Page.all();
-    Desk executor = new Desk(folder);
+    CommandExecutor executor = new CommandExecutor(folder);
     return pages.stream()
         .filter(page -> isIncluded.and(only.asPredicate()).test(page.name()))
         .map(page ->

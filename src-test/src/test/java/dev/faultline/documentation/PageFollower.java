@@ -36,7 +36,7 @@ final class PageFollower {
   }
 
   private final Page page;
-  private final Desk executor;
+  private final CommandExecutor executor;
   private final Scope scope;
   private final PrintedCommands printed;
   private final List<Ran> ran = new ArrayList<>();
@@ -44,7 +44,7 @@ final class PageFollower {
   /** A command of the page and its exit code, with the commands that it printed. */
   record Ran(String command, int exit, List<PrintedCommands.Printed> printed) {}
 
-  private PageFollower(Page page, Desk executor, Scope scope) {
+  private PageFollower(Page page, CommandExecutor executor, Scope scope) {
     this.page = page;
     this.executor = executor;
     this.scope = scope;
@@ -52,7 +52,7 @@ final class PageFollower {
   }
 
   /** Follows a page in an emptied folder, and returns the page's commands that were run. */
-  static List<Ran> follow(Page page, Desk executor, Scope scope)
+  static List<Ran> follow(Page page, CommandExecutor executor, Scope scope)
       throws IOException, InterruptedException {
     PageFollower follower = new PageFollower(page, executor, scope);
     follower.follow();
@@ -89,7 +89,8 @@ final class PageFollower {
               .flatMap(line -> INLINE_CODE.matcher(line).results().map(code -> code.group(1))));
     }
     for (String test : tests) {
-      Desk.Done done = executor.type("javac -cp " + Desk.JARS + " -d target/test-classes " + test);
+      CommandExecutor.Done done =
+          executor.type("javac -cp " + CommandExecutor.JARS + " -d target/test-classes " + test);
       assertThat(done.exit()).as(done.output()).isZero();
     }
     if (scope == Scope.UPDATE) {
@@ -112,7 +113,7 @@ final class PageFollower {
         continue;
       }
       boolean exitIsShown = i + 1 < steps.size() && steps.get(i + 1).command().equals(EXIT);
-      Desk.Done done = run(step.command());
+      CommandExecutor.Done done = run(step.command());
       String what = block + "\n$ " + step.command() + "\n" + done.output();
       assertThat(exitIsShown || done.exit() == 0).as("exit %d of %s", done.exit(), what).isTrue();
       boolean mayChange = scope == Scope.UPDATE && !step.command().equals(EXIT);
@@ -128,7 +129,7 @@ final class PageFollower {
   /** Runs the commands among these lines, whose output and exit code the page does not state. */
   private void runUnchecked(Stream<String> lines) throws IOException, InterruptedException {
     for (String command : lines.flatMap(line -> slowCommand(line).stream()).toList()) {
-      Desk.Done done = run(command);
+      CommandExecutor.Done done = run(command);
       PrintedCommands.assertHasVerdict(done, page.name() + "\n$ " + command + "\n" + done.output());
     }
   }
@@ -140,8 +141,8 @@ final class PageFollower {
         .filter(command -> !PLACEHOLDER.matcher(command).matches());
   }
 
-  private Desk.Done run(String command) throws IOException, InterruptedException {
-    Desk.Done done = executor.type(command);
+  private CommandExecutor.Done run(String command) throws IOException, InterruptedException {
+    CommandExecutor.Done done = executor.type(command);
     ran.add(new Ran(command, done.exit(), PrintedCommands.in(done.output())));
     if (scope == Scope.ALL) {
       printed.runAllOf(command, done);
@@ -151,7 +152,7 @@ final class PageFollower {
 
   /** Builds take too long here; CI runs both. What they name has to be there. */
   private static boolean isForTheReaderAlone(String command) {
-    List<String> words = Desk.words(command);
+    List<String> words = CommandExecutor.words(command);
     String program = words.get(0);
     if (program.equals("mvn")) {
       words.stream()

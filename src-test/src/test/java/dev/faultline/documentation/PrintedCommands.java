@@ -21,10 +21,10 @@ final class PrintedCommands {
   /** The commands that print {@code replay} for a failure, rather than for their own run. */
   private static final Set<String> FAILURE_FINDERS = Set.of("fuzz", "shrink", "merge");
 
-  private final Desk executor;
+  private final CommandExecutor executor;
   private final Set<String> seen = new HashSet<>();
 
-  PrintedCommands(Desk executor) {
+  PrintedCommands(CommandExecutor executor) {
     this.executor = executor;
   }
 
@@ -42,23 +42,25 @@ final class PrintedCommands {
    * Runs what a command printed, and what those commands print. The page's later commands do not
    * see the files that they write.
    */
-  void runAllOf(String command, Desk.Done done) throws IOException, InterruptedException {
+  void runAllOf(String command, CommandExecutor.Done done)
+      throws IOException, InterruptedException {
     seen.add(command);
     if (in(done.output()).stream().anyMatch(printed -> !seen.contains(printed.command()))) {
-      Desk.Snapshot before = executor.snapshot();
+      CommandExecutor.Snapshot before = executor.snapshot();
       follow(command, done);
       executor.restore(before);
     }
   }
 
-  private void follow(String command, Desk.Done done) throws IOException, InterruptedException {
+  private void follow(String command, CommandExecutor.Done done)
+      throws IOException, InterruptedException {
     for (Printed printed : in(done.output())) {
       if (printed.command().startsWith("mvn ")) {
         return; // The commands after it need its build. NewProgramTest runs them.
       }
       // A shard prints the merge, which needs the other shards too. The page runs it.
       if (!command.contains(" --shard ") && seen.add(printed.command())) {
-        Desk.Done next = executor.type(printed.command());
+        CommandExecutor.Done next = executor.type(printed.command());
         verify(command, done, printed, next);
         follow(printed.command(), next);
       }
@@ -66,14 +68,15 @@ final class PrintedCommands {
   }
 
   /** Fails unless the printed command worked, and a replay or a rerun had the same result. */
-  static void verify(String command, Desk.Done done, Printed printed, Desk.Done next) {
+  static void verify(
+      String command, CommandExecutor.Done done, Printed printed, CommandExecutor.Done next) {
     String what =
         "$ %s%n%s%n$ %s%n%s".formatted(command, done.output(), printed.command(), next.output());
     assertHasVerdict(next, what);
     if (printed.label().equals("again")) {
       assertThat(next.exit()).as("the exit code of the rerun: %s", what).isEqualTo(done.exit());
     } else if (printed.label().equals("replay")) {
-      if (FAILURE_FINDERS.contains(Desk.words(command).get(1))) {
+      if (FAILURE_FINDERS.contains(CommandExecutor.words(command).get(1))) {
         assertThat(next.output()).as("the replayed failure: %s", what).contains("VIOLATION");
       } else if (fingerprints(done).size() == 1) {
         assertThat(fingerprints(next)).as("the replay: %s", what).isEqualTo(fingerprints(done));
@@ -82,13 +85,13 @@ final class PrintedCommands {
   }
 
   /** Fails after bad usage, bad input, nondeterminism or an internal error. */
-  static void assertHasVerdict(Desk.Done done, String what) {
+  static void assertHasVerdict(CommandExecutor.Done done, String what) {
     assertThat(done.exit())
         .as("the exit code: %s", what)
         .isIn(ExitCode.AS_EXPECTED, ExitCode.NOT_AS_EXPECTED, ExitCode.UNDECIDED);
   }
 
-  private static List<String> fingerprints(Desk.Done done) {
+  private static List<String> fingerprints(CommandExecutor.Done done) {
     return FINGERPRINT.matcher(done.output()).results().map(row -> row.group(1)).toList();
   }
 }

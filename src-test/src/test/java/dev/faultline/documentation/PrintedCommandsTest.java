@@ -3,7 +3,7 @@ package dev.faultline.documentation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.documentation.Desk.Done;
+import dev.faultline.documentation.CommandExecutor.Done;
 import dev.faultline.documentation.PrintedCommands.Printed;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,7 @@ class PrintedCommandsTest {
 
   @Test
   void splitsWordsAsAShellDoes() {
-    assertThat(Desk.words("run 'it'\\''s here' --set \"a=[1, 2]\" ''"))
+    assertThat(CommandExecutor.words("run 'it'\\''s here' --set \"a=[1, 2]\" ''"))
         .containsExactly("run", "it's here", "--set", "a=[1, 2]", "");
   }
 

@@ -96,7 +96,8 @@ class ShownCommandsTest {
             .orElseThrow();
 
     InProcess.Done done =
-        InProcess.run(Desk.words(example.substring(prefix.length())).toArray(String[]::new));
+        InProcess.run(
+            CommandExecutor.words(example.substring(prefix.length())).toArray(String[]::new));
 
     assertThat(done.exit()).as(done.output()).isZero();
     assertThat(done.output()).isNotEmpty();
@@ -114,7 +115,10 @@ class ShownCommandsTest {
 
   private void check(Page page, String command) throws IOException {
     ParseResult parsed =
-        InProcess.parse(Desk.words(command).stream().flatMap(ShownCommandsTest::expanded).toList())
+        InProcess.parse(
+                CommandExecutor.words(command).stream()
+                    .flatMap(ShownCommandsTest::expanded)
+                    .toList())
             .subcommand();
     List<String> scenarios =
         parsed.matchedPositionalsSet().stream()

@@ -49,11 +49,11 @@ class WorkflowTest {
       """;
 
   @TempDir private Path folder;
-  private Desk executor;
+  private CommandExecutor executor;
 
   @BeforeEach
   void installRecorder() throws IOException {
-    executor = new Desk(folder);
+    executor = new CommandExecutor(folder);
     executor.write("faultline", "#!/bin/sh\necho \"./faultline $*\" >>commands\n");
     assertThat(folder.resolve("faultline").toFile().setExecutable(true)).isTrue();
   }
@@ -159,9 +159,9 @@ class WorkflowTest {
   }
 
   /** Runs the recorded commands, and returns the result of the last. Shards must succeed. */
-  private Desk.Done runCommands() throws IOException, InterruptedException {
+  private CommandExecutor.Done runCommands() throws IOException, InterruptedException {
     Path recorded = folder.resolve("commands");
-    Desk.Done last = new Desk.Done(-1, "no command was recorded");
+    CommandExecutor.Done last = new CommandExecutor.Done(-1, "no command was recorded");
     for (String command : Files.readAllLines(recorded)) {
       boolean isShard = command.contains("--shard");
       last = executor.type(isShard ? command + " --no-canary" : command);

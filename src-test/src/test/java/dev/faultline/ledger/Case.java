@@ -131,8 +131,9 @@ record Case(
             "network: { loss: 30% }",
             onMessages(random, server));
     int at = random.nextBoolean() ? random.nextInt(duration) : 500 * random.nextInt(duration / 500);
-    String lasts = pick(random, "", "for: 50ms, ", "for: 400ms, ", "for: 1s, ", "for: 1700ms, ");
-    return "{ id: f%d, at: %dms, %s%s }".formatted(id, at, lasts, effect);
+    String faultDuration =
+        pick(random, "", "for: 50ms, ", "for: 400ms, ", "for: 1s, ", "for: 1700ms, ");
+    return "{ id: f%d, at: %dms, %s%s }".formatted(id, at, faultDuration, effect);
   }
 
   private static String onMessages(SplittableRandom random, String server) {

@@ -67,11 +67,11 @@ class HarmlessFaultsTest {
     JsonNode crash = alone.json().at("/faults/0");
     for (int i = random.nextInt(1, 6); i > 0; i--) {
       long at = random.nextInt(5_000, 35_000);
-      long lasts = 1L << random.nextInt(2, 15);
-      if (!precedesFirstLoss(at, alone) && !precedesFirstLoss(at + lasts, alone)) {
+      long duration = 1L << random.nextInt(2, 15);
+      if (!precedesFirstLoss(at, alone) && !precedesFirstLoss(at + duration, alone)) {
         faults.add(
             "{ id: jump-%d, at: %dms, for: %dms, clock: { target: s3, jump: 1ms } }"
-                .formatted(i, at, lasts));
+                .formatted(i, at, duration));
       }
     }
     Run together =

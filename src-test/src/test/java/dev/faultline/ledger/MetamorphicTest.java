@@ -40,7 +40,7 @@ class MetamorphicTest {
   }
 
   /** The load is light, so that the system and not a queue at the clients decides the figures. */
-  private static String incident(String protocol, int seed, String target, String lasts) {
+  private static String incident(String protocol, int seed, String target, String duration) {
     return """
     name: incident
     seed: %d
@@ -53,7 +53,7 @@ class MetamorphicTest {
     checks: [{ availability: { atLeast: 1%% } }]
     """
         .formatted(
-            seed, protocol, protocol.equals("mapreduce") ? Case.QUICK_JOB : "{}", lasts, target);
+            seed, protocol, protocol.equals("mapreduce") ? Case.QUICK_JOB : "{}", duration, target);
   }
 
   private static List<String> times(Run run) {

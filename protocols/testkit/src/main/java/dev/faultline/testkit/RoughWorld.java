@@ -168,17 +168,17 @@ public record RoughWorld(
     return new Faults(rules, List.of());
   }
 
-  private static FaultRule often(String id, String lasts, Effect effect) {
-    return rule(id, "0.5/s", lasts, effect);
+  private static FaultRule often(String id, String faultDuration, Effect effect) {
+    return rule(id, "0.5/s", faultDuration, effect);
   }
 
   /** Returns a rule that injects a fault at random times. */
-  public static FaultRule rule(String id, String rate, String lasts, Effect effect) {
+  public static FaultRule rule(String id, String rate, String faultDuration, Effect effect) {
     return new FaultRule(
         id,
         new FaultRule.AtRandom(
             Rate.parse(rate), Duration.ofMillis(5), Duration.ZERO, Optional.empty()),
-        Optional.of(DurationRange.parse(lasts)),
+        Optional.of(DurationRange.parse(faultDuration)),
         effect);
   }
 

@@ -269,8 +269,8 @@ public abstract class Story<S extends Story<S>> {
 
   public S apply(double millis, Effect effect) {
     Anchor now = new Anchor.At(simulation.now());
-    Optional<Duration> lasts = Optional.of(duration(millis));
-    simulation.apply(new FaultAction("fault" + faults++, now, lasts, effect));
+    Optional<Duration> duration = Optional.of(duration(millis));
+    simulation.apply(new FaultAction("fault" + faults++, now, duration, effect));
     return self();
   }
 

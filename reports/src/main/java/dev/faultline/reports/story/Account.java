@@ -24,8 +24,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Everything that is known about a finished run: the input for its explanation (a {@link Story})
- * and for the report page.
+ * The explanation input: everything that is known about a finished run, for its explanation (a
+ * {@link Story}) and for the report page.
  *
  * @param recording all its events, up to the first violation
  * @param system the servers, including spares

@@ -56,11 +56,11 @@ public final class WatchedFuture<T> {
   /**
    * Waits until the task ends or hangs.
    *
-   * @param patience how long the thread may work or wait without an event
+   * @param hangTimeout how long the thread may work or wait without an event
    * @param abandoned is polled, and returns true when the result is no longer needed
    */
-  public End<T> await(Duration patience, BooleanSupplier abandoned) {
-    Watchdog watchdog = new Watchdog(ThreadInspector.OF_JVM, patience);
+  public End<T> await(Duration hangTimeout, BooleanSupplier abandoned) {
+    Watchdog watchdog = new Watchdog(ThreadInspector.OF_JVM, hangTimeout);
     while (true) {
       boolean unwanted = abandoned.getAsBoolean();
       Optional<End<T>> end = poll();

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A summary of the damage that faults did in a run: the worst availability, lost operations, time
- * to detect and time to recover of any fault, and the run's totals of duplicate executions and lost
- * writes. A metric that does not apply is empty.
+ * The fault impact summary of a run: the worst availability, lost operations, time to detect and
+ * time to recover of any fault, and the run's totals of duplicate executions and lost writes. A
+ * metric that does not apply is empty.
  */
 public record Harm(
     Optional<Double> share,

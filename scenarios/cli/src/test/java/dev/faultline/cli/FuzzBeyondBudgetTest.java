@@ -80,7 +80,7 @@ class FuzzBeyondBudgetTest extends Fuzzing {
     assertThat(minimal.faults())
         .map(fault -> ((Fault.Once) fault).action().lasts().orElse(minimal.duration()))
         .isNotEmpty()
-        .allSatisfy(lasts -> assertThat(lasts).isLessThanOrEqualTo(Duration.ofSeconds(4)));
+        .allSatisfy(duration -> assertThat(duration).isLessThanOrEqualTo(Duration.ofSeconds(4)));
   }
 
   @Test

@@ -71,13 +71,13 @@ final class FaultArbitraries {
     return FaultlineArbitraries.millis(0, end)
         .flatMap(at ->
             Combinators.combine(FaultlineArbitraries.millis(1, end - at.toMillis() + 1), kinds)
-                .as((lasts, kind) -> fault(at, lasts, kind)));
+                .as((duration, kind) -> fault(at, duration, kind)));
   }
 
-  private static Fault fault(Duration at, Duration lasts, Kind kind) {
+  private static Fault fault(Duration at, Duration duration, Kind kind) {
     String id = kind.word() + "-" + Durations.format(at);
     return new Fault.Once(
-        new FaultAction(id, new Anchor.At(at), Optional.of(lasts), kind.effect()));
+        new FaultAction(id, new Anchor.At(at), Optional.of(duration), kind.effect()));
   }
 
   /** Returns the tolerated kinds of fault, which always include crashes. */

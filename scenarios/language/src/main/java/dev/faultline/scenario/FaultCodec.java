@@ -139,8 +139,8 @@ final class FaultCodec implements Codec<Fault> {
 
   private static Fault once(String id, Anchor anchor, Keys keys, Effect effect) {
     refuse(keys, RECURRING_KEYS, "each, every or random");
-    Optional<Duration> lasts = keys.read("for", SINGLE_DURATION);
-    return new Fault.Once(new FaultAction(id, anchor, lasts, effect));
+    Optional<Duration> duration = keys.read("for", SINGLE_DURATION);
+    return new Fault.Once(new FaultAction(id, anchor, duration, effect));
   }
 
   private static Duration single(DurationRange range) {
@@ -152,11 +152,11 @@ final class FaultCodec implements Codec<Fault> {
   }
 
   private Fault repeated(String id, Schedule schedule, Keys keys, Effect effect) {
-    Optional<DurationRange> lasts = keys.read("for", Codecs.RANGE);
-    if (lasts.isEmpty() && effect.isLasting()) {
+    Optional<DurationRange> duration = keys.read("for", Codecs.RANGE);
+    if (duration.isEmpty() && effect.isLasting()) {
       throw keys.missing("for", "how long each lasts, such as 5s or 1s..3s");
     }
-    return new Fault.Repeated(new FaultRule(id, schedule, lasts, effect));
+    return new Fault.Repeated(new FaultRule(id, schedule, duration, effect));
   }
 
   private Schedule every(Keys keys) {

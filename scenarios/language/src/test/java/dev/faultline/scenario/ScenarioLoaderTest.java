@@ -244,12 +244,12 @@ class ScenarioLoaderTest {
     return new ScenarioLoader(ToyProtocol.INSTALLED).load(file, List.of());
   }
 
-  private static Fault once(String id, long at, long lasts, Effect effect) {
+  private static Fault once(String id, long at, long duration, Effect effect) {
     return new Fault.Once(
         new FaultAction(
             id,
             new Anchor.At(Duration.ofSeconds(at)),
-            Optional.of(Duration.ofSeconds(lasts)),
+            Optional.of(Duration.ofSeconds(duration)),
             effect));
   }
 

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * A summary of what a stalled system does instead of making progress: who leads, and which messages
- * keep being sent. It tells causes of stalls apart for any protocol, and is largely stable across
- * cluster sizes, seeds and timings.
+ * A stall diagnosis: what a stalled system does instead of making progress: who leads, and which
+ * messages keep being sent. It tells causes of stalls apart for any protocol, and is largely stable
+ * across cluster sizes, seeds and timings.
  *
  * @param lead the state of leadership at the end, according to the facts
  * @param leaders the current leaders if it is {@link Lead#STEADY}

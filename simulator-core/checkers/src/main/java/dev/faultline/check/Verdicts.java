@@ -3,7 +3,7 @@ package dev.faultline.check;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** The callback through which an invariant reports violations. */
+/** A violation reporter: the callback through which an invariant reports violations. */
 @API(status = API.Status.STABLE)
 public interface Verdicts {
   /**

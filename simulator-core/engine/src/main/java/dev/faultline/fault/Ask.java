@@ -9,8 +9,8 @@ import java.util.function.Function;
 import org.apiguardian.api.API;
 
 /**
- * The kind of admin command that a fault issues, such as adding or removing a member, without the
- * servers that it applies to.
+ * An admin request: the kind of admin command that a fault issues, such as adding or removing a
+ * member, without the servers that it applies to.
  */
 @API(status = API.Status.STABLE)
 public sealed interface Ask {

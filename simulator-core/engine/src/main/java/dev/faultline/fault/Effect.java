@@ -237,15 +237,17 @@ public sealed interface Effect {
     /**
      * Returns when each batch of nodes is restarted; the list is empty only if there are no nodes.
      *
-     * @param lasts batches after the first are left out unless they start within this time
+     * @param duration batches after the first are left out unless they start within this time
      */
-    public List<Turn> turns(List<NodeId> nodes, Optional<Duration> lasts) {
+    public List<Turn> turns(List<NodeId> nodes, Optional<Duration> duration) {
       List<List<NodeId>> batches = batches(nodes);
       return IntStream.range(0, batches.size())
           .mapToObj(i ->
               new Turn(every.multipliedBy(i), every.multipliedBy(i).plus(down), batches.get(i)))
           .takeWhile(turn ->
-              turn.start().isZero() || lasts.isEmpty() || turn.start().compareTo(lasts.get()) < 0)
+              turn.start().isZero()
+                  || duration.isEmpty()
+                  || turn.start().compareTo(duration.get()) < 0)
           .toList();
     }
 

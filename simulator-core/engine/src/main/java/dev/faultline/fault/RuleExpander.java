@@ -75,10 +75,10 @@ public final class RuleExpander {
   }
 
   private FaultAction action(FaultRule rule, long number) {
-    Optional<Duration> lasts =
+    Optional<Duration> duration =
         rule.lasts().map(range -> Duration.ofNanos(range.draw(draw(rule, number, 1))));
     return new FaultAction(
-        rule.idOf(number), new Anchor.At(Duration.ofNanos(engine.now())), lasts, rule.effect());
+        rule.idOf(number), new Anchor.At(Duration.ofNanos(engine.now())), duration, rule.effect());
   }
 
   private long draw(FaultRule rule, long number, long ordinal) {

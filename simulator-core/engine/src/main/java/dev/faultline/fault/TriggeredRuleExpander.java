@@ -59,13 +59,13 @@ final class TriggeredRuleExpander {
     boolean ready = !busy && now >= cooldownUntil && now < until;
     if (ready && Draws.chance(draw(who, now, ordinal), each.chance().value())) {
       busy = true;
-      Optional<Duration> lasts =
+      Optional<Duration> duration =
           rule.lasts().map(range -> Duration.ofNanos(range.draw(draw(who, now, ordinal + 1))));
       switch (each.trigger()) {
         case FaultRule.FactReported reported ->
-            injectLater(node, now + reported.after().draw(draw(who, now, ordinal + 2)), lasts);
+            injectLater(node, now + reported.after().draw(draw(who, now, ordinal + 2)), duration);
         case FaultRule.DiskReached reached ->
-            inject(node, new Anchor.OnDisk(reached.point(), Optional.of(node), nth), lasts, 0);
+            inject(node, new Anchor.OnDisk(reached.point(), Optional.of(node), nth), duration, 0);
       }
     }
   }
@@ -75,16 +75,16 @@ final class TriggeredRuleExpander {
   }
 
   /** Schedules the fault at least 1 ns from now, because the triggering handler has already run. */
-  private void injectLater(NodeId node, long time, Optional<Duration> lasts) {
+  private void injectLater(NodeId node, long time, Optional<Duration> duration) {
     long next = Math.max(engine.now() + 1, time);
-    long leaderTimeout = lasts.map(Duration::toNanos).orElse(injector.end());
+    long leaderTimeout = duration.map(Duration::toNanos).orElse(injector.end());
     injector.at(
-        next, () -> inject(node, new Anchor.At(Duration.ofNanos(next)), lasts, leaderTimeout));
+        next, () -> inject(node, new Anchor.At(Duration.ofNanos(next)), duration, leaderTimeout));
   }
 
-  private void inject(NodeId node, Anchor anchor, Optional<Duration> lasts, long leaderTimeout) {
+  private void inject(NodeId node, Anchor anchor, Optional<Duration> duration, long leaderTimeout) {
     number++;
-    FaultAction action = new FaultAction(rule.idOf(number), anchor, lasts, rule.effect());
+    FaultAction action = new FaultAction(rule.idOf(number), anchor, duration, rule.effect());
     injector.begin(injector.bindReporter(action, node), leaderTimeout, this::startCooldown);
   }
 

@@ -6,7 +6,7 @@ import dev.faultline.engine.Event;
 abstract sealed class Flow implements Activity permits Computation, TransferFlow {
   final Flows flows;
   final FlowHost owner;
-  private final int ownerLife;
+  private final int ownerIncarnation;
   private final long cause;
   private final double amount;
 
@@ -23,7 +23,7 @@ abstract sealed class Flow implements Activity permits Computation, TransferFlow
   Flow(Flows flows, FlowHost owner, long amount) {
     this.flows = flows;
     this.owner = owner;
-    this.ownerLife = owner.life();
+    this.ownerIncarnation = owner.life();
     this.cause = owner.currentEvent();
     this.amount = (double) amount;
     this.remaining = (double) amount;
@@ -36,7 +36,7 @@ abstract sealed class Flow implements Activity permits Computation, TransferFlow
   abstract void release();
 
   final boolean isOrphaned() {
-    return owner.life() != ownerLife;
+    return owner.life() != ownerIncarnation;
   }
 
   final double rate() {

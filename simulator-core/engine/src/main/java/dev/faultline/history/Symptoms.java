@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * The effects of faults that nodes reported during a run: suspected failures, duplicate executions
+ * The fault observations that nodes reported during a run: suspected failures, duplicate executions
  * and lost writes. Each of these is empty if the system does not report it.
  *
  * @param writesUnsettled acknowledged writes that had not reached their servers at the end

@@ -188,10 +188,12 @@ public final class Network implements Receiver {
   void deliverAfterSenderExit(Event message, Endpoint from, long arrival) {
     Endpoint to = destination(message);
     if (anyFifo && route(from, to).link().fifo) {
-      message.life++;
+      message.incarnation++;
       message.code = message.code == INTACT ? NEVER_REFUSED : message.code;
       lastArrivals.merge(
-          Hash.combine(Hash.combine(from.key(), to.key()), message.life), arrival, Math::max);
+          Hash.combine(Hash.combine(from.key(), to.key()), message.incarnation),
+          arrival,
+          Math::max);
     }
   }
 
@@ -534,7 +536,7 @@ public final class Network implements Receiver {
     event.origin = addresses == null ? from.id() : addresses;
     event.originKey = from.key();
     event.destination = to;
-    event.life = incarnations;
+    event.incarnation = incarnations;
     event.cause = recorder.current();
     event.number = sent;
     event.code = state;
@@ -574,7 +576,7 @@ public final class Network implements Receiver {
       return;
     }
     // On a FIFO link, messages of earlier incarnations are already dropped or NEVER_REFUSED.
-    if (event.life == from.life() || route(from, to).link().fifo) {
+    if (event.incarnation == from.life() || route(from, to).link().fifo) {
       if (event.code == NEVER_REFUSED) {
         resets.reset(from, to, event.cause);
       } else {
@@ -601,7 +603,7 @@ public final class Network implements Receiver {
       held(event.number, Tape.CLOGGED);
       return true;
     }
-    if (anyFifo && event.life != incarnationSum(from, to) && route(from, to).link().fifo) {
+    if (anyFifo && event.incarnation != incarnationSum(from, to) && route(from, to).link().fifo) {
       undelivered(event, "disconnected");
       return true;
     }
@@ -767,7 +769,7 @@ public final class Network implements Receiver {
     event.subject = waiting.subject;
     event.origin = waiting.origin;
     event.destination = waiting.destination;
-    event.life = waiting.life;
+    event.incarnation = waiting.incarnation;
     event.originKey = waiting.originKey;
     event.cause = waiting.cause;
     event.number = waiting.number;

@@ -14,9 +14,9 @@ public interface Workers<J> {
    * Starts a job on a free worker, or queues it. Jobs may be started or shed before this method
    * returns, but none completes before then.
    *
-   * @param patienceNanos the timeout from now, after which the job counts as expired
+   * @param timeoutNanos the timeout from now, after which the job counts as expired
    */
-  void submit(J job, long patienceNanos);
+  void submit(J job, long timeoutNanos);
 
   /** Returns the number of queued jobs. */
   int waiting();

@@ -30,7 +30,7 @@ record FaultScope(
     return impacts.stream()
         .flatMap(impact ->
             Stream.concat(
-                spans(impact, impact.until(), periods.nextFault(impact)), whileItLasts(impact)));
+                spans(impact, impact.until(), periods.nextFault(impact)), duringFault(impact)));
   }
 
   private Stream<Span> spans(FaultImpact impact, long until, long next) {
@@ -57,7 +57,7 @@ record FaultScope(
   }
 
   /** Returns the fault's own duration as an interval, which a long recovery cannot dilute. */
-  private Stream<Span> whileItLasts(FaultImpact impact) {
+  private Stream<Span> duringFault(FaultImpact impact) {
     long from = impact.fault().from();
     Span span =
         new Span(Math.max(warmUp(), from), Math.max(impact.fault().spent(), from + MIN_INTERVAL));

@@ -189,8 +189,9 @@ class ProcessFaultsTest {
 
   @ParameterizedTest
   @CsvSource({"20, 50, 30ms", "80, 50, 60ms"})
-  void aNodeThatDoesNotExitIsKilledAfterItsGraceOrAtTheEnd(long grace, long lasts, String killed) {
-    play(fault("s", 10, lasts, stop("n1", grace)));
+  void aNodeThatDoesNotExitIsKilledAfterItsGraceOrAtTheEnd(
+      long grace, long duration, String killed) {
+    play(fault("s", 10, duration, stop("n1", grace)));
     run(20);
     stage.say("n2", "n1", "a");
     run(200);

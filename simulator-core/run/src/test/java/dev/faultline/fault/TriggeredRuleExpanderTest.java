@@ -53,8 +53,8 @@ class TriggeredRuleExpanderTest {
     timer.getFirst().restart(wait);
   }
 
-  private static FaultRule rule(String id, FaultRule.Each each, String lasts, Effect effect) {
-    return new FaultRule(id, each, Optional.of(DurationRange.parse(lasts)), effect);
+  private static FaultRule rule(String id, FaultRule.Each each, String duration, Effect effect) {
+    return new FaultRule(id, each, Optional.of(DurationRange.parse(duration)), effect);
   }
 
   private static FaultRule.Each seen(Optional<NodeId> node, String chance, String after) {

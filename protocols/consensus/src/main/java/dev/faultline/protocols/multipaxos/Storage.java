@@ -83,7 +83,7 @@ public final class Storage {
   void startFrom(Snapshot newer) {
     snapshot = newer;
     slots.startAfter(newer.slot());
-    wal.startAfresh(
+    wal.compact(
         new WalRecord.Start(disk, promised, newer, slots.chosen(), slots.heldFrom(slots.first())));
   }
 

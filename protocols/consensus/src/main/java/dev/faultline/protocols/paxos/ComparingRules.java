@@ -21,8 +21,8 @@ public final class ComparingRules extends PaxosRules {
   }
 
   @Override
-  protected Ballot ballot(long round, NodeId proposer, long life) {
-    return compare("ballot", rules -> rules.ballot(round, proposer, life));
+  protected Ballot ballot(long round, NodeId proposer, long incarnation) {
+    return compare("ballot", rules -> rules.ballot(round, proposer, incarnation));
   }
 
   @Override

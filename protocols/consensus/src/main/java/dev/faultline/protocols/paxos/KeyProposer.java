@@ -99,7 +99,7 @@ final class KeyProposer {
   /** Phase 1a: starts a new ballot. */
   private void prepare() {
     round++;
-    Ballot next = rules.ballot(round, context.self(), storage.life());
+    Ballot next = rules.ballot(round, context.self(), storage.incarnation());
     ballot = next;
     preparing = true;
     promises = new Votes(quorums, Phase.PREPARE);

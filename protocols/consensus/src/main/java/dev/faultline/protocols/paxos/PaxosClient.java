@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
  * response.
  */
 public final class PaxosClient implements Client<PaxosMessage, DecisionOperation, DecisionResult> {
-  private final FailoverRetryLoop<PaxosMessage> asking;
+  private final FailoverRetryLoop<PaxosMessage> retryLoop;
   private @Nullable ClientRequest open;
   private Consumer<Outcome<DecisionResult>> done = outcome -> {};
 
   public PaxosClient(Context<PaxosMessage> context, List<NodeId> proposers, Duration timeout) {
-    this.asking = new FailoverRetryLoop<>(context, proposers, timeout);
+    this.retryLoop = new FailoverRetryLoop<>(context, proposers, timeout);
   }
 
   @Override
   public void start() {
-    asking.beginAnywhere();
+    retryLoop.beginAnywhere();
   }
 
   @Override
@@ -43,7 +43,7 @@ public final class PaxosClient implements Client<PaxosMessage, DecisionOperation
         switch (operation) {
           case Propose(String key, String value) -> new ClientRequest(key, value);
         };
-    asking.ask(open);
+    retryLoop.ask(open);
   }
 
   @Override
@@ -51,17 +51,17 @@ public final class PaxosClient implements Client<PaxosMessage, DecisionOperation
     if (!(message instanceof Answer(String key, String proposed, String decided))) {
       return;
     }
-    asking.heard(from);
+    retryLoop.heard(from);
     if (open != null && open.equals(new ClientRequest(key, proposed))) {
       open = null;
-      asking.answered(from);
+      retryLoop.answered(from);
       done.accept(new Outcome.Ok<>(new Decided(decided)));
     }
   }
 
   @Override
   public View view() {
-    return new View(open != null, asking.server());
+    return new View(open != null, retryLoop.server());
   }
 
   /**

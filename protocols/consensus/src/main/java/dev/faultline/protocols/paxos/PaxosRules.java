@@ -12,8 +12,8 @@ import java.util.Optional;
  */
 public class PaxosRules {
   /** Returns a ballot that no other proposer ever uses (sections 2.2 and 2.5). */
-  protected Ballot ballot(long round, NodeId proposer, long life) {
-    return new Ballot(round, proposer, life);
+  protected Ballot ballot(long round, NodeId proposer, long incarnation) {
+    return new Ballot(round, proposer, incarnation);
   }
 
   /**

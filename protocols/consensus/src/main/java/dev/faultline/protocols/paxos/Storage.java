@@ -14,15 +14,15 @@ import java.util.Map;
 public final class Storage {
   private final DurableState<WalRecord> wal;
   private final Map<String, AcceptorState> states = new LinkedHashMap<>();
-  private long life;
+  private long incarnation;
 
   Storage(Disk disk, int compactEvery) {
     wal = new DurableState<>(disk, compactEvery, this::apply, this::snapshot);
   }
 
   /** Returns the proposer's incarnation, from 1, or 0 if this server has never been a proposer. */
-  long life() {
-    return life;
+  long incarnation() {
+    return incarnation;
   }
 
   AcceptorState state(String key) {
@@ -38,7 +38,7 @@ public final class Storage {
   }
 
   void startIncarnation() {
-    wal.append(new NewLife(life + 1));
+    wal.append(new NewLife(incarnation + 1));
   }
 
   /**
@@ -52,14 +52,14 @@ public final class Storage {
   }
 
   private List<WalRecord> snapshot() {
-    List<WalRecord> records = new ArrayList<>(List.of(new NewLife(life)));
+    List<WalRecord> records = new ArrayList<>(List.of(new NewLife(incarnation)));
     states.forEach((key, state) -> records.add(new NewState(key, state)));
     return records;
   }
 
   private void apply(WalRecord change) {
     switch (change) {
-      case NewLife newer -> life = newer.life();
+      case NewLife newer -> incarnation = newer.life();
       case NewState newer -> states.put(newer.key(), newer.state());
     }
   }

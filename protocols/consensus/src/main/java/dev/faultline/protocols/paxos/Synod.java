@@ -121,6 +121,10 @@ public final class Synod {
 
   public SynodView view() {
     return new SynodView(
-        storage.life(), storage.instances(), proposer.attempts(), learner.decisions(), isHalted());
+        storage.incarnation(),
+        storage.instances(),
+        proposer.attempts(),
+        learner.decisions(),
+        isHalted());
   }
 }

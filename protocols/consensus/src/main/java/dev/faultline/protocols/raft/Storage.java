@@ -91,7 +91,7 @@ public final class Storage {
     Snapshot older = snapshot;
     snapshot = newer;
     rules.writeSnapshot(
-        older, newer, written -> wal.startAfresh(new NewStart(written, termAndVote, rest)));
+        older, newer, written -> wal.compact(new NewStart(written, termAndVote, rest)));
   }
 
   /**

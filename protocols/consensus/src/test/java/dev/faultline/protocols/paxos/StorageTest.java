@@ -47,7 +47,7 @@ class StorageTest {
 
     assertThat(disk.wal().size() - disk.wal().first()).isLessThanOrEqualTo(COMPACT_EVERY + 1);
     Storage recovered = restart();
-    assertThat(recovered.life()).isOne();
+    assertThat(recovered.incarnation()).isOne();
     assertThat(recovered.state("early")).isEqualTo(accepted);
     assertThat(recovered.state("contended")).isEqualTo(promised(100));
   }

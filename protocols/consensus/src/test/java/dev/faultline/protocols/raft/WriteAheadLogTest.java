@@ -84,7 +84,7 @@ class WriteAheadLogTest {
     WriteAheadLog<WalRecord> wal = newIncarnation();
     wal.append(entry(1));
     wal.append(entry(2));
-    wal.startAfresh(entry(3));
+    wal.compact(entry(3));
     wal.append(entry(4));
 
     assertThat(disk.wal().first()).isZero();
@@ -100,7 +100,7 @@ class WriteAheadLogTest {
   void tornStart() throws LostWriteException {
     WriteAheadLog<WalRecord> wal = newIncarnation();
     wal.append(entry(1));
-    wal.startAfresh(entry(2));
+    wal.compact(entry(2));
     disk.crash();
     disk.wal().damage(1);
 
@@ -112,7 +112,7 @@ class WriteAheadLogTest {
   void rottenStart() throws LostWriteException {
     WriteAheadLog<WalRecord> wal = newIncarnation();
     wal.append(entry(1));
-    wal.startAfresh(entry(2));
+    wal.compact(entry(2));
     disk.completeSyncs();
     disk.wal().damage(1);
 

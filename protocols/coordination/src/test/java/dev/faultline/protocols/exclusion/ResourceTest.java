@@ -26,9 +26,9 @@ class ResourceTest {
   private Resource resource = newLife();
 
   private Resource newLife() {
-    Resource life = new Resource(context, Fence.BY_TOKEN, compactEvery);
-    life.start();
-    return life;
+    Resource incarnation = new Resource(context, Fence.BY_TOKEN, compactEvery);
+    incarnation.start();
+    return incarnation;
   }
 
   private ResourceMessage answerTo(ResourceMessage request) {

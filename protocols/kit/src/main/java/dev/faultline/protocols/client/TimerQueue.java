@@ -29,7 +29,7 @@ public class TimerQueue<K> {
 
   private long count;
 
-  /** When an alarm fires. Alarms with equal times fire in the order in which they were set. */
+  /** When a timer fires. Timers with equal times fire in the order in which they were set. */
   private record Deadline(long time, long number) implements Comparable<Deadline> {
     @Override
     public int compareTo(Deadline other) {
@@ -54,7 +54,7 @@ public class TimerQueue<K> {
     return context.nanoTime() - start;
   }
 
-  /** Sets the alarm for a key, replacing an earlier one. */
+  /** Sets the deadline for a key, replacing an earlier one. */
   public void set(K key, Duration after) {
     Deadline deadline = new Deadline(now() + after.toNanos(), count++);
     Deadline before = deadlines.put(key, deadline);

@@ -83,11 +83,16 @@ public final class WriteAheadLog<C> implements StableLog<C> {
   }
 
   /** Compacts the log: appends a snapshot, and drops the earlier records once it is durable. */
-  public void startAfresh(C change) {
+  public void compact(C change) {
     long start = journal.size();
     append(change);
     Runnable drop = () -> journal.dropBefore(start);
     sync(background == null ? drop : new BackgroundSync(background.setting(), drop));
+  }
+
+  /** Does the same as {@link #compact}, which is the standard name. */
+  public void startAfresh(C change) {
+    compact(change);
   }
 
   /** Returns the number of records, which includes a torn tail until {@link #recover}. */

@@ -97,7 +97,7 @@ public final class DurableState<C> implements StableLog<C> {
     log.append(change);
     if (compactEvery > 0 && ++sinceSnapshot >= compactEvery) {
       sinceSnapshot = 0;
-      log.startAfresh(
+      log.compact(
           new Snapshot(Stream.concat(snapshot.get().stream(), unapplied.stream()).toList()));
     }
   }

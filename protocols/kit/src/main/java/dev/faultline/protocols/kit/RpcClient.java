@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.STABLE)
 public final class RpcClient<M, O, R> implements Client<M, O, R> {
   private final Context<M> context;
-  private final FailoverRetryLoop<M> asking;
+  private final FailoverRetryLoop<M> retryLoop;
   private final BiFunction<RequestId, O, M> request;
   private final List<BiConsumer<NodeId, M>> handlers = new ArrayList<>();
   private BiConsumer<RequestId, R> listener = (id, result) -> {};
@@ -66,14 +66,14 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
       Function<A, R> result) {
     Require.positive("timeout", timeout);
     this.context = context;
-    this.asking = new FailoverRetryLoop<>(context, servers, timeout);
+    this.retryLoop = new FailoverRetryLoop<>(context, servers, timeout);
     this.request = request;
     this.latest = new RequestId(new Session(context.self(), 0), 0);
     handle(
         reply,
         id,
         (from, message) -> {
-          asking.answered(from);
+          retryLoop.answered(from);
           R value = result.apply(message);
           listener.accept(latest, value);
           finish(new Outcome.Ok<>(value));
@@ -117,13 +117,14 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
       Function<A, RequestId> id,
       Function<A, Optional<NodeId>> leader,
       Duration backoff) {
-    handle(redirect, id, (from, message) -> asking.redirect(from, leader.apply(message), backoff));
+    handle(
+        redirect, id, (from, message) -> retryLoop.redirect(from, leader.apply(message), backoff));
     return this;
   }
 
   /** Names the retry timer in traces; the default is {@code retry}. */
   public RpcClient<M, O, R> timerName(String name) {
-    asking.nameTimer(name);
+    retryLoop.nameTimer(name);
     return this;
   }
 
@@ -138,7 +139,7 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
       Class<A> type, Function<A, RequestId> id, BiConsumer<NodeId, A> action) {
     handlers.add((from, message) -> {
       if (type.isInstance(message)) {
-        asking.heard(from);
+        retryLoop.heard(from);
         if (done != null && id.apply(type.cast(message)).equals(latest)) {
           action.accept(from, type.cast(message));
         }
@@ -150,7 +151,7 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
   public void start() {
     latest = new RequestId(new Session(context.self(), context.random().nextLong()), 0);
     if (startsAnywhere) {
-      asking.beginAnywhere();
+      retryLoop.beginAnywhere();
     }
   }
 
@@ -160,15 +161,15 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
     // After an abandoned request, failover continues, so that it finds a live server in bounded
     // time.
     if (spreadsRequests && done == null) {
-      asking.beginAnywhere();
-      asking.heard(asking.server()); // It may have recovered since it timed out.
+      retryLoop.beginAnywhere();
+      retryLoop.heard(retryLoop.server()); // It may have recovered since it timed out.
     }
     done = whenDone;
     M message = request.apply(latest, operation);
     if (failsOver.test(operation)) {
-      asking.ask(message);
+      retryLoop.ask(message);
     } else {
-      asking.askOneServer(message, attempts, () -> finish(new Outcome.Unknown<>()));
+      retryLoop.askOneServer(message, attempts, () -> finish(new Outcome.Unknown<>()));
     }
   }
 
@@ -189,6 +190,6 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
 
   @Override
   public Record view() {
-    return new View(latest.number(), done != null, asking.server());
+    return new View(latest.number(), done != null, retryLoop.server());
   }
 }

@@ -33,8 +33,8 @@ public final class KvClient<M> implements Client<M, KvOperation, KvResult> {
   /**
    * @param servers the initial servers; the client learns of others from leader hints
    */
-  public KvClient(Context<M> context, List<NodeId> servers, Wire<M> wire, Patience patience) {
-    this(context, servers, wire, patience, false);
+  public KvClient(Context<M> context, List<NodeId> servers, Wire<M> wire, Patience timeouts) {
+    this(context, servers, wire, timeouts, false);
   }
 
   /**
@@ -45,15 +45,15 @@ public final class KvClient<M> implements Client<M, KvOperation, KvResult> {
       Context<M> context,
       List<NodeId> servers,
       Wire<M> wire,
-      Patience patience,
+      Patience timeouts,
       boolean readsAnywhere) {
     client =
         new LogClient<>(
             context,
             servers,
             new KvWire<>(wire),
-            DurationRange.of(patience.silence()),
-            patience.refusal(),
+            DurationRange.of(timeouts.silence()),
+            timeouts.refusal(),
             readsAnywhere);
   }
 

@@ -165,8 +165,8 @@ public final class CacheServer implements Node<CacheMessage> {
 
   private void store(String key, CachedValue value, boolean isRefill, Share jitter, long uptime) {
     long ttl = config.ttl().toNanos();
-    long life = ttl - (long) (ttl * jitter.value() * context.random().nextDouble());
-    entries.putLast(key, new Entry(value, uptime + life));
+    long incarnation = ttl - (long) (ttl * jitter.value() * context.random().nextDouble());
+    entries.putLast(key, new Entry(value, uptime + incarnation));
     if (entries.size() > config.capacity().most()) {
       context.report(new EntryEvicted(entries.pollFirstEntry().getKey()));
     }

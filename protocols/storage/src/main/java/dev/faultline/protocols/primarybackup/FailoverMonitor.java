@@ -142,7 +142,7 @@ final class FailoverMonitor implements Role<PrimaryBackupMessage> {
       if (wal.size() < COMPACT_EVERY + groupMonitors.size()) {
         wal.append(List.of(kept));
       } else {
-        wal.startAfresh(view().groups());
+        wal.compact(view().groups());
       }
     }
 

@@ -170,7 +170,7 @@ final class HintedHandoff {
     }
     write(new Change.Dropped(delivered.writes()));
     if (wal.size() > 2L * size() + node.config().logLength()) {
-      wal.startAfresh(
+      wal.compact(
           new Change.Checkpoint(
               backlogs.values().stream()
                   .flatMap(backlog -> backlog.hints().values().stream())

@@ -75,7 +75,7 @@ final class ReplicaLog {
 
   /** Compacts the log. The interval grows with the snapshot, for a constant amortized cost. */
   private void checkpoint(Snapshot snapshot) {
-    wal.startAfresh(new Change.Checkpoint(epoch, snapshot));
+    wal.compact(new Change.Checkpoint(epoch, snapshot));
     untilCheckpoint = Math.max(length, snapshot.pairs().size() + snapshot.sessions().size());
   }
 

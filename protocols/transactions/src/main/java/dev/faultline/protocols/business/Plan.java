@@ -298,10 +298,10 @@ public final class Plan {
    * Returns the timeout of a step: its {@code within} setting, or else the default. The pivot
    * always has the default; it needs a timeout because orders can deadlock there over resources.
    *
-   * @param patience the default timeout
+   * @param defaultTimeout the default timeout
    */
-  public Duration limit(Step step, Duration patience) {
-    return step.within().filter(within -> !isPivot(step)).orElse(patience);
+  public Duration limit(Step step, Duration defaultTimeout) {
+    return step.within().filter(within -> !isPivot(step)).orElse(defaultTimeout);
   }
 
   /**

@@ -23,7 +23,7 @@ final class SagaLog {
   /** The result of the last request of each client; empty while its order is in progress. */
   private final ReplyCache<Optional<OrdersResult>> replies = new ReplyCache<>();
 
-  private long life;
+  private long incarnation;
   private long count;
 
   sealed interface Change {
@@ -70,13 +70,13 @@ final class SagaLog {
    */
   void recover() throws LostWriteException {
     wal.recover();
-    wal.append(new Change.Started(life + 1, 0));
+    wal.append(new Change.Started(incarnation + 1, 0));
   }
 
   private void apply(Change change) {
     switch (change) {
-      case Change.Started(long incarnation, long orders) -> {
-        life = incarnation;
+      case Change.Started(long started, long orders) -> {
+        incarnation = started;
         count = orders;
       }
       case Change.Begun begun -> {
@@ -101,7 +101,7 @@ final class SagaLog {
     List<Change> changes = new ArrayList<>();
     open.values().forEach(saga -> changes.addAll(saga.history()));
     changes.addAll(replies.snapshot(Change.Answered::new));
-    changes.add(new Change.Started(life, count));
+    changes.add(new Change.Started(incarnation, count));
     return changes;
   }
 
@@ -119,7 +119,7 @@ final class SagaLog {
 
   /** Returns the low-water mark: all earlier orders have ended at every server. */
   Txid oldest() {
-    return open.isEmpty() ? new Txid(life, count + 1) : open.firstKey();
+    return open.isEmpty() ? new Txid(incarnation, count + 1) : open.firstKey();
   }
 
   ReplyCache<Optional<OrdersResult>> replies() {
@@ -127,7 +127,7 @@ final class SagaLog {
   }
 
   Saga begin(RequestId request, Order order) {
-    Txid id = new Txid(life, count + 1);
+    Txid id = new Txid(incarnation, count + 1);
     wal.append(new Change.Begun(id, request, order));
     return find(id).orElseThrow();
   }

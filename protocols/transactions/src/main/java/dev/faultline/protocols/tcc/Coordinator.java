@@ -115,8 +115,8 @@ final class Coordinator implements Role<TccMessage> {
   public void receive(NodeId from, TccMessage message) {
     if (ready) {
       switch (message) {
-        case Submit(long life, long number, OrdersOperation operation) ->
-            submit(new RequestId(new Session(from, life), number), operation);
+        case Submit(long incarnation, long number, OrdersOperation operation) ->
+            submit(new RequestId(new Session(from, incarnation), number), operation);
         case Reserved(Txid id, String step) -> {
           reserved(id, step);
           replyIfUnknown(from, id); // an earlier incarnation may have sent the try
@@ -154,7 +154,7 @@ final class Coordinator implements Role<TccMessage> {
   // Try.
 
   private void begin(RequestId request, Order order) {
-    Txid id = new Txid(log.life(), ++count);
+    Txid id = new Txid(log.incarnation(), ++count);
     context.report(new Attempted(request.session(), request.number(), id));
     open.put(id, new Attempt(request, order, new OrdersResult.Completed()));
     gauges.put(id, Set.of(Gauge.IN_FLIGHT));
@@ -284,7 +284,7 @@ final class Coordinator implements Role<TccMessage> {
   }
 
   private Txid oldest() {
-    Txid next = new Txid(log.life(), count + 1);
+    Txid next = new Txid(log.incarnation(), count + 1);
     Txid tried = open.isEmpty() ? next : open.firstKey();
     Txid decided = log.confirmed().isEmpty() ? next : log.confirmed().first();
     return tried.compareTo(decided) < 0 ? tried : decided;

@@ -20,7 +20,7 @@ final class TccLog {
   private final DurableState<Change> wal;
   private final SortedSet<Txid> confirmed = new TreeSet<>();
   private final ReplyCache<OrdersResult> replies = new ReplyCache<>();
-  private long life;
+  private long incarnation;
 
   private sealed interface Change {
     record Started(long incarnation) implements Change {}
@@ -49,12 +49,12 @@ final class TccLog {
   /** Recovers the state and starts a new incarnation. */
   void recover() throws LostWriteException {
     wal.recover();
-    wal.append(new Change.Started(life + 1));
+    wal.append(new Change.Started(incarnation + 1));
   }
 
   private void apply(Change change) {
     switch (change) {
-      case Change.Started(long incarnation) -> life = incarnation;
+      case Change.Started(long started) -> incarnation = started;
       case Change.Decided(Txid id, RequestId request, OrdersResult result) -> {
         confirmed.add(id);
         replies.complete(request, result);
@@ -68,7 +68,7 @@ final class TccLog {
 
   private List<Change> snapshot() {
     List<Change> changes = replies.snapshot(Change.Answered::new);
-    changes.add(new Change.Started(life));
+    changes.add(new Change.Started(incarnation));
     confirmed.forEach(id -> changes.add(new Change.Confirming(id)));
     return changes;
   }
@@ -77,8 +77,8 @@ final class TccLog {
     return wal;
   }
 
-  long life() {
-    return life;
+  long incarnation() {
+    return incarnation;
   }
 
   /** Returns the decided orders that some service may not have confirmed. */

@@ -52,7 +52,7 @@ final class Coordinator {
   /** The outcomes of this incarnation's transactions, for inquiries. */
   private final Map<Txid, Boolean> ended = new HashMap<>();
 
-  private long life;
+  private long incarnation;
   private long count;
 
   private static final class Attempt {
@@ -95,13 +95,13 @@ final class Coordinator {
    * @param number identifies this incarnation in transaction ids; unique among all servers
    */
   void start(long number) {
-    life = number;
+    incarnation = number;
   }
 
   // Phase 1.
 
   void submit(NodeId client, Request request) {
-    Txid id = new Txid(life, ++count);
+    Txid id = new Txid(incarnation, ++count);
     Attempt attempt = new Attempt(id, client, request, shards.split(request.items()));
     open.put(id, attempt);
     voteTimeouts.remind(id);
@@ -237,7 +237,7 @@ final class Coordinator {
 
   /** Returns the id of the oldest transaction in progress, or else the next id. */
   Txid oldestOpen() {
-    return open.isEmpty() ? new Txid(life, count + 1) : open.firstKey();
+    return open.isEmpty() ? new Txid(incarnation, count + 1) : open.firstKey();
   }
 
   void forgetBelow(LowWaterMarks marks) {

@@ -26,7 +26,7 @@ import java.util.TreeSet;
  */
 final class ServerLog {
   private final DurableState<Change> state;
-  private final ParticipantState holdings = new ParticipantState();
+  private final ParticipantState participantState = new ParticipantState();
   private final SortedMap<Txid, Vote> votes = new TreeMap<>();
   private final SortedSet<Txid> preCommitted = new TreeSet<>();
 
@@ -78,7 +78,7 @@ final class ServerLog {
 
   private List<Change> snapshot() {
     List<Change> changes = replies.snapshot(Change.Answered::new);
-    changes.add(new Change.Snapshot(holdings.snapshot(), forgotten));
+    changes.add(new Change.Snapshot(participantState.snapshot(), forgotten));
     changes.add(new Change.NewLife(life));
     votes.values().forEach(vote -> changes.add(new Change.Voted(vote)));
     preCommitted.forEach(id -> changes.add(new Change.PreCommitted(id)));
@@ -90,7 +90,7 @@ final class ServerLog {
     switch (change) {
       case Change.NewLife newer -> life = newer.life();
       case Change.Voted(Vote vote) -> {
-        holdings.prepare(vote.branch());
+        participantState.prepare(vote.branch());
         votes.put(vote.branch().id(), vote);
       }
       case Change.Answered(RequestId request, Optional<List<Seen>> seen) ->
@@ -99,14 +99,14 @@ final class ServerLog {
       case Change.Decided(Txid id, boolean commit) -> decided.put(id, commit);
       case Change.Finished(Txid id, boolean commit) -> end(id, commit);
       case Change.Snapshot snapshot -> {
-        holdings.restore(snapshot.holdings());
+        participantState.restore(snapshot.holdings());
         forgotten = snapshot.forgotten();
       }
     }
   }
 
   private void end(Txid id, boolean commit) {
-    holdings.finish(id, commit);
+    participantState.finish(id, commit);
     preCommitted.remove(id);
     decided.remove(id);
     Vote vote = votes.remove(id);
@@ -119,12 +119,12 @@ final class ServerLog {
     return state.wal();
   }
 
-  long life() {
+  long incarnation() {
     return life;
   }
 
   Optional<String> value(String key) {
-    return holdings.value(key);
+    return participantState.value(key);
   }
 
   ReplyCache<Optional<List<Seen>>> replies() {
@@ -137,7 +137,7 @@ final class ServerLog {
 
   /** Returns this server's branch of a prepared transaction. */
   Optional<Branch> branch(Txid id) {
-    return holdings.prepared(id);
+    return participantState.prepared(id);
   }
 
   /** Returns the state of a transaction; empty if it is unknown here. */
@@ -154,7 +154,7 @@ final class ServerLog {
     // transaction cannot commit, but it must still be finished to release its locks.
     return forgotten.isAbove(id) && !votes.containsKey(id)
         ? Optional.of(false)
-        : holdings.outcome(id);
+        : participantState.outcome(id);
   }
 
   LowWaterMarks forgotten() {
@@ -164,7 +164,7 @@ final class ServerLog {
   /** Drops outcomes. It logs nothing: until the next snapshot, a crash just brings them back. */
   void forgetBelow(LowWaterMarks marks) {
     forgotten = marks;
-    holdings.forgetOutcomes(marks::isAbove);
+    participantState.forgetOutcomes(marks::isAbove);
   }
 
   /** Returns a decision that this server made as a new coordinator and has not yet applied. */

@@ -71,7 +71,7 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
       return;
     }
     participant.recover();
-    log.wal().sync(() -> detector.start(log.life() == 1, this::onJoined));
+    log.wal().sync(() -> detector.start(log.incarnation() == 1, this::onJoined));
   }
 
   private void onJoined() {
@@ -84,7 +84,7 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
    * unique. The numbers of all servers are interleaved.
    */
   private long uniqueIncarnation() {
-    return (log.life() - 1) * servers.size() + servers.indexOf(context.self()) + 1;
+    return (log.incarnation() - 1) * servers.size() + servers.indexOf(context.self()) + 1;
   }
 
   /** Each tick calls this for all peers in order, so the marks are computed only for the first. */

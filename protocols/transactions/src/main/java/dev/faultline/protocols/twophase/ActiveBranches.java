@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 final class ActiveBranches {
   private final Context<TwoPhaseMessage> context;
   private final Workflow workflow;
-  private final ParticipantState holdings;
+  private final ParticipantState state;
   private final LockWaitQueue<About> locks;
   private final TimerQueue<Work> work;
   private final TimerQueue<Txid> expiries;
@@ -74,12 +74,12 @@ final class ActiveBranches {
   ActiveBranches(
       Context<TwoPhaseMessage> context,
       Workflow workflow,
-      ParticipantState holdings,
+      ParticipantState state,
       LockWaitQueue<About> locks,
       Consumer<Txid> onExpiry) {
     this.context = context;
     this.workflow = workflow;
-    this.holdings = holdings;
+    this.state = state;
     this.locks = locks;
     this.work = new TimerQueue<>(context, "step", this::finish);
     this.expiries = new TimerQueue<>(context, "transaction timeout", onExpiry);
@@ -137,7 +137,7 @@ final class ActiveBranches {
     boolean refused =
         refusesByShare(branch.age, done.step())
             || Branch.of(
-                    branch.id, branch.id, Item.Take.withKeys(executed), List.of(), holdings::value)
+                    branch.id, branch.id, Item.Take.withKeys(executed), List.of(), state::value)
                 .isEmpty();
     if (!refused) {
       branch.executed.add(executed.getLast());

@@ -235,7 +235,7 @@ final class Coordinator {
 
   /** Returns a timestamp above all earlier ones, including those of earlier coordinators. */
   private Txid nextTimestamp() {
-    return new Txid(decisions.life(), ++count);
+    return new Txid(decisions.incarnation(), ++count);
   }
 
   private void onRead(NodeId participant, ReadResponse response) {
@@ -392,7 +392,7 @@ final class Coordinator {
    * cannot be presumed.
    */
   private void sendOutcome(NodeId participant, Txid id) {
-    if (!open.containsKey(id) && id.life() <= decisions.life()) {
+    if (!open.containsKey(id) && id.life() <= decisions.incarnation()) {
       boolean commit = decisions.committed().containsKey(id) || rules.outcomeOfUnknown();
       sendDecision(participant, id, commit);
     }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * acknowledged them, and the reply cache.
  */
 final class CoordinatorDurableState {
-  private long life;
+  private long incarnation;
   private final SortedMap<Txid, Change.Committed> committed = new TreeMap<>();
   private final SortedMap<Txid, Txid> commitTimestamps = new TreeMap<>();
   private final ReplyCache<Response> answers = new ReplyCache<>();
@@ -60,7 +60,7 @@ final class CoordinatorDurableState {
 
   void apply(Change change) {
     switch (change) {
-      case Change.NewLife begun -> life++;
+      case Change.NewLife begun -> incarnation++;
       case Change.Committed decision -> {
         committed.put(decision.id(), decision);
         remember(decision.session(), decision.answer());
@@ -74,12 +74,12 @@ final class CoordinatorDurableState {
         commitTimestamps.remove(id);
       }
       case Change.Answered(Session session, Response answer) -> remember(session, answer);
-      case Change.Lives(long count) -> life = count;
+      case Change.Lives(long count) -> incarnation = count;
     }
   }
 
   void clear() {
-    life = 0;
+    incarnation = 0;
     committed.clear();
     commitTimestamps.clear();
     answers.clear();
@@ -93,15 +93,15 @@ final class CoordinatorDurableState {
   /** Returns a snapshot: changes that rebuild this state, in the same order on every replica. */
   List<Change> changes() {
     List<Change> changes = new ArrayList<>();
-    changes.add(new Change.Lives(life));
+    changes.add(new Change.Lives(incarnation));
     changes.addAll(answers.snapshot((id, answer) -> new Change.Answered(id.session(), answer)));
     committed.forEach((id, decision) -> changes.add(decision.at(commitTimestamp(id))));
     return changes;
   }
 
   /** Returns the current term, from 1. */
-  long life() {
-    return life;
+  long incarnation() {
+    return incarnation;
   }
 
   /** Returns the last response to a client. */

@@ -32,7 +32,7 @@ final class LocalCoordinator implements Role<TwoPhaseMessage> {
     wal.append(new Change.NewLife(context.self(), 0));
     wal.sync(() -> {
       ready = true;
-      context.report(new Coordinates(decisions.life()));
+      context.report(new Coordinates(decisions.incarnation()));
       coordinator.begin();
     });
   }

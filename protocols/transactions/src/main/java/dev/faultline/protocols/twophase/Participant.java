@@ -37,7 +37,7 @@ final class Participant implements Role<TwoPhaseMessage> {
   private final TwoPhaseRules rules;
   private final ConcurrencyControl control;
   private final ParticipantLog log;
-  private final ParticipantState holdings;
+  private final ParticipantState state;
   private final LockWaitQueue<About> lockQueue;
 
   /** Present if the scenario has its own steps. */
@@ -72,10 +72,10 @@ final class Participant implements Role<TwoPhaseMessage> {
     this.rules = rules;
     this.control = config.isolation().concurrencyControl(rules);
     this.log = new ParticipantLog(context.disk(), config.compactEvery().orElse(0));
-    this.holdings = log.holdings();
+    this.state = log.holdings();
     this.lockQueue = new LockWaitQueue<>(config.locks(), this::onLocked, this::conflict);
     this.steps =
-        workflow.map(own -> new ActiveBranches(context, own, holdings, lockQueue, this::expire));
+        workflow.map(own -> new ActiveBranches(context, own, state, lockQueue, this::expire));
     this.reads = new ReadQueue(context, control, log);
     this.inquiries = new Reminders(context, "in doubt", config.inquiry(), this::resolve);
     this.gauges = new ParticipantGauges(context);
@@ -88,7 +88,7 @@ final class Participant implements Role<TwoPhaseMessage> {
   @Override
   public void start() throws LostWriteException {
     log.wal().recover();
-    for (Branch branch : List.copyOf(holdings.inDoubt())) {
+    for (Branch branch : List.copyOf(state.inDoubt())) {
       context.report(new InDoubt(branch.id()));
       lockQueue.holdAgain(branch);
       resolve(branch.id());
@@ -97,7 +97,7 @@ final class Participant implements Role<TwoPhaseMessage> {
   }
 
   private void reportGauges() {
-    gauges.tell(holdings.inDoubt().size(), lockQueue.held());
+    gauges.tell(state.inDoubt().size(), lockQueue.held());
   }
 
   @Override
@@ -147,8 +147,8 @@ final class Participant implements Role<TwoPhaseMessage> {
 
   private void executeStep(NodeId from, ExecuteStep request) {
     noteCoordinator(from, request.id());
-    if (holdings.prepared(request.id()).isEmpty()
-        && rules.mayTakePart(request.id(), holdings.oldest(), holdings.over())) {
+    if (state.prepared(request.id()).isEmpty()
+        && rules.mayTakePart(request.id(), state.oldest(), state.over())) {
       steps.orElseThrow().execute(from, request);
     }
   }
@@ -162,14 +162,14 @@ final class Participant implements Role<TwoPhaseMessage> {
 
   private void prepare(NodeId from, Prepare prepare) {
     noteCoordinator(from, prepare.id());
-    holdings.allDecidedBefore(prepare.oldest());
-    Optional<Branch> before = holdings.prepared(prepare.id());
+    state.allDecidedBefore(prepare.oldest());
+    Optional<Branch> before = state.prepared(prepare.id());
     if (before.isPresent()) {
       vote(before.get());
     } else if (Workflow.isMadeOfSteps(prepare.items())) {
       prepareSteps(prepare);
     } else if (!lockQueue.isWaiting(prepare.id())
-        && rules.mayTakePart(prepare.id(), holdings.oldest(), holdings.over())) {
+        && rules.mayTakePart(prepare.id(), state.oldest(), state.over())) {
       lockQueue.queueUp(prepare.id(), prepare.age(), prepare.items(), prepare);
     }
   }
@@ -212,7 +212,7 @@ final class Participant implements Role<TwoPhaseMessage> {
     }
     Optional<Branch> branch =
         Branch.of(
-            prepare.id(), prepare.age(), prepare.items(), prepare.participants(), holdings::value);
+            prepare.id(), prepare.age(), prepare.items(), prepare.participants(), state::value);
     if (branch.isPresent()) {
       log.prepare(branch.get());
       vote(branch.get());
@@ -227,7 +227,7 @@ final class Participant implements Role<TwoPhaseMessage> {
         log.wal(),
         () -> {
           // The coordinator may have timed out and aborted meanwhile.
-          if (holdings.prepared(branch.id()).isPresent()) {
+          if (state.prepared(branch.id()).isPresent()) {
             context.report(new VotedYes(branch.id()));
             context.send(coordinator, new Yes(branch.id(), branch.seen()));
           }
@@ -238,8 +238,8 @@ final class Participant implements Role<TwoPhaseMessage> {
   // Phase 2.
 
   private void finish(NodeId from, Txid id, boolean commit, Optional<Txid> commitTimestamp) {
-    Optional<Branch> prepared = holdings.prepared(id);
-    if (prepared.isPresent() || holdings.outcome(id).isEmpty()) {
+    Optional<Branch> prepared = state.prepared(id);
+    if (prepared.isPresent() || state.outcome(id).isEmpty()) {
       log.finish(id, commit, commitTimestamp);
     }
     prepared.ifPresent(branch -> context.report(new Finished(id, commit, branch.money())));
@@ -254,7 +254,7 @@ final class Participant implements Role<TwoPhaseMessage> {
   // In-doubt transactions.
 
   private void resolve(Txid id) {
-    holdings
+    state
         .prepared(id)
         .ifPresent(branch -> {
           inquiries.remind(id);
@@ -285,14 +285,14 @@ final class Participant implements Role<TwoPhaseMessage> {
    * never vote yes.
    */
   private void answerInquiry(NodeId other, Txid id) {
-    if (holdings.prepared(id).isPresent()) {
+    if (state.prepared(id).isPresent()) {
       return;
     }
-    if (holdings.outcome(id).isEmpty()) {
+    if (state.outcome(id).isEmpty()) {
       log.finish(id, false, Optional.empty());
       release(id);
     }
-    boolean commit = holdings.outcome(id).orElseThrow();
+    boolean commit = state.outcome(id).orElseThrow();
     About decision = new Decision(id, commit).at(log.versions().commitTimestamp(id));
     log.wal().whenDurable(() -> context.send(other, decision));
   }
@@ -301,6 +301,6 @@ final class Participant implements Role<TwoPhaseMessage> {
 
   @Override
   public Record view() {
-    return new View(holdings.inDoubt().size(), lockQueue.held(), lockQueue.waiting());
+    return new View(state.inDoubt().size(), lockQueue.held(), lockQueue.waiting());
   }
 }

@@ -12,8 +12,8 @@ import java.util.Optional;
 /** A participant's durable state: its values and its prepared transactions. */
 final class ParticipantLog {
   private final DurableState<Change> wal;
-  private final ParticipantState holdings = new ParticipantState();
-  private final VersionStore versions = new VersionStore(holdings);
+  private final ParticipantState participantState = new ParticipantState();
+  private final VersionStore versions = new VersionStore(participantState);
 
   private sealed interface Change {
     record Prepared(Branch branch, Txid oldest) implements Change {}
@@ -34,7 +34,7 @@ final class ParticipantLog {
 
   private List<Change> snapshot() {
     List<Change> changes = new ArrayList<>();
-    changes.add(new Change.Snapshot(holdings.snapshot()));
+    changes.add(new Change.Snapshot(participantState.snapshot()));
     versions.undoRecords().forEach(undo -> changes.add(new Change.Retained(undo)));
     return changes;
   }
@@ -42,16 +42,16 @@ final class ParticipantLog {
   private void apply(Change change) {
     switch (change) {
       case Change.Prepared(Branch branch, Txid until) -> {
-        holdings.prepare(branch);
-        holdings.allDecidedBefore(until);
+        participantState.prepare(branch);
+        participantState.allDecidedBefore(until);
         versions.collectGarbage();
       }
-      case Change.Finished(Txid id, boolean commit) -> holdings.finish(id, commit);
+      case Change.Finished(Txid id, boolean commit) -> participantState.finish(id, commit);
       case Change.CommittedAt(Txid id, Txid timestamp) -> {
-        holdings.prepared(id).ifPresent(branch -> versions.beforeCommit(branch, timestamp));
-        holdings.finish(id, true);
+        participantState.prepared(id).ifPresent(branch -> versions.beforeCommit(branch, timestamp));
+        participantState.finish(id, true);
       }
-      case Change.Snapshot(ParticipantState.Snapshot state) -> holdings.restore(state);
+      case Change.Snapshot(ParticipantState.Snapshot state) -> participantState.restore(state);
       case Change.Retained(VersionStore.UndoRecord undo) -> versions.add(undo);
     }
   }
@@ -61,7 +61,7 @@ final class ParticipantLog {
   }
 
   ParticipantState holdings() {
-    return holdings;
+    return participantState;
   }
 
   VersionStore versions() {
@@ -69,7 +69,7 @@ final class ParticipantLog {
   }
 
   void prepare(Branch branch) {
-    wal.append(new Change.Prepared(branch, holdings.oldest()));
+    wal.append(new Change.Prepared(branch, participantState.oldest()));
   }
 
   /** Records the outcome of a transaction, whether or not it was prepared here. */

@@ -100,7 +100,7 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
         }
         return true;
       }
-      boolean isCurrent = decree.life() == decisions.life();
+      boolean isCurrent = decree.life() == decisions.incarnation();
       if (isCurrent) {
         decisions.apply(decree.change());
         if (term != null) {

@@ -34,7 +34,7 @@ final class ReplicatedDecisionLog implements StableLog<Change> {
   @Override
   public void append(Change change) {
     decisions.apply(change);
-    server.propose(new Decree(decisions.life(), change));
+    server.propose(new Decree(decisions.incarnation(), change));
     proposed++;
   }
 

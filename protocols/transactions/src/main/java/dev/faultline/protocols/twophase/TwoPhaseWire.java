@@ -25,14 +25,14 @@ public final class TwoPhaseWire implements TransactionWire<TwoPhaseMessage> {
   @Override
   public Optional<TransactionReply> reply(TwoPhaseMessage message) {
     return switch (message) {
-      case Done(var life, var number, var seen) ->
-          Optional.of(new TransactionReply.Done(life, number, seen));
-      case TwoPhaseMessage.Failed(var life, var number, var step, var timedOut) ->
-          Optional.of(new TransactionReply.Failed(life, number, step, timedOut));
-      case Busy(var life, var number, var age) ->
-          Optional.of(new TransactionReply.Busy(life, number, age));
-      case AskElsewhere(var life, var number) ->
-          Optional.of(new TransactionReply.AskElsewhere(life, number));
+      case Done(var incarnation, var number, var seen) ->
+          Optional.of(new TransactionReply.Done(incarnation, number, seen));
+      case TwoPhaseMessage.Failed(var incarnation, var number, var step, var timedOut) ->
+          Optional.of(new TransactionReply.Failed(incarnation, number, step, timedOut));
+      case Busy(var incarnation, var number, var age) ->
+          Optional.of(new TransactionReply.Busy(incarnation, number, age));
+      case AskElsewhere(var incarnation, var number) ->
+          Optional.of(new TransactionReply.AskElsewhere(incarnation, number));
       case Submit submit -> Optional.empty();
       case Inner inner -> Optional.empty();
       case About about -> Optional.empty();

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * records, which only commits with a timestamp leave.
  */
 final class VersionStore {
-  private final ParticipantState holdings;
+  private final ParticipantState state;
 
   /** The undo records by commit timestamp. */
   private final SortedMap<Txid, UndoRecord> undoLog = new TreeMap<>();
@@ -31,12 +31,12 @@ final class VersionStore {
   /** The values that a committed transaction replaced. */
   record UndoRecord(Txid id, Txid commitTimestamp, List<Seen> replaced) {}
 
-  VersionStore(ParticipantState holdings) {
-    this.holdings = holdings;
+  VersionStore(ParticipantState state) {
+    this.state = state;
   }
 
   Optional<String> latest(String key) {
-    return holdings.value(key);
+    return state.value(key);
   }
 
   /** Returns a key's value in a snapshot that is not below the low-water mark. */
@@ -76,7 +76,7 @@ final class VersionStore {
 
   /** Drops the versions that were replaced before the oldest unfinished transaction started. */
   void collectGarbage() {
-    while (!undoLog.isEmpty() && undoLog.firstKey().compareTo(holdings.oldest()) < 0) {
+    while (!undoLog.isEmpty() && undoLog.firstKey().compareTo(state.oldest()) < 0) {
       UndoRecord undo = undoLog.pollFirstEntry().getValue();
       commitTimestamps.remove(undo.id());
       for (Seen old : undo.replaced()) {

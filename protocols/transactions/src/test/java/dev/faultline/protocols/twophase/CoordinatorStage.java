@@ -49,10 +49,10 @@ final class CoordinatorStage {
 
   private TwoPhaseNode newLife() {
     Shards shards = new Shards(List.of(PARTICIPANT));
-    TwoPhaseNode life =
+    TwoPhaseNode incarnation =
         new TwoPhaseNode(context, coordinators, shards, config, new TwoPhaseRules());
-    life.start();
-    return life;
+    incarnation.start();
+    return incarnation;
   }
 
   void restart() {

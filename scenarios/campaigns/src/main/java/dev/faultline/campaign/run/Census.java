@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apiguardian.api.API;
 
-/** Counts the facts of a run by kind, and records which coverage goals the run reaches. */
+/** The fact counts of a run by kind, and which coverage goals the run reaches. */
 @API(status = API.Status.STABLE)
 public final class Census implements FactObserver {
   private final List<FactCounter> kinds = new ArrayList<>();

@@ -4,7 +4,7 @@ import dev.faultline.scenario.Scenario;
 import java.util.Optional;
 
 /**
- * The result of one campaign that searched for one flaw.
+ * A flaw search result: the outcome of one campaign that searched for one flaw.
  *
  * @param seeds the number of seeds run, including the failing one
  * @param caught the failure; empty if all seeds passed

@@ -121,8 +121,8 @@ final class ScenarioEdits {
     return Duration.ofNanos(move.applyAsLong(time.toNanos()));
   }
 
-  static FaultAction lasting(FaultAction action, Optional<Duration> lasts) {
-    return new FaultAction(action.id(), action.anchor(), lasts, action.effect());
+  static FaultAction lasting(FaultAction action, Optional<Duration> faultDuration) {
+    return new FaultAction(action.id(), action.anchor(), faultDuration, action.effect());
   }
 
   /** Returns one copy of the scenario for each replacement of each of its explicit faults. */

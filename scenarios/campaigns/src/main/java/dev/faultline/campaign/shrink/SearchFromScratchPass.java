@@ -208,11 +208,11 @@ final class SearchFromScratchPass implements ShrinkPass {
     if (!(anchor instanceof Anchor.At) && random.nextBoolean()) {
       effect = effect.aimedAt(new Target.Reporter());
     }
-    Optional<Duration> lasts =
+    Optional<Duration> faultDuration =
         effect instanceof Effect.MessageFault
             ? Optional.empty()
             : Optional.of(RandomPicks.length(MILLISECOND, LONGEST, random));
-    return new FaultAction(id, anchor, lasts, effect);
+    return new FaultAction(id, anchor, faultDuration, effect);
   }
 
   private static Effect effect(List<NodeId> servers, Vocabulary vocabulary, KeyedRandom random) {

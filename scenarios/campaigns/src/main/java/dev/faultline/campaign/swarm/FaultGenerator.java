@@ -120,8 +120,8 @@ record FaultGenerator(
     return once("clock-" + name, Duration.ZERO, Optional.empty(), effect);
   }
 
-  private static Fault once(String id, Duration at, Optional<Duration> lasts, Effect effect) {
-    return new Fault.Once(new FaultAction(id, new Anchor.At(at), lasts, effect));
+  private static Fault once(String id, Duration at, Optional<Duration> duration, Effect effect) {
+    return new Fault.Once(new FaultAction(id, new Anchor.At(at), duration, effect));
   }
 
   /** Schedules those effects whose kinds are allowed, each for longer than most timeouts. */
@@ -132,9 +132,13 @@ record FaultGenerator(
       FaultKind kind = FaultKind.of(effect);
       SeededRandom own = random.at("fault", i);
       if (kinds.contains(kind)) {
-        Duration lasts = usual.drawn(2, 8, own.at("for"));
+        Duration duration = usual.drawn(2, 8, own.at("for"));
         faults.add(
-            once(kind.word() + "-long-" + i, randomTime(own.at("at")), Optional.of(lasts), effect));
+            once(
+                kind.word() + "-long-" + i,
+                randomTime(own.at("at")),
+                Optional.of(duration),
+                effect));
       }
     }
     return faults;
@@ -178,8 +182,9 @@ record FaultGenerator(
             .draw(
                 new FaultParameterGenerator(scene, world, usual, schedule instanceof Each),
                 random.at("effect"));
-    DurationRange lasts = effect instanceof Effect.Order ? commandTimeout(random) : timing.lasts();
-    return new Fault.Repeated(new FaultRule(id, schedule, Optional.of(lasts), effect));
+    DurationRange duration =
+        effect instanceof Effect.Order ? commandTimeout(random) : timing.lasts();
+    return new Fault.Repeated(new FaultRule(id, schedule, Optional.of(duration), effect));
   }
 
   /** Draws the timeout of an admin command. */
@@ -216,8 +221,8 @@ record FaultGenerator(
    */
   private Fault wipe(String id, SeededRandom who, SeededRandom random) {
     Target target = new Target.Named(List.of(who.pick(scene.losable())));
-    Duration lasts = usual.drawn(0.01, 10, random.at("for"));
+    Duration duration = usual.drawn(0.01, 10, random.at("for"));
     return once(
-        id, randomTime(random.at("at")), Optional.of(lasts), new Effect.Crash(target, true));
+        id, randomTime(random.at("at")), Optional.of(duration), new Effect.Crash(target, true));
   }
 }

@@ -71,9 +71,9 @@ record ProgramFaultGenerator(
       return from.plusMillis((long) (share * length.toMillis()));
     }
 
-    Fault once(String id, double start, double lasts, Effect effect) {
+    Fault once(String id, double start, double duration, Effect effect) {
       return new Fault.Once(
-          new FaultAction(id, new Anchor.At(at(start)), Optional.of(share(lasts)), effect));
+          new FaultAction(id, new Anchor.At(at(start)), Optional.of(share(duration)), effect));
     }
   }
 

@@ -71,15 +71,16 @@ final class StatedFaultScheduler {
    */
   private Fault perhapsRepeated(Fault fault) {
     SeededRandom own = seeded.at("repeat").at(fault.id());
-    Optional<DurationRange> lasts = lasts(fault).filter(range -> range.max().isPositive());
-    if (lasts.isEmpty() || !isRepeatable(fault) || own.chance(0.5)) {
+    Optional<DurationRange> faultDuration =
+        durationOf(fault).filter(range -> range.max().isPositive());
+    if (faultDuration.isEmpty() || !isRepeatable(fault) || own.chance(0.5)) {
       return fault;
     }
-    double wait = own.at("wait").magnitude(0.1, 1) * (double) lasts.get().max().toNanos();
+    double wait = own.at("wait").magnitude(0.1, 1) * (double) faultDuration.get().max().toNanos();
     Duration half = ValueRangeSampler.duration(wait / 2);
     Rate rate = new Rate(ValueRangeSampler.rounded(1e9 / (double) half.toNanos()));
     Schedule schedule = new AtRandom(rate, half, Duration.ZERO, Optional.empty());
-    return new Fault.Repeated(new FaultRule(fault.id(), schedule, lasts, fault.effect()));
+    return new Fault.Repeated(new FaultRule(fault.id(), schedule, faultDuration, fault.effect()));
   }
 
   /** A trigger already says when a fault matters, and repeated damage would be a larger fault. */
@@ -100,7 +101,7 @@ final class StatedFaultScheduler {
     };
   }
 
-  private static Optional<DurationRange> lasts(Fault fault) {
+  private static Optional<DurationRange> durationOf(Fault fault) {
     return switch (fault) {
       case Fault.Once(FaultAction action) -> action.lasts().map(DurationRange::of);
       case Fault.Repeated(FaultRule rule) -> rule.lasts();
@@ -145,19 +146,19 @@ final class StatedFaultScheduler {
       // Its length depends on the number of servers, and the written run has room for it.
       return writtenDuration.minus(start(fault).orElse(Duration.ZERO));
     }
-    Duration lasts = lasts(fault).map(DurationRange::max).orElse(Duration.ZERO);
+    Duration faultDuration = durationOf(fault).map(DurationRange::max).orElse(Duration.ZERO);
     return fault instanceof Fault.Repeated(FaultRule rule)
-        ? interval(rule.schedule(), lasts).multipliedBy(INJECTIONS).plus(lasts)
-        : lasts;
+        ? interval(rule.schedule(), faultDuration).multipliedBy(INJECTIONS).plus(faultDuration)
+        : faultDuration;
   }
 
   /** Returns the expected time between two injections. */
-  private static Duration interval(Schedule schedule, Duration lasts) {
+  private static Duration interval(Schedule schedule, Duration faultDuration) {
     return switch (schedule) {
       case Every every -> every.period();
       case AtRandom random ->
-          lasts.plus(random.stability()).plusNanos((long) random.rate().meanNanos());
-      case Each each -> lasts.plus(each.stability());
+          faultDuration.plus(random.stability()).plusNanos((long) random.rate().meanNanos());
+      case Each each -> faultDuration.plus(each.stability());
     };
   }
 
@@ -179,11 +180,13 @@ final class StatedFaultScheduler {
 
   private static Fault shifted(Fault fault, Duration by) {
     return switch (fault) {
-      case Fault.Once(FaultAction(String id, Anchor.At(Duration time), var lasts, Effect effect)) ->
-          new Fault.Once(new FaultAction(id, new Anchor.At(time.plus(by)), lasts, effect));
+      case Fault.Once(
+              FaultAction(String id, Anchor.At(Duration time), var faultDuration, Effect effect)) ->
+          new Fault.Once(new FaultAction(id, new Anchor.At(time.plus(by)), faultDuration, effect));
       case Fault.Once triggered -> triggered;
-      case Fault.Repeated(FaultRule(String id, Schedule schedule, var lasts, Effect effect)) ->
-          new Fault.Repeated(new FaultRule(id, shifted(schedule, by), lasts, effect));
+      case Fault.Repeated(
+              FaultRule(String id, Schedule schedule, var faultDuration, Effect effect)) ->
+          new Fault.Repeated(new FaultRule(id, shifted(schedule, by), faultDuration, effect));
     };
   }
 

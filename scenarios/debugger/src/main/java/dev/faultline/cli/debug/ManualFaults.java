@@ -121,7 +121,7 @@ record ManualFaults(List<ManualFault> all) {
 
   /** Returns a crash that lasts until the node's next restart, if there is one. */
   private static FaultAction crash(ManualFault.Stopped stopped, List<ManualFault> later) {
-    Optional<Duration> lasts =
+    Optional<Duration> duration =
         later.stream()
             .filter(edit ->
                 edit instanceof ManualFault.Started started
@@ -129,14 +129,16 @@ record ManualFaults(List<ManualFault> all) {
             .findFirst()
             .map(started -> Duration.ofNanos(started.when() - stopped.when()));
     return action(
-        stopped.when(), lasts, new Effect.Crash(new Target.Named(List.of(stopped.node())), false));
+        stopped.when(),
+        duration,
+        new Effect.Crash(new Target.Named(List.of(stopped.node())), false));
   }
 
   private static FaultAction atSendTime(MessageBatch batch, Effect effect) {
     return action(batch.at(), effect.isLasting() ? Optional.of(MOMENT) : Optional.empty(), effect);
   }
 
-  private static FaultAction action(long at, Optional<Duration> lasts, Effect effect) {
-    return new FaultAction("", new Anchor.At(Duration.ofNanos(at)), lasts, effect);
+  private static FaultAction action(long at, Optional<Duration> duration, Effect effect) {
+    return new FaultAction("", new Anchor.At(Duration.ofNanos(at)), duration, effect);
   }
 }

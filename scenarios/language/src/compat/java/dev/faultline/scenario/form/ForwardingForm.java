@@ -14,11 +14,6 @@ class ForwardingForm<R> implements Form<R> {
     this.codec = codec;
   }
 
-  /** Returns the codec behind a view, since a record codec inspects the class of its parts. */
-  static Codec<?> unwrap(Form<?> form) {
-    return form instanceof ForwardingForm<?> view ? view.codec : form;
-  }
-
   @Override
   public String what() {
     return codec.what();

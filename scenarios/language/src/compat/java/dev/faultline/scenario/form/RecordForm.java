@@ -26,7 +26,7 @@ public final class RecordForm<R extends Record> extends ForwardingForm<R> implem
   }
 
   public RecordForm<R> with(String key, Form<?> form) {
-    fields.with(key, unwrap(form));
+    fields.with(key, form);
     return this;
   }
 

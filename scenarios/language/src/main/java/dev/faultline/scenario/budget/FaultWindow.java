@@ -20,10 +20,10 @@ import java.util.Optional;
  *
  * @param from inclusive
  * @param to exclusive
- * @param lasts the maximum duration of one injection
+ * @param duration the maximum duration of one injection
  * @param repeats whether the fault can be injected repeatedly, on different nodes
  */
-record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeats) {
+record FaultWindow(long from, long to, long duration, Effect effect, boolean repeats) {
   /** The maximum number of injections of a periodic fault that are analyzed. */
   private static final int MAX_INJECTIONS = 10_000;
 
@@ -53,7 +53,7 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
   }
 
   private FaultWindow withResolvedTarget(Budgets budgets) {
-    return new FaultWindow(from, to, lasts, budgets.resolveTarget(effect), repeats);
+    return new FaultWindow(from, to, duration, budgets.resolveTarget(effect), repeats);
   }
 
   /** Extends the window of a rolling restart to the end of its last batch. */
@@ -87,45 +87,46 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
    * lasts to the end of the run, because the trigger can fire at any time.
    */
   private static FaultWindow of(FaultAction action, long end) {
-    long lasts = length(action.lasts(), end);
+    long duration = length(action.lasts(), end);
     return switch (action.anchor()) {
       case Anchor.At(Duration time) ->
           new FaultWindow(
               time.toNanos(),
               until(time.toNanos(), action.lasts(), end),
-              lasts,
+              duration,
               action.effect(),
               false);
       case Anchor.OnFact onFact ->
-          new FaultWindow(onFact.offset().toNanos(), end, lasts, action.effect(), false);
-      case Anchor.OnDisk onDisk -> new FaultWindow(0, end, lasts, action.effect(), false);
+          new FaultWindow(onFact.offset().toNanos(), end, duration, action.effect(), false);
+      case Anchor.OnDisk onDisk -> new FaultWindow(0, end, duration, action.effect(), false);
     };
   }
 
   private static void add(FaultRule rule, long end, List<FaultWindow> windows) {
-    Optional<Duration> lasts = rule.lasts().map(DurationRange::max);
+    Optional<Duration> duration = rule.lasts().map(DurationRange::max);
     long stop = rule.schedule().until().map(Duration::toNanos).orElse(end);
     long from = rule.schedule().from().toNanos();
-    long each = length(lasts, end);
+    long each = length(duration, end);
     switch (rule.schedule()) {
       case FaultRule.Every every -> {
         long period = every.period().toNanos();
         for (int i = 0; i < MAX_INJECTIONS && from + i * period < Math.min(stop, end); i++) {
           long injection = from + i * period;
           windows.add(
-              new FaultWindow(injection, until(injection, lasts, end), each, rule.effect(), false));
+              new FaultWindow(
+                  injection, until(injection, duration, end), each, rule.effect(), false));
         }
       }
       // These injections can occur at any time, but never overlap each other.
       case FaultRule.AtRandom random ->
-          windows.add(new FaultWindow(from, until(stop, lasts, end), each, rule.effect(), true));
+          windows.add(new FaultWindow(from, until(stop, duration, end), each, rule.effect(), true));
       case FaultRule.Each whenever -> {
         DurationRange after = after(whenever.trigger());
         long latest = stop + after.max().toNanos();
         windows.add(
             new FaultWindow(
                 from + after.min().toNanos(),
-                until(latest, lasts, end),
+                until(latest, duration, end),
                 each,
                 rule.effect(),
                 true));
@@ -140,13 +141,13 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
     };
   }
 
-  private static long until(long from, Optional<Duration> lasts, long end) {
-    return lasts.map(duration -> Math.min(end, from + duration.toNanos())).orElse(end);
+  private static long until(long from, Optional<Duration> duration, long end) {
+    return duration.map(time -> Math.min(end, from + time.toNanos())).orElse(end);
   }
 
   /** Returns the nanoseconds of one injection; without a duration, those of the whole run. */
-  private static long length(Optional<Duration> lasts, long end) {
-    return lasts.map(Duration::toNanos).orElse(end);
+  private static long length(Optional<Duration> duration, long end) {
+    return duration.map(Duration::toNanos).orElse(end);
   }
 
   boolean isWipe() {
@@ -171,7 +172,7 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
             .mapToLong(FaultWindow::from)
             .min()
             .orElse(end);
-    return new FaultWindow(from, Math.max(to, repaired), lasts, effect, repeats);
+    return new FaultWindow(from, Math.max(to, repaired), duration, effect, repeats);
   }
 
   /** Returns whether this is an admin command that adds, replaces or removes these servers. */

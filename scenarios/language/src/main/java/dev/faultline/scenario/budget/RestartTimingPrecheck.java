@@ -36,10 +36,10 @@ public final class RestartTimingPrecheck {
     return warnings.stream().distinct().toList();
   }
 
-  private static Optional<String> shortenedGrace(Effect effect, Optional<Duration> lasts) {
+  private static Optional<String> shortenedGrace(Effect effect, Optional<Duration> duration) {
     return effect instanceof Effect.RollingRestart rolling
         ? shortenedGrace(rolling.each(), "down", rolling.down())
-        : lasts.flatMap(down -> shortenedGrace(effect, "for", down));
+        : duration.flatMap(down -> shortenedGrace(effect, "for", down));
   }
 
   /**
@@ -62,8 +62,8 @@ public final class RestartTimingPrecheck {
   }
 
   private static Optional<String> unfinished(
-      Effect.RollingRestart rolling, Duration start, Optional<Duration> lasts, RunSettings run) {
-    return rolling.turns(knownTargets(rolling, run), lasts).stream()
+      Effect.RollingRestart rolling, Duration start, Optional<Duration> duration, RunSettings run) {
+    return rolling.turns(knownTargets(rolling, run), duration).stream()
         .map(turn -> start.plus(turn.end()))
         .max(Comparator.naturalOrder())
         .filter(end -> end.compareTo(run.duration()) > 0)

@@ -111,7 +111,7 @@ final class TimingAssumptionCheck {
                     ? Optional.empty() // Already reported by partition().
                     : late(
                         FaultDescriptor.of(window.effect())
-                            .travel(window.effect(), Duration.ofNanos(window.lasts()), baseline),
+                            .travel(window.effect(), Duration.ofNanos(window.duration()), baseline),
                         reliedOn,
                         "lose messages",
                         "make messages take ")));
@@ -163,7 +163,7 @@ final class TimingAssumptionCheck {
             first((window, reliedOn) ->
                 pauseViolation(
                     FaultDescriptor.of(window.effect())
-                        .standstill(window.effect(), Duration.ofNanos(window.lasts()), baseline),
+                        .standstill(window.effect(), Duration.ofNanos(window.duration()), baseline),
                     reliedOn,
                     window.effect() instanceof Effect.Pause
                         ? "pause nodes for "

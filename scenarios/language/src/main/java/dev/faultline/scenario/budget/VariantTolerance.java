@@ -74,8 +74,8 @@ public final class VariantTolerance {
   /** Returns the nanoseconds of one injection, which ends with the fault phase at the latest. */
   private static long size(FaultWindow window) {
     return actsThroughout(window)
-        ? Math.min(window.lasts(), window.to() - window.from())
-        : window.lasts();
+        ? Math.min(window.duration(), window.to() - window.from())
+        : window.duration();
   }
 
   /** Other faults, such as a clock jump, are over long before their window ends. */

@@ -30,7 +30,7 @@ record ClogDescriptor() implements DelayingFaultDescriptor<Effect.Clog> {
   }
 
   @Override
-  public Duration travel(Effect.Clog effect, Duration lasts, Norm baseline) {
-    return baseline.latency().plus(lasts);
+  public Duration travel(Effect.Clog effect, Duration duration, Norm baseline) {
+    return baseline.latency().plus(duration);
   }
 }

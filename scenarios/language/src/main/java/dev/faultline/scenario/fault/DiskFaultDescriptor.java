@@ -73,7 +73,7 @@ record DiskFaultDescriptor() implements FaultDescriptor<Effect> {
   }
 
   @Override
-  public Duration standstill(Effect effect, Duration lasts, Norm baseline) {
+  public Duration standstill(Effect effect, Duration duration, Norm baseline) {
     return effect instanceof SlowDisk slow
         ? Norm.times(baseline.sync(), slow.factor())
         : Duration.ZERO;

@@ -86,7 +86,7 @@ record MessageFaultDescriptor(
   }
 
   @Override
-  public Duration travel(MessageFault fault, Duration lasts, Norm baseline) {
+  public Duration travel(MessageFault fault, Duration duration, Norm baseline) {
     return switch (fault.fate()) {
       case Fate.Drop drop -> Norm.NEVER;
       case Fate.Corrupt corrupt -> Norm.NEVER;

@@ -71,7 +71,7 @@ record NetworkFaultDescriptor() implements DelayingFaultDescriptor<Noise> {
   }
 
   @Override
-  public Duration travel(Noise noise, Duration lasts, Norm baseline) {
+  public Duration travel(Noise noise, Duration duration, Norm baseline) {
     boolean loses =
         Stream.of(noise.loss(), noise.corrupt())
             .anyMatch(share -> share.filter(given -> !given.isNone()).isPresent());

@@ -47,7 +47,7 @@ record PartitionDescriptor() implements FaultDescriptor<Effect.Partition> {
   }
 
   @Override
-  public Duration travel(Effect.Partition effect, Duration lasts, Norm baseline) {
+  public Duration travel(Effect.Partition effect, Duration duration, Norm baseline) {
     return Norm.NEVER;
   }
 }

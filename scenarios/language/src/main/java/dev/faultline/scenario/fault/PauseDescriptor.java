@@ -39,7 +39,7 @@ record PauseDescriptor() implements FaultDescriptor<Pause> {
   }
 
   @Override
-  public Duration standstill(Pause effect, Duration lasts, Norm baseline) {
-    return lasts;
+  public Duration standstill(Pause effect, Duration duration, Norm baseline) {
+    return duration;
   }
 }

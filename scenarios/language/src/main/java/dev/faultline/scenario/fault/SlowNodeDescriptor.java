@@ -55,7 +55,7 @@ record SlowNodeDescriptor() implements FaultDescriptor<Slow> {
   }
 
   @Override
-  public Duration standstill(Slow effect, Duration lasts, Norm baseline) {
+  public Duration standstill(Slow effect, Duration duration, Norm baseline) {
     return Norm.times(baseline.step(), effect.factor()).plus(effect.by());
   }
 }

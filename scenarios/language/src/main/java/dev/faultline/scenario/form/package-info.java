@@ -1,4 +1,4 @@
-/** Codecs ("forms") that read, write and describe scenario values, and readers of data files. */
+/** Codecs that read, write and describe scenario values, and readers of data files. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.scenario.form;

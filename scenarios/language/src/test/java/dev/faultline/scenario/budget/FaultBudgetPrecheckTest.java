@@ -63,22 +63,24 @@ class FaultBudgetPrecheckTest {
     return new Effect.Partition(cut);
   }
 
-  private void at(int seconds, int lasts, Effect effect) {
+  private void at(int seconds, int duration, Effect effect) {
     actions.add(
         new FaultAction(
             "f" + actions.size(),
             new Anchor.At(Duration.ofSeconds(seconds)),
-            lasts == 0 ? Optional.empty() : Optional.of(Duration.ofSeconds(lasts)),
+            duration == 0 ? Optional.empty() : Optional.of(Duration.ofSeconds(duration)),
             effect));
   }
 
-  private void every(int period, int lasts, Effect effect) {
+  private void every(int period, int duration, Effect effect) {
     rules.add(
         new FaultRule(
             "r" + rules.size(),
             new FaultRule.Every(
                 Duration.ofSeconds(period), Duration.ofSeconds(1), Optional.empty()),
-            lasts == 0 ? Optional.empty() : Optional.of(DurationRange.parse("1s.." + lasts + "s")),
+            duration == 0
+                ? Optional.empty()
+                : Optional.of(DurationRange.parse("1s.." + duration + "s")),
             effect));
   }
 

@@ -77,9 +77,9 @@ public record CallSettings(
   }
 
   /** Returns the timeout that is propagated to the receiver of an attempt. */
-  public long toldNanos(long patienceNanos) {
+  public long toldNanos(long timeoutNanos) {
     return propagateDeadline
-        ? Math.max(0, patienceNanos - deadlineMargin.toNanos())
+        ? Math.max(0, timeoutNanos - deadlineMargin.toNanos())
         : DEFAULT_TIMEOUT_NANOS;
   }
 

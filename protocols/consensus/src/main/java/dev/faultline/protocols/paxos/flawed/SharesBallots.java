@@ -13,7 +13,7 @@ final class SharesBallots extends PaxosRules {
   private static final NodeId ANYBODY = NodeId.of("anybody");
 
   @Override
-  protected Ballot ballot(long round, NodeId proposer, long life) {
+  protected Ballot ballot(long round, NodeId proposer, long incarnation) {
     return new Ballot(round, ANYBODY, 1);
   }
 }

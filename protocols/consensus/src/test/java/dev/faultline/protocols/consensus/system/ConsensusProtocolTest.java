@@ -111,9 +111,9 @@ class ConsensusProtocolTest {
     return protocol.deploy(config, nodes, Optional.empty());
   }
 
-  private static ConsensusConfig waiting(Duration groupPatience, Duration patience) {
+  private static ConsensusConfig waiting(Duration groupPatience, Duration timeout) {
     return new ConsensusConfig(
-        USUAL.quorum(), groupPatience, patience, USUAL.backOff(), USUAL.clientRetry());
+        USUAL.quorum(), groupPatience, timeout, USUAL.backOff(), USUAL.clientRetry());
   }
 
   /** Groups as in {@code "n1 n2, n3"}. */

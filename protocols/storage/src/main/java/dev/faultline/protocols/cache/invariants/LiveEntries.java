@@ -91,12 +91,12 @@ final class LiveEntries extends CacheInvariant {
 
   private void checkMiss(
       EntryMissed miss, NodeId node, @Nullable Sighting entry, Verdicts verdicts) {
-    long shortestLife = (long) (config.ttl().toNanos() * (1 - config.ttlJitter().value()));
+    long shortestTtl = (long) (config.ttl().toNanos() * (1 - config.ttlJitter().value()));
     if (miss.cause() != MissCause.EARLY
         && entry != null
         && entry.fact() instanceof EntryStored stored
         && stored.value().source().isPresent()
-        && miss.uptime() - stored.uptime() < shortestLife) {
+        && miss.uptime() - stored.uptime() < shortestTtl) {
       verdicts.violated(
           evidence(entry, verdicts), "%s missed %s before it expired", node, miss.key());
     }

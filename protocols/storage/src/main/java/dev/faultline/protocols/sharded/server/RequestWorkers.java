@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** The workers of a storage node, which all its shards share. */
 final class RequestWorkers {
   /** A request that has queued for this many client timeouts is dropped. */
-  private static final int PATIENCE = 8;
+  private static final int TIMEOUT_IN_RETRIES = 8;
 
   private final @Nullable Workers<Job> workers;
-  private final long patienceNanos;
+  private final long timeoutNanos;
 
   private record Job(Runnable done, Runnable dropped) {}
 
@@ -45,14 +45,14 @@ final class RequestWorkers {
             .work()
             .map(time -> context.workers(settings, new Work(context, time.sampler())))
             .orElse(null);
-    patienceNanos = config.clientRetry().multipliedBy(PATIENCE).toNanos();
+    timeoutNanos = config.clientRetry().multipliedBy(TIMEOUT_IN_RETRIES).toNanos();
   }
 
   void submit(Runnable done, Runnable dropped) {
     if (workers == null) {
       done.run();
     } else {
-      workers.submit(new Job(done, dropped), patienceNanos);
+      workers.submit(new Job(done, dropped), timeoutNanos);
     }
   }
 }

@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionClient<M, O, R> implements Client<M, O, R> {
   private final Context<M> context;
-  private final FailoverRetryLoop<M> asking;
+  private final FailoverRetryLoop<M> retryLoop;
   private final TransactionWire<M> wire;
-  private final Patience patience;
+  private final Patience timeouts;
   private final Translation<O, R> translation;
 
-  private long life;
+  private long incarnation;
   private long number;
   private @Nullable Open<O, R> open;
 
@@ -55,35 +55,36 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
       Context<M> context,
       List<NodeId> coordinators,
       TransactionWire<M> wire,
-      Patience patience,
+      Patience timeouts,
       Translation<O, R> translation) {
     this.context = context;
-    this.asking = new FailoverRetryLoop<>(context, coordinators, patience.silence());
+    this.retryLoop = new FailoverRetryLoop<>(context, coordinators, timeouts.silence());
     this.wire = wire;
-    this.patience = patience;
+    this.timeouts = timeouts;
     this.translation = translation;
   }
 
   @Override
   public void start() {
-    life = context.random().nextLong();
+    incarnation = context.random().nextLong();
   }
 
   @Override
   public void invoke(O operation, Consumer<Outcome<R>> done) {
     number++;
-    context.report(new RequestStarted(new Session(context.self(), life), number));
-    Request request = new Request(life, number, Optional.empty(), translation.items(operation));
+    context.report(new RequestStarted(new Session(context.self(), incarnation), number));
+    Request request =
+        new Request(incarnation, number, Optional.empty(), translation.items(operation));
     open = new Open<>(operation, request, done);
-    asking.ask(wire.request(request));
+    retryLoop.ask(wire.request(request));
   }
 
   @Override
   public void receive(NodeId from, M message) {
     wire.reply(message)
         .ifPresent(reply -> {
-          asking.heard(from);
-          if (open != null && reply.life() == life && reply.number() == number) {
+          retryLoop.heard(from);
+          if (open != null && reply.life() == incarnation && reply.number() == number) {
             receive(open, from, reply);
           }
         });
@@ -106,21 +107,21 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
       case Busy busy -> {
         Request again = current.request().withAgeIfAbsent(busy.age());
         open = new Open<>(current.operation(), again, current.done());
-        asking.askAgain(from, wire.request(again), backOff());
+        retryLoop.askAgain(from, wire.request(again), backOff());
       }
-      case AskElsewhere refusal -> asking.askElsewhere(from, backOff());
+      case AskElsewhere refusal -> retryLoop.askElsewhere(from, backOff());
     }
   }
 
   private void complete(Open<O, R> current, NodeId from, boolean tookEffect, R result) {
-    asking.answered(from);
+    retryLoop.answered(from);
     open = null;
-    context.report(new Answered(new Session(context.self(), life), number, tookEffect));
+    context.report(new Answered(new Session(context.self(), incarnation), number, tookEffect));
     current.done().accept(new Outcome.Ok<>(result));
   }
 
   private Duration backOff() {
-    return Duration.ofNanos(patience.backOff().draw(context.random().nextLong()));
+    return Duration.ofNanos(timeouts.backOff().draw(context.random().nextLong()));
   }
 
   private record View(long operations, boolean waiting) {}

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * A folder that looks like a checkout, in which the commands of the documentation are typed. The
  * program and its jars are the classes of this build.
  */
-final class Desk implements AutoCloseable {
+final class CommandExecutor implements AutoCloseable {
   /** How the documentation calls the jars of the program. */
   static final String JARS = "scenarios/target/dist/faultline/lib/*";
 
@@ -43,7 +43,7 @@ final class Desk implements AutoCloseable {
   private final CommandJvm shared;
   private int lastExit;
 
-  Desk(Path folder) throws IOException {
+  CommandExecutor(Path folder) throws IOException {
     this.folder = folder;
     try (Stream<Path> library = Files.walk(Page.ROOT.resolve(LIBRARY))) {
       for (Path file : library.filter(Files::isRegularFile).toList()) {
