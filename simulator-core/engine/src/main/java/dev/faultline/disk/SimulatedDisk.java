@@ -199,13 +199,13 @@ public final class SimulatedDisk implements Disk, Receiver {
   private void scheduleEnd(long time) {
     syncEndTime = time;
     running = engine.schedule(time, this);
-    running.incarnation = incarnation;
+    running.life = incarnation;
     running.code = SYNC_ENDS;
   }
 
   @Override
   public void fire(Event event) {
-    if (event.incarnation != incarnation) {
+    if (event.life != incarnation) {
       return;
     }
     if (event.code == NOTIFY_NEXT) {
@@ -252,7 +252,7 @@ public final class SimulatedDisk implements Disk, Receiver {
       results.add(new SyncResult(currentWaiters.get(i), success));
       if (i > 0) {
         Event event = engine.schedule(engine.now(), this);
-        event.incarnation = incarnation;
+        event.life = incarnation;
         event.code = NOTIFY_NEXT;
       }
     }

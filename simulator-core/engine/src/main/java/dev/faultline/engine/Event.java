@@ -30,7 +30,7 @@ public final class Event {
   public @Nullable Object destination;
 
   /** The node incarnations that this event belongs to, as its {@link Receiver} encodes them. */
-  public int incarnation;
+  public int life;
 
   /** The number of the event that caused this one; 0 if the scenario itself caused it. */
   public long cause;

@@ -188,12 +188,10 @@ public final class Network implements Receiver {
   void deliverAfterSenderExit(Event message, Endpoint from, long arrival) {
     Endpoint to = destination(message);
     if (anyFifo && route(from, to).link().fifo) {
-      message.incarnation++;
+      message.life++;
       message.code = message.code == INTACT ? NEVER_REFUSED : message.code;
       lastArrivals.merge(
-          Hash.combine(Hash.combine(from.key(), to.key()), message.incarnation),
-          arrival,
-          Math::max);
+          Hash.combine(Hash.combine(from.key(), to.key()), message.life), arrival, Math::max);
     }
   }
 
@@ -536,7 +534,7 @@ public final class Network implements Receiver {
     event.origin = addresses == null ? from.id() : addresses;
     event.originKey = from.key();
     event.destination = to;
-    event.incarnation = incarnations;
+    event.life = incarnations;
     event.cause = recorder.current();
     event.number = sent;
     event.code = state;
@@ -576,7 +574,7 @@ public final class Network implements Receiver {
       return;
     }
     // On a FIFO link, messages of earlier incarnations are already dropped or NEVER_REFUSED.
-    if (event.incarnation == from.life() || route(from, to).link().fifo) {
+    if (event.life == from.life() || route(from, to).link().fifo) {
       if (event.code == NEVER_REFUSED) {
         resets.reset(from, to, event.cause);
       } else {
@@ -603,7 +601,7 @@ public final class Network implements Receiver {
       held(event.number, Tape.CLOGGED);
       return true;
     }
-    if (anyFifo && event.incarnation != incarnationSum(from, to) && route(from, to).link().fifo) {
+    if (anyFifo && event.life != incarnationSum(from, to) && route(from, to).link().fifo) {
       undelivered(event, "disconnected");
       return true;
     }
@@ -769,7 +767,7 @@ public final class Network implements Receiver {
     event.subject = waiting.subject;
     event.origin = waiting.origin;
     event.destination = waiting.destination;
-    event.incarnation = waiting.incarnation;
+    event.life = waiting.life;
     event.originKey = waiting.originKey;
     event.cause = waiting.cause;
     event.number = waiting.number;
