@@ -75,8 +75,8 @@ export interface RunData {
   leaders: LeaderData[];
   levels: GaugeData[];
   load?: LoadData;
-  /** Null unless the system consists of services. */
-  callGraph?: CallGraphData | null;
+  /** The data of the views that only one family has. */
+  families?: { callGraph?: CallGraphData };
   /** Null unless the system is a partitioned log. */
   log?: LogData | null;
   /** Present if the system has meters of its own. */

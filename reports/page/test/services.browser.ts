@@ -14,7 +14,7 @@ after(() => browser.close());
 
 async function on(look: Look, act: (page: Page) => Promise<void>) {
   const url = write(
-    samplePage(20, { callGraph: sampleGraph(), measured: 2_500_000, end: 3_000_000 }),
+    samplePage(20, { families: { callGraph: sampleGraph() }, measured: 2_500_000, end: 3_000_000 }),
   );
   const { page, errors } = await open(browser, url, look);
   await page.locator('.waterfall').waitFor();

@@ -48,13 +48,11 @@ function All({ run, view, program = '' }: Props) {
   }, []);
   const charts = useMemo(() => chartsOf(run), [run]);
   useKeys(run, latest, choose);
+  const callGraph = run.data.families?.callGraph;
   return (
     <div class="panels">
       <Parts data={run.data} charts={charts.length} />
-      {useMemo(
-        () => run.data.callGraph && <Services data={run.data} graph={run.data.callGraph} />,
-        [run],
-      )}
+      {useMemo(() => callGraph && <Services data={run.data} graph={callGraph} />, [run])}
       {useMemo(
         () =>
           run.logs && (

@@ -3,8 +3,8 @@ import type { RunData } from '../data.ts';
 /** Navigation links to the sections below the first screen. */
 export function Parts({ data, charts }: { data: RunData; charts: number }) {
   const parts: [id: string, name: string, shown: boolean][] = [
-    ['services', 'Service map', Boolean(data.callGraph)],
-    ['traces', 'Traces', Boolean(data.callGraph)],
+    ['services', 'Service map', Boolean(data.families?.callGraph)],
+    ['traces', 'Traces', Boolean(data.families?.callGraph)],
     ['logs', 'Logs', Boolean(data.nodeLogs)],
     ['chosen', 'Chosen event', true],
     ['events', 'All events', true],

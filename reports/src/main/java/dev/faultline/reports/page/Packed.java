@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 
@@ -12,6 +13,11 @@ import java.util.zip.DeflaterOutputStream;
 public record Packed(int rows, String data) {
   /** This zlib level compresses nearly as well as the highest, in a third of the time. */
   private static final int LEVEL = 5;
+
+  /** Writes a record as JSON, compresses that with zlib and encodes it in base64. */
+  public static String deflatedJson(Record data) {
+    return deflated(List.of(JsonValues.text(data).getBytes(StandardCharsets.UTF_8)));
+  }
 
   /** Compresses the bytes with zlib and encodes them in base64. */
   static String deflated(Iterable<byte[]> parts) {

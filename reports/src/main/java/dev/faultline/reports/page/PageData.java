@@ -3,16 +3,17 @@ package dev.faultline.reports.page;
 import dev.faultline.reports.anomaly.CheckView;
 import dev.faultline.reports.anomaly.ReportView;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The page's data model; {@code reports/page/src/data.ts} documents each field. Times are virtual
  * microseconds, nodes are indexes into {@code nodes}, and events are numbered as in traces.
  */
-record PageData(int format, String program, String title) {
+public record PageData(int format, String program, String title) {
   static final int FORMAT = 1;
 
-  static long micros(long nanos) {
+  public static long micros(long nanos) {
     return nanos / 1_000;
   }
 
@@ -40,7 +41,7 @@ record PageData(int format, String program, String title) {
       List<Leader> leaders,
       List<Level> levels,
       WindowedMetricsData load,
-      Optional<CallGraphData> callGraph,
+      Map<String, Record> families,
       Optional<LogData> log,
       Optional<MeasurementsData> measurements,
       Optional<String> nodeLogs,

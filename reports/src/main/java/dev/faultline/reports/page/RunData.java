@@ -2,7 +2,6 @@ package dev.faultline.reports.page;
 
 import static dev.faultline.reports.page.PageData.micros;
 
-import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Violation;
 import dev.faultline.consistency.Staleness;
@@ -28,14 +27,15 @@ import dev.faultline.reports.story.Losses;
 import dev.faultline.reports.story.Restarts;
 import dev.faultline.reports.story.Sides;
 import dev.faultline.reports.story.Story;
+import dev.faultline.simulation.Families;
 import dev.faultline.simulation.RunResult;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,7 +77,7 @@ final class RunData {
     Packed lost = tables.lost();
     Packed operations = tables.operations(result.history(), result.readings().ledger());
     String details =
-        JsonValues.text(
+        Packed.deflatedJson(
             new DetailTables(account, selection, nodes, names).details(run.scenarioText()));
     return new PageData.Run(
         run.label(),
@@ -101,7 +101,7 @@ final class RunData {
         leaders().stream().map(this::leader).toList(),
         result.levels().stream().map(RunData::level).toList(),
         WindowedMetricsData.of(result, run.limits()),
-        result.readings().callGraph().map(graph -> callGraph(graph, share)),
+        familyData(share),
         result.log().map(LogData::of),
         Optional.of(result.measurements()).filter(all -> !all.isEmpty()).map(MeasurementsData::of),
         NodeLogsData.deflated(recording.logs(), nodes, LogExcerpt.end(story), share),
@@ -114,7 +114,7 @@ final class RunData {
         steps,
         lost,
         operations,
-        Packed.deflated(List.of(details.getBytes(StandardCharsets.UTF_8))));
+        details);
   }
 
   private static PageData.Problems problems(UncheckedProblems found) {
@@ -128,10 +128,10 @@ final class RunData {
         String.join("\n", found.yaml()));
   }
 
-  private CallGraphData callGraph(CallGraphFigures graph, int share) {
-    TracesData traces =
-        TracesData.of(graph.traces(), TracesData.MAX_SPANS / share, run.names()::of);
-    return CallGraphData.of(graph, traces.deflated());
+  private Map<String, Record> familyData(int share) {
+    Map<String, Record> data = new TreeMap<>();
+    Families.providers(FamilyPageData.class).forEach(family -> data.putAll(family.of(run, share)));
+    return data;
   }
 
   private List<LeaderSpan> leaders() {
@@ -296,8 +296,7 @@ final class RunData {
   /** Returns when the page shows a fault as over: for stopped servers, when they restarted. */
   private long end(FaultSpan fault) {
     // A service never starts under its own name, and a pod may be replaced instead of restarted.
-    long withoutRestart =
-        result.readings().callGraph().isPresent() ? fault.to() : Math.max(fault.to(), result.end());
+    long withoutRestart = account.hasPods() ? fault.to() : Math.max(fault.to(), result.end());
     return Restarts.areNeededAfter(fault) && fault.to() <= recorded
         ? Restarts.after(recording, fault).orElse(withoutRestart)
         : fault.to();

@@ -78,9 +78,14 @@ public record Account(
     return servers;
   }
 
+  /** Returns whether the system's hosts run containers. */
+  public boolean hasPods() {
+    return result.readings().callGraph().isPresent();
+  }
+
   /** Pods are created during the run, so {@link #system} cannot list them. */
   private boolean isOrchestrated(NodeId node) {
-    return result.readings().callGraph().isPresent()
+    return hasPods()
         && !node.equals(Simulation.ADMINISTRATOR)
         && !CLIENT.matcher(node.machine().name()).matches();
   }

@@ -34,11 +34,11 @@ public class ExplanationBuilder {
     Optional<Violation> violation = account.violation();
     if (violation.isEmpty()) {
       String incomplete =
-          new ClusterSentences(account.result())
-              .log().incomplete().stream()
-                  .findFirst()
-                  .map(event -> ", but " + event.text())
-                  .orElse("");
+          Families.providers(FamilyExplainer.class).stream()
+              .flatMap(family -> family.incomplete(account.result()).stream())
+              .findFirst()
+              .map(clause -> ", but " + clause)
+              .orElse("");
       return listingFaults(account, headlineWithoutViolation(account) + incomplete, "");
     }
     Violation broken = violation.get();

@@ -39,9 +39,7 @@ record FaultSentence(Account account, FaultSpan fault, long until) {
   /** Names the zones or other domains that a fault of a system of services hits as a whole. */
   private String domains() {
     List<String> domains = fault.scope().domains();
-    return domains.isEmpty() || account.result().readings().callGraph().isEmpty()
-        ? ""
-        : " (" + String.join(" ", domains) + ")";
+    return domains.isEmpty() || !account.hasPods() ? "" : " (" + String.join(" ", domains) + ")";
   }
 
   private String verb(String one, String many) {

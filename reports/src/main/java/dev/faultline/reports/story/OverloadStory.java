@@ -7,6 +7,7 @@ import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.story.Sentence.Priority;
+import dev.faultline.simulation.Families;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
@@ -27,8 +28,6 @@ import java.util.stream.IntStream;
 final class OverloadStory {
   private static final String OVERLOAD_REASON =
       "The backlog, retries and work for requests that already timed out can keep a system overloaded long after a fault has ended.";
-  private static final String RESTART_REASON =
-      "A container that restarts serves nothing until its back-off and its startup are over, and its load moves to any other pods.";
   private static final String FAILURE_REASON =
       "Each operation that fails or times out is a user who was not served.";
 
@@ -72,15 +71,21 @@ final class OverloadStory {
         result.readings().servers().stream().max(Comparator.comparingDouble(ServerLoad::meanQueue));
     describeFaults(busiest.map(server -> NodeId.of(server.name())));
     busiest.ifPresent(this::describeQueue);
-    ClusterSentences cluster = new ClusterSentences(result);
-    cluster.addTo(
-        builder,
-        violation.check().equals(StallStory.LIVENESS) ? violation.time() : result.measured());
+    List<FamilyExplainer> families = Families.providers(FamilyExplainer.class);
+    long until =
+        violation.check().equals(StallStory.LIVENESS) ? violation.time() : result.measured();
+    families.stream()
+        .flatMap(family -> family.causes(result, until).stream())
+        .forEach(cause -> builder.add(cause.time(), 0, cause.text(), Priority.CAUSE));
     return switch (violation.check()) {
       case StallStory.LIVENESS -> {
         describeFailures();
         describeRecovery();
-        yield story(cluster.restartedLate() ? RESTART_REASON : OVERLOAD_REASON);
+        yield story(
+            families.stream()
+                .flatMap(family -> family.whyNotRecovered(result).stream())
+                .findFirst()
+                .orElse(OVERLOAD_REASON));
       }
       case String check when isAboutFailures(check) -> {
         describeFailures();

@@ -39,7 +39,7 @@ class ServicesPageTest {
     assertThat(run.get("nodes"))
         .extracting(node -> node.get("name").asString() + " " + node.get("kind").asString())
         .contains("api-1 server", "api-2 server", "h1 server", "c1 client");
-    JsonNode graph = run.get("callGraph");
+    JsonNode graph = run.get("families").get("callGraph");
     assertThat(graph.get("edges"))
         .extracting(edge -> edge.get("from").asString() + " " + edge.get("to").asString())
         .containsExactlyInAnyOrder("ingress api", "api db");

@@ -2,11 +2,12 @@ package dev.faultline.cli.record;
 
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.FaultImpact;
-import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.page.JsonValues;
+import dev.faultline.simulation.Families;
 import dev.faultline.simulation.RunResult;
 import java.util.Optional;
+import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
 /** Writes the impact of each fault into a run's JSON object. */
@@ -21,22 +22,11 @@ final class FaultImpactJson {
         symptoms.executedTwice().map(Symptoms.Counts::total),
         symptoms.writesLost().map(Symptoms.Counts::total));
 
-    result
-        .paging()
-        .ifPresentOrElse(
-            paging ->
-                JsonText.objects(json, "faults", paging.faults(), page -> pagedFault(json, page)),
-            () ->
-                JsonText.objects(json, "faults", result.impacts(), impact -> fault(json, impact)));
-  }
-
-  private static void pagedFault(JsonGenerator json, FaultPage fault) {
-    fault(json, fault.impact());
-    String outcome = fault.timeToPage().kind().word();
-    json.writeStringProperty("page", fault.wasAlreadyFiring() ? "already firing" : outcome);
-    JsonText.millis(json, "pageMillis", fault.nanos());
-    json.writeName("pageAlert");
-    fault.page().ifPresentOrElse(alert -> json.writeString(alert.name()), json::writeNull);
+    Consumer<FaultImpact> members = impact -> fault(json, impact);
+    for (FamilyFiles family : Families.providers(FamilyFiles.class)) {
+      members = members.andThen(family.faultMembers(json, result));
+    }
+    JsonText.objects(json, "faults", result.impacts(), members);
   }
 
   private static void fault(JsonGenerator json, FaultImpact impact) {

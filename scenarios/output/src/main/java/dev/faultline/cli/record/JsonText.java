@@ -25,7 +25,7 @@ public final class JsonText {
   private JsonText() {}
 
   /** Returns a generator of compact documents, one per line. */
-  static JsonGenerator lines(Writer writer) {
+  public static JsonGenerator lines(Writer writer) {
     return factory().createGenerator(new Lines(), writer);
   }
 
@@ -34,7 +34,7 @@ public final class JsonText {
   }
 
   /** Terminates the last line of a JSON Lines file. */
-  static void end(JsonGenerator lines) {
+  public static void end(JsonGenerator lines) {
     lines.writeRaw('\n');
   }
 
@@ -99,12 +99,12 @@ public final class JsonText {
   }
 
   /** Rounds a number towards zero, and drops trailing zeros. */
-  static BigDecimal truncated(double number, int decimals) {
+  public static BigDecimal truncated(double number, int decimals) {
     return BigDecimal.valueOf(number).setScale(decimals, RoundingMode.DOWN).stripTrailingZeros();
   }
 
   /** Writes nanoseconds as milliseconds; null where there was nothing to measure. */
-  static void millis(JsonGenerator json, String name, Optional<Long> nanos) {
+  public static void millis(JsonGenerator json, String name, Optional<Long> nanos) {
     nanos.ifPresentOrElse(
         time -> json.writeNumberProperty(name, JsonValues.millis(time)),
         () -> json.writeNullProperty(name));

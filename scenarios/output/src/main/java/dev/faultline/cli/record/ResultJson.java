@@ -23,6 +23,7 @@ import dev.faultline.metrics.LevelSummary;
 import dev.faultline.metrics.Traffic;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.scenario.Expectation;
+import dev.faultline.simulation.Families;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Locale;
@@ -89,7 +90,7 @@ public final class ResultJson {
       JsonText.objects(json, "levels", result.levels(), this::gauge);
     }
     WarmUpAndServerLoadJson.write(json, result.readings());
-    CallGraphJson.write(json, result);
+    Families.providers(FamilyFiles.class).forEach(family -> family.writeMembers(json, result));
     LogJson.write(json, result);
     MeasurementsJson.write(json, result.measurements());
     FaultImpactJson.write(json, result);

@@ -1,7 +1,5 @@
 package dev.faultline.cli.record;
 
-import dev.faultline.callgraph.CallGraphFigures;
-import dev.faultline.callgraph.SampledTrace;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
@@ -15,6 +13,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.service.Service;
+import dev.faultline.simulation.Families;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -36,7 +35,6 @@ public final class RunFolder {
   public static final String LATEST = "latest";
 
   public static final String HISTORY = "history.jsonl";
-  public static final String OTLP_TRACES = "traces.otlp.json";
 
   /** The folder of all runs of the scenario. */
   private final Path runs;
@@ -207,10 +205,8 @@ public final class RunFolder {
     if (contents.service().isPresent() && run.result().hasHistory()) {
       HistoryFile.write(fresh.resolve(HISTORY), run.result(), contents.service().get());
     }
-    List<SampledTrace> sampled =
-        run.result().readings().callGraph().map(CallGraphFigures::traces).orElse(List.of());
-    if (!sampled.isEmpty()) {
-      OtlpFile.write(fresh.resolve(OTLP_TRACES), sampled, run.result().seed());
+    for (FamilyFiles family : Families.providers(FamilyFiles.class)) {
+      family.writeFiles(fresh, contents);
     }
     if (contents.trace().isPresent()) {
       contents.trace().get().write(fresh.resolve(TRACE));

@@ -1,6 +1,7 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.simulation.RunResult;
 
 /** Adds a family's rows to the {@link Summary}. Every provider is asked about every run. */
 public interface FamilySummary {
@@ -8,6 +9,7 @@ public interface FamilySummary {
   /** The places in a summary where rows can be added. */
   enum Position {
     AFTER_PROBLEMS,
+    BEFORE_OPERATIONS,
     AFTER_OPERATIONS,
     AFTER_FAULTS,
     AFTER_IMPACT
@@ -15,4 +17,12 @@ public interface FamilySummary {
 
   /** Adds the rows that belong at this position, if any. */
   void write(Position position, Rows rows, CompletedRun run, Ink ink);
+
+  /** Adds the rows that follow the faults in the explanation of a run without a violation. */
+  default void writeEvents(Rows rows, RunResult result) {}
+
+  /** Returns whether the latency row has to say that it counts only successful operations. */
+  default boolean latencyHidesLosses(CompletedRun run) {
+    return false;
+  }
 }

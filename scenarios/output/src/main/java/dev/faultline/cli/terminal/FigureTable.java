@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A table with one row per item: its name on the left, then right-aligned figures. */
-final class FigureTable<T> {
+public final class FigureTable<T> {
   /** The cell of a figure that was not measured. */
-  static final String NONE = "-";
+  public static final String NONE = "-";
 
-  static final String GAP = "  ";
+  public static final String GAP = "  ";
 
   private static final int ROOM_FOR_NAMES = 56;
 
@@ -21,7 +21,7 @@ final class FigureTable<T> {
   /** The columns, each starting with its heading and padded to equal width. */
   private final List<List<String>> columns = new ArrayList<>();
 
-  FigureTable(List<T> items) {
+  public FigureTable(List<T> items) {
     this.items = items;
   }
 
@@ -39,7 +39,7 @@ final class FigureTable<T> {
   }
 
   /** Adds a column, unless it is empty for every item. */
-  FigureTable<T> column(String heading, Function<T, String> cell) {
+  public FigureTable<T> column(String heading, Function<T, String> cell) {
     if (!items.stream().map(cell).allMatch(NONE::equals)) {
       List<String> cells = Stream.concat(Stream.of(heading), items.stream().map(cell)).toList();
       int width = widthOf(cells);
@@ -50,7 +50,7 @@ final class FigureTable<T> {
   }
 
   /** Adds the table to the rows. Names are truncated to fit, unless two would then read alike. */
-  void write(Rows rows, Ink ink, String heading, Function<T, String> name) {
+  public void write(Rows rows, Ink ink, String heading, Function<T, String> name) {
     List<String> names =
         Stream.concat(Stream.of(heading), items.stream().map(name).map(ink::legible)).toList();
     int room = Math.max(Rows.NAME, Rows.WIDTH - GAP.length() - figures(0).length());

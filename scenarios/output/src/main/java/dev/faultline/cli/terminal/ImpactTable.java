@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The table of fault impact, with one row per fault, or only the worst if there are many. */
-final class ImpactTable {
+public final class ImpactTable {
   private static final int SHOWN = 10;
 
   private ImpactTable() {}
@@ -98,7 +98,7 @@ final class ImpactTable {
             "writes lost", impact -> impact.writesLost().map(NumberFormats::count).orElse(NONE));
   }
 
-  static String name(FaultImpact impact) {
+  public static String name(FaultImpact impact) {
     return Rows.pad(
             (impact.overlaps() ? "* " : GAP) + NumberFormats.since(impact.fault().from()),
             Rows.NAME)

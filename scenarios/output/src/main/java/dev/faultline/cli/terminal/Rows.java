@@ -13,7 +13,7 @@ public final class Rows {
   static final int WIDTH = 96;
   static final int NAME = 14;
   private static final String INDENT = "  ";
-  static final int VALUE_WIDTH = WIDTH - INDENT.length() - NAME;
+  public static final int VALUE_WIDTH = WIDTH - INDENT.length() - NAME;
   private static final String SEPARATOR = " · ";
 
   private final Ink ink;
@@ -107,7 +107,7 @@ public final class Rows {
   }
 
   /** Pads a text to a width, with at least one space. */
-  static String pad(String text, int width) {
+  public static String pad(String text, int width) {
     return text + " ".repeat(Math.max(1, width - text.length()));
   }
 

@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import dev.faultline.reports.anomaly.ReportView;
 import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.reports.story.Story;
+import dev.faultline.simulation.Families;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
@@ -36,7 +37,8 @@ public final class StoryText {
     text.stack(result);
     if (story.opening() == Story.Opening.FAULTS) {
       new FaultRows(text.rows, result, names).write();
-      new ClusterRows(text.rows, result).events();
+      Families.providers(FamilySummary.class)
+          .forEach(family -> family.writeEvents(text.rows, result));
     }
     return text.rows.toString();
   }

@@ -4,7 +4,6 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.SharedInvariant;
 import dev.faultline.check.Verdict;
-import dev.faultline.check.Violation;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.terminal.FamilySummary.Position;
 import dev.faultline.execution.CompletedRun;
@@ -27,7 +26,6 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import dev.faultline.values.Semantics;
-import dev.faultline.work.Period;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,16 +69,13 @@ public final class Summary {
     new Violations(rows, result.violations()).write();
     rows.gap();
     ProblemRows.write(rows, problems);
-    ClusterRows cluster = new ClusterRows(rows, result);
-    cluster.incomplete();
     familyRows(Position.AFTER_PROBLEMS);
     undecided();
     run.timeoutWarning().ifPresent(words -> rows.row("warning", words));
-    period();
+    familyRows(Position.BEFORE_OPERATIONS);
     operations();
     if (!result.endedInWarmUp()) {
       rows.row("servers", ServerLoadText.of(result.readings()));
-      result.readings().callGraph().ifPresent(figures -> CallGraphTables.write(rows, figures, ink));
     }
     familyRows(Position.AFTER_OPERATIONS);
     result.log().ifPresent(log -> LogRows.write(rows, log));
@@ -102,12 +97,8 @@ public final class Summary {
     }
     rows.row("places", FailureDomainRows.of(run));
     new FaultRows(rows, result, run.names()).write();
-    cluster.pods(result);
-    cluster.events();
     familyRows(Position.AFTER_FAULTS);
     ImpactTable.write(rows, result, run.names(), ink);
-
-    result.paging().ifPresent(report -> PagingRows.write(rows, report, run.names(), ink));
     familyRows(Position.AFTER_IMPACT);
     rows.row("fingerprint", Fingerprints.text(result.fingerprint()));
   }
@@ -127,21 +118,6 @@ public final class Summary {
         }
       }
       rows.row("undecided", why);
-    }
-  }
-
-  /** Says that the figures of a system of services do not reach a violation that came later. */
-  private void period() {
-    Period period = result.readings().period();
-    if (result.readings().callGraph().isPresent()
-        && result.violations().stream()
-            .anyMatch(
-                each -> each.event() != Violation.AT_THE_END && each.time() > period.until())) {
-      rows.row(
-          "period",
-          "the figures and tables below cover only "
-              + NumberFormats.stretch(period.from(), period.until())
-              + ", not the recovery phase in which the violation occurred");
     }
   }
 
@@ -188,15 +164,15 @@ public final class Summary {
 
   /**
    * Returns "successes only" for the latency row if the run has a latency gate and unanswered
-   * operations. The gate counts those too, so its figure can be far above the row's. A system of
-   * services gets the remark whenever it lost operations, which a sweep counts in its percentiles.
+   * operations. The gate counts those too, so its figure can be far above the row's.
    */
   private String ofSuccesses() {
     boolean hasGate =
         run.scenario().thresholds().stream()
             .anyMatch(check -> ScopedThreshold.unscoped(check) instanceof LatencyThreshold);
     boolean hidesLosses =
-        result.readings().callGraph().isPresent() && result.availability().share() < 1;
+        Families.providers(FamilySummary.class).stream()
+            .anyMatch(family -> family.latencyHidesLosses(run));
     return hidesLosses || (hasGate && result.traffic().measured().unanswered().count() > 0)
         ? " · successes only"
         : "";

@@ -1,5 +1,7 @@
-package dev.faultline.callgraph;
+package dev.faultline.family.services.page;
 
+import dev.faultline.callgraph.SampledTrace;
+import dev.faultline.callgraph.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,7 +12,7 @@ import java.util.Map;
  * Finds the parts of spans that determine the duration of a trace. As in Jaeger, it walks back from
  * the end of the root, and always descends into the child that finished last.
  */
-public final class CriticalPath {
+final class CriticalPath {
 
   /** The children of each span; never iterated. */
   private final Map<Long, List<Span>> children = new HashMap<>();
@@ -18,12 +20,12 @@ public final class CriticalPath {
   private final List<Segment> segments = new ArrayList<>();
 
   /** An interval in which a span itself, and none of its children, is on the critical path. */
-  public record Segment(long span, long from, long to) {}
+  record Segment(long span, long from, long to) {}
 
   private CriticalPath() {}
 
   /** Returns the segments in order of time; together they cover the root span exactly. */
-  public static List<Segment> of(SampledTrace trace) {
+  static List<Segment> of(SampledTrace trace) {
     CriticalPath path = new CriticalPath();
     for (Span span : trace.spans()) {
       path.children.computeIfAbsent(span.parent(), parent -> new ArrayList<>()).add(span);

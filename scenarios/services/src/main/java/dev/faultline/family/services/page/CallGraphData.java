@@ -1,4 +1,4 @@
-package dev.faultline.reports.page;
+package dev.faultline.family.services.page;
 
 import static dev.faultline.reports.page.PageData.micros;
 

@@ -1,4 +1,4 @@
-package dev.faultline.cli.record;
+package dev.faultline.family.services.output;
 
 import dev.faultline.callgraph.Alert;
 import dev.faultline.callgraph.CallGraphFigures;
@@ -7,6 +7,7 @@ import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.callgraph.CallStats;
 import dev.faultline.callgraph.ClusterEvent;
 import dev.faultline.callgraph.ClusterLog;
+import dev.faultline.cli.record.JsonText;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.PagingReport;
 import dev.faultline.reports.page.JsonValues;

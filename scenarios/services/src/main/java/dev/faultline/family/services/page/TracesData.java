@@ -1,12 +1,10 @@
-package dev.faultline.reports.page;
+package dev.faultline.family.services.page;
 
 import static dev.faultline.reports.page.PageData.micros;
 
-import dev.faultline.callgraph.CriticalPath;
 import dev.faultline.callgraph.SampledTrace;
 import dev.faultline.callgraph.Span;
 import dev.faultline.values.NodeId;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -51,10 +49,6 @@ record TracesData(List<Trace> traces, int omitted) {
     }
     kept.sort(Comparator.comparingLong(Trace::start));
     return new TracesData(kept, all.size() - kept.size());
-  }
-
-  String deflated() {
-    return Packed.deflated(List.of(JsonValues.text(this).getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Alternates between failed traces and the slowest successful ones, so that both are kept. */

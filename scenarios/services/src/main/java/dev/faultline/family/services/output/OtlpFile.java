@@ -1,8 +1,9 @@
-package dev.faultline.cli.record;
+package dev.faultline.family.services.output;
 
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.callgraph.SampledTrace;
 import dev.faultline.callgraph.Span;
+import dev.faultline.cli.record.JsonText;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.io.Writer;

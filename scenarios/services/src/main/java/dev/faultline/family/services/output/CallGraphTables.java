@@ -1,4 +1,4 @@
-package dev.faultline.cli.terminal;
+package dev.faultline.family.services.output;
 
 import static dev.faultline.cli.terminal.FigureTable.GAP;
 import static dev.faultline.cli.terminal.FigureTable.NONE;
@@ -7,6 +7,9 @@ import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
 import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.callgraph.CallStats;
+import dev.faultline.cli.terminal.FigureTable;
+import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.Rows;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.math.BigDecimal;

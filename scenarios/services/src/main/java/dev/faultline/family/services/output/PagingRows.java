@@ -1,6 +1,10 @@
-package dev.faultline.cli.terminal;
+package dev.faultline.family.services.output;
 
 import dev.faultline.callgraph.Alert;
+import dev.faultline.cli.terminal.FigureTable;
+import dev.faultline.cli.terminal.ImpactTable;
+import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.Rows;
 import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.metrics.TimeTo;

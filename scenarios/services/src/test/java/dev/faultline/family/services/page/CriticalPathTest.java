@@ -1,8 +1,10 @@
-package dev.faultline.callgraph;
+package dev.faultline.family.services.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.callgraph.CriticalPath.Segment;
+import dev.faultline.callgraph.SampledTrace;
+import dev.faultline.callgraph.Span;
+import dev.faultline.family.services.page.CriticalPath.Segment;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -31,7 +33,8 @@ class CriticalPathTest {
 
   @Test
   void theLoserOfAHedgedCallCountsOnlyUntilTheWinnerStarts() {
-    Span loser = span(2, 1, 10, 60).endedAt(60, "cancelled");
+    Span loser =
+        new Span(2, 1, Span.Kind.CLIENT, "api", NodeId.of("api-1"), "get", 10, 60, "cancelled");
 
     assertThat(path(ROOT, loser, span(3, 1, 10, 30), span(4, 1, 40, 60)))
         .containsExactly(

@@ -1,9 +1,9 @@
-package dev.faultline.cli.terminal;
+package dev.faultline.family.services.output;
 
-import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.ClusterEvent;
 import dev.faultline.callgraph.ClusterLog;
 import dev.faultline.callgraph.ClusterLog.Binding;
+import dev.faultline.cli.terminal.Rows;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
@@ -20,13 +20,6 @@ record ClusterRows(Rows rows, ClusterLog log) {
   private static final int SHOWN_PODS = 12;
 
   private record Line(long time, String text) {}
-
-  /** Creates an instance that prints nothing unless the run is of a system of services. */
-  ClusterRows(Rows rows, RunResult result) {
-    this(
-        rows,
-        result.readings().callGraph().map(CallGraphFigures::cluster).orElse(ClusterLog.EMPTY));
-  }
 
   /** Adds the rollouts and drains that did not complete. */
   void incomplete() {

@@ -1,4 +1,4 @@
-package dev.faultline.reports.page;
+package dev.faultline.family.services.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,55 @@
+package dev.faultline.family.services.output;
+
+import dev.faultline.callgraph.CallGraphFigures;
+import dev.faultline.callgraph.SampledTrace;
+import dev.faultline.cli.record.FamilyFiles;
+import dev.faultline.cli.record.JsonText;
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.PagingReport.FaultPage;
+import dev.faultline.simulation.RunResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
+
+/** Writes the sampled traces, and the JSON members that relate pods and alerts to faults. */
+public final class ServicesFiles implements FamilyFiles {
+  private static final String OTLP_TRACES = "traces.otlp.json";
+
+  @Override
+  public void writeMembers(JsonGenerator json, RunResult result) {
+    CallGraphJson.write(json, result);
+  }
+
+  @Override
+  public Consumer<FaultImpact> faultMembers(JsonGenerator json, RunResult result) {
+    Map<FaultImpact, FaultPage> pages = new HashMap<>();
+    result
+        .paging()
+        .ifPresent(report -> report.faults().forEach(page -> pages.put(page.impact(), page)));
+    return impact -> Optional.ofNullable(pages.get(impact)).ifPresent(page -> page(json, page));
+  }
+
+  private static void page(JsonGenerator json, FaultPage fault) {
+    String outcome = fault.timeToPage().kind().word();
+    json.writeStringProperty("page", fault.wasAlreadyFiring() ? "already firing" : outcome);
+    JsonText.millis(json, "pageMillis", fault.nanos());
+    json.writeName("pageAlert");
+    fault.page().ifPresentOrElse(alert -> json.writeString(alert.name()), json::writeNull);
+  }
+
+  @Override
+  public void writeFiles(Path folder, RunFolder.Contents contents) throws IOException {
+    RunResult result = contents.run().result();
+    List<SampledTrace> sampled =
+        result.readings().callGraph().map(CallGraphFigures::traces).orElse(List.of());
+    if (!sampled.isEmpty()) {
+      OtlpFile.write(folder.resolve(OTLP_TRACES), sampled, result.seed());
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package dev.faultline.family.services.page;
+
+import dev.faultline.callgraph.CallGraphFigures;
+import dev.faultline.reports.page.FamilyPageData;
+import dev.faultline.reports.page.Packed;
+import dev.faultline.reports.page.PageRun;
+import java.util.Map;
+import java.util.Optional;
+
+/** Supplies the data of the service map and of the traces. */
+public final class ServicesPageData implements FamilyPageData {
+
+  @Override
+  public Map<String, Record> of(PageRun run, int share) {
+    Optional<CallGraphFigures> figures = run.account().result().readings().callGraph();
+    if (figures.isEmpty()) {
+      return Map.of();
+    }
+    TracesData traces =
+        TracesData.of(figures.get().traces(), TracesData.MAX_SPANS / share, run.names()::of);
+    return Map.of("callGraph", CallGraphData.of(figures.get(), Packed.deflatedJson(traces)));
+  }
+}
