@@ -15,7 +15,7 @@ import dev.faultline.protocols.cache.CacheFact.EntryMissed;
 import dev.faultline.protocols.cache.CacheFact.EntryServed;
 import dev.faultline.protocols.cache.CacheFact.EntryStored;
 import dev.faultline.protocols.cache.CacheFact.MissCause;
-import dev.faultline.protocols.cache.invariants.CacheInvariant;
+import dev.faultline.protocols.cache.invariants.CacheInvariants;
 import dev.faultline.testkit.InvariantHarness;
 import dev.faultline.testkit.Settings;
 import dev.faultline.trace.Crashed;
@@ -48,7 +48,7 @@ class CacheInvariantsTest {
 
   private static InvariantHarness harness(String name) {
     return new InvariantHarness(
-        CacheInvariant.all(CONFIG, new TextStore()).stream()
+        CacheInvariants.all(CONFIG, new TextStore()).stream()
             .filter(each -> each.name().equals("cache/" + name))
             .findFirst()
             .orElseThrow());

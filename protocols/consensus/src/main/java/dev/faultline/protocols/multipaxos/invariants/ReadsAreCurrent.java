@@ -2,7 +2,8 @@ package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
-import dev.faultline.protocols.consensus.common.CurrentReadsInvariant;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
+import dev.faultline.protocols.consensus.common.CurrentReads;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.Configurations;
 import dev.faultline.protocols.multipaxos.Electorate.Tally;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * with a quorum's confirmation or a valid lease (as in Raft: Ongaro's dissertation, sections 6.4
  * and 6.4.1). Without this check, such a bug would show only in the rare runs with a stale read.
  */
-public final class ReadsAreCurrent extends CurrentReadsInvariant {
+public final class ReadsAreCurrent extends ConsensusInvariant.RootCause {
+  private final Duration lease;
   private final Configurations configurations;
   private final Map<NodeId, Long> disks = new HashMap<>();
   private Ballot newest = Ballot.NONE;
@@ -48,7 +50,7 @@ public final class ReadsAreCurrent extends CurrentReadsInvariant {
   public ReadsAreCurrent(Configurations configurations, Duration lease) {
     super(
         "multi-paxos/reads-current",
-        lease,
+        CurrentReads.REASON,
         MultiPaxosClaimExtractor::reads,
         List.of(
             Recovered.class,
@@ -60,6 +62,7 @@ public final class ReadsAreCurrent extends CurrentReadsInvariant {
             ReadsBegan.class,
             ReadByLease.class,
             ReadByLateLease.class));
+    this.lease = lease;
     this.configurations = configurations;
   }
 
@@ -127,7 +130,7 @@ public final class ReadsAreCurrent extends CurrentReadsInvariant {
   }
 
   private void check(ReadByLateLease read, NodeId node, Verdicts verdicts) {
-    String violation = leaseViolation(read.age(), read.handedOver());
+    String violation = CurrentReads.leaseViolation(lease, read.age(), read.handedOver());
     if (violation != null) {
       reportViolation(read.ballot(), node, violation, verdicts);
     } else {

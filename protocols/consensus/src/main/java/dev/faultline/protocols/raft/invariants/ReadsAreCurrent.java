@@ -1,7 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Verdicts;
-import dev.faultline.protocols.consensus.common.CurrentReadsInvariant;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
+import dev.faultline.protocols.consensus.common.CurrentReads;
 import dev.faultline.protocols.raft.RaftConduct.ReadByLateLease;
 import dev.faultline.protocols.raft.RaftConduct.ReadsBegan;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
@@ -21,7 +22,8 @@ import java.util.List;
  * majority's confirmation (dissertation, section 6.4) or a valid lease (section 6.4.1). Without
  * this check, such a bug would show only in the rare runs with a stale read.
  */
-public final class ReadsAreCurrent extends CurrentReadsInvariant {
+public final class ReadsAreCurrent extends ConsensusInvariant.RootCause {
+  private final Duration lease;
   private final Configuration initial;
   private final NodeTable<Configuration> configurations = new NodeTable<>();
 
@@ -33,7 +35,7 @@ public final class ReadsAreCurrent extends CurrentReadsInvariant {
   public ReadsAreCurrent(List<NodeId> initialMembers, Duration lease) {
     super(
         "raft/reads-current",
-        lease,
+        CurrentReads.REASON,
         RaftClaimExtractor::reads,
         List.of(
             BecameLeader.class,
@@ -43,6 +45,7 @@ public final class ReadsAreCurrent extends CurrentReadsInvariant {
             ReadsBegan.class,
             ReadByLease.class,
             ReadByLateLease.class));
+    this.lease = lease;
     initial = Configuration.initial(initialMembers);
   }
 
@@ -77,7 +80,7 @@ public final class ReadsAreCurrent extends CurrentReadsInvariant {
   }
 
   private void check(ReadByLateLease read, NodeId node, Verdicts verdicts) {
-    String violation = leaseViolation(read.age(), read.handedOver());
+    String violation = CurrentReads.leaseViolation(lease, read.age(), read.handedOver());
     if (violation != null) {
       reportViolation(node, read.term(), violation, verdicts);
     } else if (read.term() < newestTerm) {

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.coap.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.coap.CoapConfig;
 import dev.faultline.protocols.coap.CoapFact.Acknowledged;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * §4.2 and §4.7: a client backs off exponentially, uses all its retransmissions and no more, and
  * keeps to NSTART. A late timer is no violation, because a client may be paused.
  */
-final class CongestionControl extends CoapInvariant {
+final class CongestionControl extends NamedInvariant {
   private final CoapConfig config;
   private final long spanNanos;
 
@@ -30,6 +31,7 @@ final class CongestionControl extends CoapInvariant {
 
   CongestionControl(CoapConfig config) {
     super(
+        CoapInvariants.GROUP,
         "congestion-control",
         "Backoff and NSTART are all the congestion control that CoAP has. A client that sends more can overload the network, and one that gives up early loses readings.",
         List.of(Transmitted.class, Acknowledged.class, GaveUp.class, Crashed.class));
@@ -62,7 +64,7 @@ final class CongestionControl extends CoapInvariant {
       problem = " before its last timeout";
     }
     if (problem != null) {
-      violated(verdicts, problem, verdicts.sighting());
+      CoapInvariants.report(verdicts, problem, verdicts.sighting());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.coap.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.coap.CoapFact.Acknowledged;
@@ -13,12 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** An acknowledged request is stored and stays stored, and giving up has an unknown outcome. */
-final class CorrectOutcomes extends CoapInvariant {
+final class CorrectOutcomes extends NamedInvariant {
   /** The last fact about each reading of each server: that it was stored, or acknowledged. */
   private final NodeTable<List<Sighting>> readings = new NodeTable<>();
 
   CorrectOutcomes() {
     super(
+        CoapInvariants.GROUP,
         "correct-outcomes",
         "A device discards a reading after a success and posts it again after a failure. A wrong outcome loses the reading or stores it twice.",
         List.of(ServerStarted.class, ReadingStored.class, Acknowledged.class, GaveUp.class));
@@ -33,7 +35,8 @@ final class CorrectOutcomes extends CoapInvariant {
     } else if (fact instanceof ServerStarted started) {
       onStart(started, readingsOf(node), verdicts);
     } else if (fact instanceof GaveUp gaveUp && !gaveUp.unknown()) {
-      violated(verdicts, " and reported an outcome that it cannot know", verdicts.sighting());
+      CoapInvariants.report(
+          verdicts, " and reported an outcome that it cannot know", verdicts.sighting());
     }
   }
 
@@ -49,7 +52,7 @@ final class CorrectOutcomes extends CoapInvariant {
         && stored.token() == ack.token()) {
       known.set(index, verdicts.sighting());
     } else {
-      violated(
+      CoapInvariants.report(
           verdicts, ", but that reading is missing or from another request", verdicts.sighting());
     }
   }
@@ -58,7 +61,7 @@ final class CorrectOutcomes extends CoapInvariant {
     while (known.size() > started.readings()) {
       Sighting lost = known.removeLast();
       if (lost.fact() instanceof Acknowledged) {
-        violated(verdicts, ", but the server lost it in a restart", lost);
+        CoapInvariants.report(verdicts, ", but the server lost it in a restart", lost);
       }
     }
   }

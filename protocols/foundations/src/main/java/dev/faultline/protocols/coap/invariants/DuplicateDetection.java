@@ -1,5 +1,6 @@
 package dev.faultline.protocols.coap.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.coap.CoapConfig;
@@ -18,7 +19,7 @@ import java.util.List;
  * §4.5: a server processes a request once within EXCHANGE_LIFETIME, unless a restart emptied its
  * volatile cache, and treats as a duplicate only what has the client and ID of such a request.
  */
-final class DuplicateDetection extends CoapInvariant {
+final class DuplicateDetection extends NamedInvariant {
   private final long lifetimeNanos;
   private final boolean durable;
   private final NodeTable<ServerState> servers = new NodeTable<>();
@@ -37,6 +38,7 @@ final class DuplicateDetection extends CoapInvariant {
 
   DuplicateDetection(CoapConfig config) {
     super(
+        CoapInvariants.GROUP,
         "deduplication",
         "A client retransmits when only the acknowledgement was lost. A server that misses the duplicate repeats its effect, and one that mistakes a new request for it drops that request.",
         List.of(ServerStarted.class, ReadingStored.class, DuplicateDetected.class));
@@ -56,7 +58,8 @@ final class DuplicateDetection extends CoapInvariant {
     if (copy instanceof ReadingStored stored) {
       onStored(server, stored, verdicts);
     } else if (!mayBeCached(server, copy)) {
-      violated(verdicts, ", but should have had no cache entry for it", verdicts.sighting());
+      CoapInvariants.report(
+          verdicts, ", but should have had no cache entry for it", verdicts.sighting());
     }
   }
 
@@ -77,7 +80,7 @@ final class DuplicateDetection extends CoapInvariant {
     Sighting earlier =
         server.byToken.putIfAbsent(stored.token(), verdicts.sighting(), server.uptime);
     if (earlier != null) {
-      violated(
+      CoapInvariants.report(
           verdicts, ", its second copy within EXCHANGE_LIFETIME", earlier, verdicts.sighting());
     }
   }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.coap.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.coap.CoapFact.DuplicateDetected;
@@ -19,11 +20,12 @@ import java.util.List;
  * §4.5: every copy of a request is acknowledged. Syncs complete in order, so a server responds in
  * order, and a copy that it skipped shows at its next acknowledgement.
  */
-final class EveryCopyAcknowledged extends CoapInvariant {
+final class EveryCopyAcknowledged extends NamedInvariant {
   private final NodeTable<Deque<Sighting>> unacknowledged = new NodeTable<>();
 
   EveryCopyAcknowledged() {
     super(
+        CoapInvariants.GROUP,
         "every-copy-acknowledged",
         "A duplicate often means that the acknowledgement was lost. Unless the server repeats it, the client gives up on a request that succeeded.",
         List.of(ServerStarted.class, ReadingStored.class, DuplicateDetected.class, Emitted.class));
@@ -44,7 +46,7 @@ final class EveryCopyAcknowledged extends CoapInvariant {
     } else if (emitted.content() instanceof Acknowledgement ack) {
       Sighting oldest = copies.pollFirst();
       while (oldest != null && !answers(ack, (RequestFact) oldest.fact())) {
-        violated(verdicts, ", but did not acknowledge it", oldest);
+        CoapInvariants.report(verdicts, ", but did not acknowledge it", oldest);
         oldest = copies.pollFirst();
       }
     }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.coap.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.coap.CoapConfig;
@@ -11,7 +12,7 @@ import dev.faultline.values.NodeTable;
 import java.util.List;
 
 /** §4.4: an incarnation of a client uses an ID with one server once within EXCHANGE_LIFETIME. */
-final class MessageIdReuse extends CoapInvariant {
+final class MessageIdReuse extends NamedInvariant {
   private final long lifetimeNanos;
   private final int bits;
 
@@ -20,6 +21,7 @@ final class MessageIdReuse extends CoapInvariant {
 
   MessageIdReuse(CoapConfig config) {
     super(
+        CoapInvariants.GROUP,
         "message-id-reuse",
         "A server recognises duplicates by their message ID. It does not process a new request whose ID is still in its cache.",
         List.of(Transmitted.class, Crashed.class));
@@ -32,7 +34,8 @@ final class MessageIdReuse extends CoapInvariant {
     if (!(fact instanceof Transmitted sent)) {
       clients.remove(node);
     } else if (sent.messageId() >>> bits != 0) {
-      violated(verdicts, ", but the ID is wider than messageIdBits", verdicts.sighting());
+      CoapInvariants.report(
+          verdicts, ", but the ID is wider than messageIdBits", verdicts.sighting());
     } else if (sent.retransmission() == 0) {
       Sighting earlier =
           clients
@@ -40,7 +43,7 @@ final class MessageIdReuse extends CoapInvariant {
               .computeIfAbsent(sent.server(), id -> new RecentSightings(lifetimeNanos))
               .putIfAbsent(sent.messageId(), verdicts.sighting(), sent.nanoTime());
       if (earlier != null) {
-        violated(
+        CoapInvariants.report(
             verdicts, ", reusing the ID within EXCHANGE_LIFETIME", earlier, verdicts.sighting());
       }
     }

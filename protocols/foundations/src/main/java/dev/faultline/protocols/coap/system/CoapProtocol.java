@@ -11,7 +11,7 @@ import dev.faultline.protocols.coap.CoapMessage;
 import dev.faultline.protocols.coap.CoapRules;
 import dev.faultline.protocols.coap.CoapServer;
 import dev.faultline.protocols.coap.ReadingsService;
-import dev.faultline.protocols.coap.invariants.CoapInvariant;
+import dev.faultline.protocols.coap.invariants.CoapInvariants;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.DeploymentSpec;
@@ -86,7 +86,7 @@ public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
             .client(context -> new CoapClient(context, servers, config, rules))
             .leaders(List.of())
             .guarantees()
-            .invariants(() -> CoapInvariant.all(config))
+            .invariants(() -> CoapInvariants.all(config))
             .mustSee("acknowledged", Acknowledged.class)
             .maySee("duplicate-detected", DuplicateDetected.class)
             .maySee("gave-up", GaveUp.class)

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.blocks.invariants;
 
 import dev.faultline.check.Claim;
+import dev.faultline.check.InvariantGroup;
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockFact.BlockAcknowledged;
 import dev.faultline.protocols.blocks.BlockFact.BlockCommitted;
@@ -27,6 +28,9 @@ import java.util.Optional;
 
 /** Says what a fact asserts about one block or one node, for the explanation of a violation. */
 final class BlockClaims {
+  /** A run need not use every mechanism of the store. */
+  static final InvariantGroup GROUP = InvariantGroup.of("block-store", BlockClaims::of).mayBeIdle();
+
   private BlockClaims() {}
 
   static Optional<Claim> of(Fact fact, NodeId node) {

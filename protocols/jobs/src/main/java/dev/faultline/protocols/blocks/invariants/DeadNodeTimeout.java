@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.BlockFact.ExcessChosen;
 import dev.faultline.protocols.blocks.BlockFact.NodeExpired;
@@ -19,7 +20,7 @@ import java.util.Set;
  * Checks that a data node is dead from the first check after its timeout, and then takes no part in
  * writes or repair.
  */
-final class DeadNodeTimeout extends BlockInvariant {
+final class DeadNodeTimeout extends NamedInvariant {
   private final long timeoutNanos;
 
   /** By name node. */
@@ -27,6 +28,7 @@ final class DeadNodeTimeout extends BlockInvariant {
 
   DeadNodeTimeout(HdfsConfig hdfs) {
     super(
+        BlockClaims.GROUP,
         "dead-nodes",
         "A node that is declared dead too early has all its blocks copied needlessly. One that is declared late, or is still used, delays writes and repair.",
         List.of(
@@ -48,16 +50,16 @@ final class DeadNodeTimeout extends BlockInvariant {
       case NodeExpired expiry -> {
         dead.add(expiry.node());
         if (expiry.silentNanos() < timeoutNanos) {
-          verdicts.violated(
-              current(verdicts),
+          violated(
+              verdicts,
               "%s declared %s dead before its heartbeats had timed out",
               node,
               expiry.node());
         }
       }
       case NodeKeptLive kept when kept.silentNanos() > timeoutNanos ->
-          verdicts.violated(
-              current(verdicts),
+          violated(
+              verdicts,
               "%s did not declare %s dead, although its heartbeats had timed out",
               node,
               kept.node());
@@ -73,8 +75,8 @@ final class DeadNodeTimeout extends BlockInvariant {
   private static void checkLive(List<NodeId> used, Set<NodeId> dead, int block, Verdicts verdicts) {
     for (NodeId node : used) {
       if (dead.contains(node)) {
-        verdicts.violated(
-            current(verdicts),
+        violated(
+            verdicts,
             "%s relies on %s for block %d, although it has declared that node dead",
             verdicts.sighting().node(),
             node,

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockFact.BlockRead;
@@ -9,9 +10,10 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /** Checks that readers and copies get the generation stamp that the name node gave them. */
-final class NoStaleReplica extends BlockInvariant {
+final class NoStaleReplica extends NamedInvariant {
   NoStaleReplica() {
     super(
+        BlockClaims.GROUP,
         "no-stale-replica",
         "A replica that missed a write has an older generation stamp. Whoever reads or copies it loses acknowledged data.",
         List.of(ReplicaServed.class, BlockRead.class));
@@ -28,8 +30,8 @@ final class NoStaleReplica extends BlockInvariant {
 
   private static void check(NodeId server, Block content, long stamp, Verdicts verdicts) {
     if (content.stamp() != stamp) {
-      verdicts.violated(
-          current(verdicts),
+      violated(
+          verdicts,
           "%s served block %d with generation stamp %d instead of %d",
           server,
           content.id(),

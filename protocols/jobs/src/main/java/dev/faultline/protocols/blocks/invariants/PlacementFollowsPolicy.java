@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.blocks.BlockCluster;
@@ -24,13 +25,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the choice of new and excess replicas against the configured policy. */
-final class PlacementFollowsPolicy extends BlockInvariant {
+final class PlacementFollowsPolicy extends NamedInvariant {
   private final BlockCluster cluster;
   private final int replication;
   private @Nullable PlacementPolicy configured;
 
   PlacementFollowsPolicy(BlockCluster cluster) {
     super(
+        BlockClaims.GROUP,
         "placement",
         "The placement policy decides which simultaneous failures lose data. Each block that is placed otherwise adds such a combination.",
         List.of(TopologyLoaded.class, TargetsChosen.class, ExcessChosen.class));
@@ -50,13 +52,12 @@ final class PlacementFollowsPolicy extends BlockInvariant {
     if (fact instanceof TargetsChosen choice) {
       problemOf(choice)
           .ifPresent(problem ->
-              verdicts.violated(
-                  current(verdicts), "%s placed block %d %s", node, choice.block(), problem));
+              violated(verdicts, "%s placed block %d %s", node, choice.block(), problem));
     } else if (fact instanceof ExcessChosen excess) {
       problemOf(excess)
           .ifPresent(problem ->
-              verdicts.violated(
-                  current(verdicts),
+              violated(
+                  verdicts,
                   "%s chose the replica of block %d on %s as excess, %s",
                   node,
                   excess.block(),

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.BlockFact.CopyEnded;
@@ -16,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Checks the limits on the number, the rate and the timeout of copies. */
-final class RepairLimits extends BlockInvariant {
+final class RepairLimits extends NamedInvariant {
   /** Allows for the rounding of a transfer's rate and duration. */
   private static final double TOLERANCE = 0.999;
 
@@ -26,6 +27,7 @@ final class RepairLimits extends BlockInvariant {
 
   RepairLimits(StorageConfig config) {
     super(
+        BlockClaims.GROUP,
         "repair-limits",
         "The limits on re-replication leave bandwidth for clients. A store that exceeds them also reports too short a repair time.",
         List.of(
@@ -43,14 +45,13 @@ final class RepairLimits extends BlockInvariant {
     switch (fact) {
       case ReplicationScheduled copy -> checkSchedule(copy, node, verdicts);
       case ReplicationTimedOut(int block, long age) when age < hdfs.pendingTimeout().toNanos() ->
-          verdicts.violated(
-              current(verdicts), "%s gave up a copy of block %d before its timeout", node, block);
+          violated(verdicts, "%s gave up a copy of block %d before its timeout", node, block);
       case CopyStarted copy -> {
         List<Sighting> copies = running.computeIfAbsent(node, first -> new ArrayList<>());
         copies.add(verdicts.sighting());
         if (copies.size() > hdfs.maxStreams()) {
-          verdicts.violated(
-              current(verdicts),
+          violated(
+              verdicts,
               "%s sends %d copies at once, but max-streams is %d",
               node,
               copies.size(),
@@ -69,8 +70,8 @@ final class RepairLimits extends BlockInvariant {
             ? hdfs.maxStreamsHardLimit()
             : Math.min(hdfs.maxStreams(), hdfs.maxStreamsHardLimit());
     if (copy.queuedAtSource() > limit) {
-      verdicts.violated(
-          current(verdicts),
+      violated(
+          verdicts,
           "%s queued %d copies for %s, but the limit is %d",
           node,
           copy.queuedAtSource(),
@@ -79,8 +80,8 @@ final class RepairLimits extends BlockInvariant {
     }
     int maxCopies = config.maxCopies().orElse(Integer.MAX_VALUE);
     if (copy.pendingCopies() > maxCopies) {
-      verdicts.violated(
-          current(verdicts),
+      violated(
+          verdicts,
           "%s has %d copies pending, but maxCopies is %d",
           node,
           copy.pendingCopies(),

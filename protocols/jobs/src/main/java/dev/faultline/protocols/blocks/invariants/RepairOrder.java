@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.BlockFact.BecameActive;
 import dev.faultline.protocols.blocks.BlockFact.ReplicationDeferred;
@@ -18,7 +19,7 @@ import java.util.Map;
  * Checks that a round of re-replication takes as many blocks as it may, those with the fewest
  * replicas first.
  */
-final class RepairOrder extends BlockInvariant {
+final class RepairOrder extends NamedInvariant {
   private final StorageConfig config;
   private final int replication;
   private final NodeTable<NameNodeQueue> queues = new NodeTable<>();
@@ -36,6 +37,7 @@ final class RepairOrder extends BlockInvariant {
 
   RepairOrder(StorageConfig config) {
     super(
+        BlockClaims.GROUP,
         "repair-order",
         "Blocks with the fewest replicas are closest to being lost, so each round must fill its quota with them first.",
         List.of(
@@ -55,8 +57,8 @@ final class RepairOrder extends BlockInvariant {
       case ReplicationNeeded change -> update(queue, change);
       case ReplicationRound round -> {
         if (queue.remaining > 0 && config.maxCopies().isEmpty()) {
-          verdicts.violated(
-              current(verdicts),
+          violated(
+              verdicts,
               "%s ended its previous round %d blocks short of its quota",
               node,
               queue.remaining);
@@ -92,13 +94,12 @@ final class RepairOrder extends BlockInvariant {
   private static void consider(NameNodeQueue queue, int live, int block, Verdicts verdicts) {
     queue.waiting[live]--;
     if (--queue.remaining < 0) {
-      verdicts.violated(
-          current(verdicts), "block %d exceeds the quota of its round of re-replication", block);
+      violated(verdicts, "block %d exceeds the quota of its round of re-replication", block);
     }
     for (int fewer = 0; fewer < live; fewer++) {
       if (queue.waiting[fewer] > 0) {
-        verdicts.violated(
-            current(verdicts),
+        violated(
+            verdicts,
             "block %d with %d live replicas was considered for repair before a block with %d",
             block,
             live,

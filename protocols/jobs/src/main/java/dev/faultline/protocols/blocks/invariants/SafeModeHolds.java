@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.BlockFact.ExcessChosen;
 import dev.faultline.protocols.blocks.BlockFact.NameNodeStarted;
@@ -16,13 +17,14 @@ import java.util.Set;
  * Checks that a restarted name node repairs nothing until the threshold and the extension have
  * passed.
  */
-final class SafeModeHolds extends BlockInvariant {
+final class SafeModeHolds extends NamedInvariant {
   private final HdfsConfig hdfs;
   private final Set<NodeId> started = new HashSet<>();
   private final Set<NodeId> inSafeMode = new HashSet<>();
 
   SafeModeHolds(HdfsConfig hdfs) {
     super(
+        BlockClaims.GROUP,
         "safe-mode",
         "A restarted name node knows no replicas. If it acts before the block reports have arrived, it copies blocks that need no repair.",
         List.of(
@@ -45,21 +47,20 @@ final class SafeModeHolds extends BlockInvariant {
         checkExit(left, node, verdicts);
       }
     } else if (inSafeMode.contains(node)) {
-      verdicts.violated(current(verdicts), "%s copies or deletes replicas in safe mode", node);
+      violated(verdicts, "%s copies or deletes replicas in safe mode", node);
     }
   }
 
   private void checkExit(SafeModeLeft left, NodeId node, Verdicts verdicts) {
     if (left.reported() < (long) (left.total() * hdfs.safeModeThreshold().value())) {
-      verdicts.violated(
-          current(verdicts),
+      violated(
+          verdicts,
           "%s left safe mode with only %d of %d blocks reported",
           node,
           left.reported(),
           left.total());
     } else if (left.extensionNanos() < hdfs.safeModeExtension().toNanos()) {
-      verdicts.violated(
-          current(verdicts), "%s left safe mode before the end of the extension", node);
+      violated(verdicts, "%s left safe mode before the end of the extension", node);
     }
   }
 }

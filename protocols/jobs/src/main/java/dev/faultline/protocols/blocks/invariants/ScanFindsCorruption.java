@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.BlockFact.CorruptionFound;
@@ -17,7 +18,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /** Checks that no damaged replica goes undetected through a whole scan. */
-final class ScanFindsCorruption extends BlockInvariant {
+final class ScanFindsCorruption extends NamedInvariant {
   private static final class Scan {
     final SequencedMap<Integer, Sighting> undetected = new LinkedHashMap<>();
     long startEvent = -1;
@@ -27,6 +28,7 @@ final class ScanFindsCorruption extends BlockInvariant {
 
   ScanFindsCorruption() {
     super(
+        BlockClaims.GROUP,
         "scrubbing",
         "A damaged replica that nobody reads still counts as live. Unless the scanner finds it, the block has fewer replicas than it seems.",
         List.of(

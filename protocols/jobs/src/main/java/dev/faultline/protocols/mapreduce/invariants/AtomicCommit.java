@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.MetadataFact;
@@ -10,6 +11,7 @@ import dev.faultline.protocols.mapreduce.MapReduceFact.CommitGranted;
 import dev.faultline.protocols.mapreduce.MasterId;
 import dev.faultline.protocols.mapreduce.job.JobPlan;
 import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** A task commits only with its master's permission, and all partitions become visible at once. */
-final class AtomicCommit extends CommitInvariant {
+final class AtomicCommit extends NamedInvariant {
   private record Task(MasterId master, int task) {}
 
   private final JobPlan plan;
@@ -28,8 +30,11 @@ final class AtomicCommit extends CommitInvariant {
 
   private final Map<Integer, Set<String>> partitionsByJob = new HashMap<>();
 
+  private final OutputChanges changes = new OutputChanges();
+
   AtomicCommit(JobPlan plan) {
     super(
+        JobClaims.GROUP,
         "atomic-commit",
         "Output that becomes visible in several steps is left incomplete by a crash between them, or mixed with that of another attempt.",
         List.of(MetadataFact.EditApplied.class, CommitGranted.class, AttemptEnded.class));
@@ -42,48 +47,53 @@ final class AtomicCommit extends CommitInvariant {
   }
 
   @Override
-  void onChange(OutputChange change, Verdicts verdicts) {
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    if (fact instanceof MetadataFact.EditApplied edit) {
+      changes.next(edit).ifPresent(change -> onChange(change, verdicts));
+    } else {
+      onFact(fact, verdicts);
+    }
+  }
+
+  private void onChange(OutputChange change, Verdicts verdicts) {
     Set<String> partitions = partitionsByJob.computeIfAbsent(change.job(), job -> new HashSet<>());
     switch (change.kind()) {
       case TASK_COMMIT -> {
         partitions.add(change.target());
         if (!permittedDirectories.remove(change.source())) {
-          report(verdicts, change.source() + " was committed without the permission of a master");
+          violated(
+              verdicts, "%s was committed without the permission of a master", change.source());
         }
       }
       case JOB_COMMIT -> {
         if (partitions.size() != plan.output().tasks()) {
-          report(
+          violated(
               verdicts,
-              "job "
-                  + change.job()
-                  + " was committed with "
-                  + partitions.size()
-                  + " of "
-                  + plan.output().tasks()
-                  + " partitions");
+              "job %s was committed with %s of %s partitions",
+              change.job(),
+              partitions.size(),
+              plan.output().tasks());
         }
       }
       case PARTIAL_COMMIT ->
-          report(
+          violated(
               verdicts,
-              change.target()
-                  + " became visible on its own, not by the commit of job "
-                  + change.job());
+              "%s became visible on its own, not by the commit of job %s",
+              change.target(),
+              change.job());
       case DELETION -> {}
     }
   }
 
-  @Override
-  void onFact(Fact fact, Verdicts verdicts) {
+  private void onFact(Fact fact, Verdicts verdicts) {
     if (fact instanceof CommitGranted(AttemptId attempt)) {
       permittedDirectories.add(JobPaths.attempt(attempt));
       Sighting other = grants.put(new Task(attempt.master(), attempt.task()), verdicts.sighting());
       if (other != null && !other.fact().equals(fact)) {
-        report(
-            verdicts,
-            other,
-            attempt + " was allowed to commit while another attempt had that permission");
+        verdicts.violated(
+            evidence(other, verdicts),
+            "%s was allowed to commit while another attempt had that permission",
+            attempt);
       }
     } else if (fact instanceof AttemptEnded ended && !grants.isEmpty()) {
       AttemptId attempt = ended.attempt();

@@ -1,17 +1,19 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.MetadataFact;
 import dev.faultline.protocols.mapreduce.JobOutcome;
 import dev.faultline.protocols.mapreduce.MapReduceFact.JobFinished;
 import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** A job that succeeds has committed its output, and what readers can see is never replaced. */
-final class CommittedOnce extends CommitInvariant {
+final class CommittedOnce extends NamedInvariant {
   private record Writer(String directory, Sighting seen) {}
 
   /** The edit that first made output visible, by job. */
@@ -20,22 +22,36 @@ final class CommittedOnce extends CommitInvariant {
   /** The attempt that first moved a file into a final directory, by that directory. */
   private final Map<String, Writer> writers = new HashMap<>();
 
+  private final OutputChanges changes = new OutputChanges();
+
   CommittedOnce() {
     super(
+        JobClaims.GROUP,
         "committed-once",
         "Other jobs read an output as soon as it is committed. If it is replaced or deleted later, they see missing, duplicate or mixed records.",
         List.of(MetadataFact.EditApplied.class, JobFinished.class));
   }
 
   @Override
-  void onChange(OutputChange change, Verdicts verdicts) {
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    if (fact instanceof MetadataFact.EditApplied edit) {
+      changes.next(edit).ifPresent(change -> onChange(change, verdicts));
+    } else {
+      onFact(fact, verdicts);
+    }
+  }
+
+  private void onChange(OutputChange change, Verdicts verdicts) {
     Sighting earlier = visible.get(change.job());
     switch (change.kind()) {
       case TASK_COMMIT -> {}
       case JOB_COMMIT -> {
         visible.put(change.job(), verdicts.sighting());
         if (earlier != null) {
-          report(verdicts, earlier, "the output of job " + change.job() + " was committed twice");
+          verdicts.violated(
+              evidence(earlier, verdicts),
+              "the output of job %s was committed twice",
+              change.job());
         }
       }
       case PARTIAL_COMMIT -> {
@@ -44,10 +60,10 @@ final class CommittedOnce extends CommitInvariant {
       }
       case DELETION -> {
         if (earlier != null) {
-          report(
-              verdicts,
-              earlier,
-              "the output of job " + change.job() + " was deleted after it had been committed");
+          verdicts.violated(
+              evidence(earlier, verdicts),
+              "the output of job %s was deleted after it had been committed",
+              change.job());
         }
       }
     }
@@ -56,10 +72,12 @@ final class CommittedOnce extends CommitInvariant {
   private void checkWriter(String source, String target, Verdicts verdicts) {
     Writer first = writers.putIfAbsent(target, new Writer(source, verdicts.sighting()));
     if (first != null && !first.directory().equals(source)) {
-      report(
-          verdicts,
-          first.seen(),
-          target + " received files of two attempts, " + first.directory() + " and " + source);
+      verdicts.violated(
+          evidence(first.seen(), verdicts),
+          "%s received files of two attempts, %s and %s",
+          target,
+          first.directory(),
+          source);
     }
   }
 
@@ -67,13 +85,11 @@ final class CommittedOnce extends CommitInvariant {
     return path.substring(0, path.lastIndexOf('/'));
   }
 
-  @Override
-  void onFact(Fact fact, Verdicts verdicts) {
+  private void onFact(Fact fact, Verdicts verdicts) {
     if (fact instanceof JobFinished(int job, JobOutcome outcome)
         && outcome == JobOutcome.SUCCEEDED
         && !visible.containsKey(job)) {
-      report(
-          verdicts, "job " + job + " was reported as successful before its output was committed");
+      violated(verdicts, "job %s was reported as successful before its output was committed", job);
     }
   }
 }

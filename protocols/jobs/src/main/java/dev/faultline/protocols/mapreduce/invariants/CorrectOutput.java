@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.FileStatus;
@@ -22,7 +23,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Every attempt, and the files that a client finds, agree with a sequential execution. */
-final class CorrectOutput extends JobInvariant {
+final class CorrectOutput extends NamedInvariant {
   private static final int SHOWN = 6;
 
   private static final String EXAMPLE = ". Example: ";
@@ -33,6 +34,7 @@ final class CorrectOutput extends JobInvariant {
 
   CorrectOutput(MapReduceCluster cluster) {
     super(
+        JobClaims.GROUP,
         "correct-output",
         "Users write a job as if it ran sequentially. Its result must not depend on which attempts ran, failed or finished first.",
         List.of(AttemptComputed.class, OutputRead.class));
@@ -71,15 +73,14 @@ final class CorrectOutput extends JobInvariant {
     }
     if (stage.dependency() == Dependency.INPUT
         && computed.blockDigest() != cluster.inputDigest(plan.partitionOf(attempt.task()))) {
-      report(verdicts, attempt + " read other data than its block of the input");
+      violated(verdicts, "%s read other data than its block of the input", attempt);
     } else if (computed.fetchedOutputs() != inputs) {
-      report(
+      violated(
           verdicts,
-          attempt
-              + " used "
-              + computed.fetchedOutputs()
-              + " outputs of earlier tasks instead of "
-              + inputs);
+          "%s used %s outputs of earlier tasks instead of %s",
+          attempt,
+          computed.fetchedOutputs(),
+          inputs);
     } else if (computed.outputDigest() != reference.digest(attempt.task())) {
       verdicts.violated(List.of(verdicts.sighting()), wrongRecords(attempt));
     }
@@ -124,14 +125,12 @@ final class CorrectOutput extends JobInvariant {
     Stage stage = plan.output();
     int filesPerTask = cluster.config().filesPerTask();
     if (read.files().size() != stage.tasks() * filesPerTask) {
-      report(
+      violated(
           verdicts,
-          "job "
-              + read.job()
-              + " succeeded with "
-              + read.files().size()
-              + " output files instead of "
-              + stage.tasks() * filesPerTask);
+          "job %s succeeded with %s output files instead of %s",
+          read.job(),
+          read.files().size(),
+          stage.tasks() * filesPerTask);
       return;
     }
     Map<Integer, List<FileStatus>> partitions =
@@ -146,13 +145,11 @@ final class CorrectOutput extends JobInvariant {
           || files.stream().anyMatch(FileStatus::open)
           || excessBytes < 0
           || excessBytes > filesPerTask) {
-        report(
+        violated(
             verdicts,
-            "partition "
-                + partition
-                + " of the output of job "
-                + read.job()
-                + " differs from that of a sequential execution");
+            "partition %s of the output of job %s differs from that of a sequential execution",
+            partition,
+            read.job());
         return;
       }
     }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
 import dev.faultline.check.Claim;
+import dev.faultline.check.InvariantGroup;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.MapReduceFact;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptComputed;
@@ -33,21 +34,19 @@ import dev.faultline.protocols.mapreduce.MapReduceFact.WorkerRegistered;
 import dev.faultline.protocols.mapreduce.MapReduceFact.WorkerSilent;
 import dev.faultline.protocols.mapreduce.MasterId;
 import dev.faultline.trace.Fact;
-import dev.faultline.values.NodeId;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /** Says what a fact asserts about one job, for the explanation of a violation. */
 final class JobClaims {
+  /** Faults can keep a run from reaching any one mechanism; liveness is checked separately. */
+  static final InvariantGroup GROUP =
+      InvariantGroup.of("mapreduce", (fact, node) -> of(fact))
+          .claimingOnlyObservedFacts()
+          .mayBeIdle();
+
   private JobClaims() {}
 
-  /** Returns the claims of an invariant that observes these facts; other facts have none. */
-  static BiFunction<Fact, NodeId, Optional<Claim>> of(List<Class<? extends Fact>> observed) {
-    return (fact, node) -> observed.contains(fact.getClass()) ? claim(fact) : Optional.empty();
-  }
-
-  private static Optional<Claim> claim(Fact fact) {
+  static Optional<Claim> of(Fact fact) {
     if (fact instanceof MapReduceFact own) {
       return Optional.of(new Claim(subject(own), fact.inWords()));
     }

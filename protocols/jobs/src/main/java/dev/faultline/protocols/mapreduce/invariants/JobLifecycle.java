@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kit.RequestId;
@@ -24,7 +25,7 @@ import java.util.Set;
 /**
  * A submission is one job with one outcome, and its masters follow each other within their limit.
  */
-final class JobLifecycle extends JobInvariant {
+final class JobLifecycle extends NamedInvariant {
   private final HadoopConfig hadoop;
   private final Map<RequestId, Sighting> accepted = new HashMap<>();
   private final Map<Integer, Sighting> finished = new HashMap<>();
@@ -34,6 +35,7 @@ final class JobLifecycle extends JobInvariant {
 
   JobLifecycle(HadoopConfig hadoop) {
     super(
+        JobClaims.GROUP,
         "job-lifecycle",
         "A job that runs twice, changes its outcome or fails before its limits are reached misleads the client that submitted it.",
         List.of(
@@ -51,22 +53,29 @@ final class JobLifecycle extends JobInvariant {
     if (fact instanceof JobAccepted job) {
       Sighting earlier = accepted.put(job.request(), verdicts.sighting());
       if (earlier != null && !earlier.fact().equals(job)) {
-        report(verdicts, earlier, "one submission was accepted a second time, as job " + job.job());
+        verdicts.violated(
+            evidence(earlier, verdicts),
+            "one submission was accepted a second time, as job %s",
+            job.job());
       }
     } else if (fact instanceof MasterStarted(MasterId master)) {
       checkStart(master, verdicts);
     } else if (fact instanceof MasterLost loss) {
       lost.add(loss.master());
       if (!loss.exited() && loss.silentNanos() < hadoop.masterExpiry().toNanos()) {
-        report(
+        violated(
             verdicts,
-            loss.master() + " expired after only " + Durations.format(loss.silentNanos()));
+            "%s expired after only %s",
+            loss.master(),
+            Durations.format(loss.silentNanos()));
       }
     } else if (fact instanceof MasterSilent silent
         && silent.silentNanos() >= hadoop.masterExpiry().toNanos()) {
-      report(
+      violated(
           verdicts,
-          silent.master() + " has not expired after " + Durations.format(silent.silentNanos()));
+          "%s has not expired after %s",
+          silent.master(),
+          Durations.format(silent.silentNanos()));
     } else if (fact instanceof JobFailed failed) {
       withFailedTask.set(failed.master().job());
     } else if (fact instanceof JobFinished job) {
@@ -76,14 +85,16 @@ final class JobLifecycle extends JobInvariant {
 
   private void checkStart(MasterId master, Verdicts verdicts) {
     if (!started.add(master)) {
-      report(verdicts, master + " started twice");
+      violated(verdicts, "%s started twice", master);
     } else if (master.attempt() > hadoop.masterAttempts()) {
-      report(
+      violated(
           verdicts,
-          master + " started although the limit of masters is " + hadoop.masterAttempts());
+          "%s started although the limit of masters is %s",
+          master,
+          hadoop.masterAttempts());
     } else if (master.attempt() > 1
         && !lost.contains(new MasterId(master.job(), master.attempt() - 1))) {
-      report(verdicts, master + " started although its predecessor was not declared lost");
+      violated(verdicts, "%s started although its predecessor was not declared lost", master);
     }
   }
 
@@ -97,9 +108,10 @@ final class JobLifecycle extends JobInvariant {
           case ABANDONED -> !started.contains(new MasterId(job.job(), 1));
         };
     if (earlier != null && !earlier.fact().equals(job)) {
-      report(verdicts, earlier, "job " + job.job() + " has two different outcomes");
+      verdicts.violated(
+          evidence(earlier, verdicts), "job %s has two different outcomes", job.job());
     } else if (!justified) {
-      report(verdicts, "the resource manager wrongly " + job.inWords());
+      violated(verdicts, "the resource manager wrongly %s", job.inWords());
     }
   }
 }

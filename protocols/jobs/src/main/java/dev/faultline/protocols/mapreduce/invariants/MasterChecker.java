@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,7 +79,10 @@ final class MasterChecker extends PropertyChecker {
     checks.add(
         new Check(
             rule,
-            property("mapreduce/" + name, reason).mayBeIdle().claims(JobClaims.of(OBSERVED))));
+            property("mapreduce/" + name, reason)
+                .mayBeIdle()
+                .claims((fact, node) ->
+                    OBSERVED.contains(fact.getClass()) ? JobClaims.of(fact) : Optional.empty())));
   }
 
   private Locality rackOf(NodeId worker) {

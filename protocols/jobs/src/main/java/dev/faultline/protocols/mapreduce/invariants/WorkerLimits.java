@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
 import dev.faultline.protocols.mapreduce.AttemptId;
@@ -20,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A worker keeps to its slots and parallel copies, and an attempt transfers all of its input. */
-final class WorkerLimits extends JobInvariant {
+final class WorkerLimits extends NamedInvariant {
   private static final class Slot {
     final AttemptId attempt;
     int fetches;
@@ -36,6 +37,7 @@ final class WorkerLimits extends JobInvariant {
 
   WorkerLimits(MapReduceCluster cluster) {
     super(
+        JobClaims.GROUP,
         "worker-limits",
         "A worker that exceeds its slots or parallel copies, or transfers the wrong amount of data, makes the measured time of a job wrong.",
         List.of(
@@ -59,12 +61,11 @@ final class WorkerLimits extends JobInvariant {
     List<Slot> slots = slotsByWorker.get(worker);
     if (fact instanceof FetchStarted fetch) {
       if (++slotOf(fetch.attempt(), slots, verdicts).fetches > cluster.hadoop().parallelCopies()) {
-        report(
+        violated(
             verdicts,
-            fetch.attempt()
-                + " exceeds its limit of "
-                + cluster.hadoop().parallelCopies()
-                + " parallel copies");
+            "%s exceeds its limit of %s parallel copies",
+            fetch.attempt(),
+            cluster.hadoop().parallelCopies());
       }
     } else if (fact instanceof FetchRepeated fetch) {
       checkTimeout(fetch, verdicts);
@@ -75,9 +76,12 @@ final class WorkerLimits extends JobInvariant {
     } else if (fact instanceof AttemptStarted(AttemptId attempt)) {
       slots.add(new Slot(attempt));
       if (slots.size() > cluster.config().slots()) {
-        report(
+        violated(
             verdicts,
-            node + " runs " + slots.size() + " attempts in " + cluster.config().slots() + " slots");
+            "%s runs %s attempts in %s slots",
+            node,
+            slots.size(),
+            cluster.config().slots());
       }
     } else if (fact instanceof AttemptComputed computed) {
       checkBytes(slotOf(computed.attempt(), slots, verdicts), verdicts);
@@ -94,18 +98,17 @@ final class WorkerLimits extends JobInvariant {
         return slot;
       }
     }
-    report(verdicts, attempt + " continues without a slot");
+    violated(verdicts, "%s continues without a slot", attempt);
     return new Slot(attempt);
   }
 
   private void checkTimeout(FetchRepeated fetch, Verdicts verdicts) {
     if (fetch.waitedNanos() >= cluster.hadoop().fetchTimeout().toNanos()) {
-      report(
+      violated(
           verdicts,
-          "a fetch of "
-              + fetch.attempt()
-              + " has not timed out after "
-              + Durations.format(fetch.waitedNanos()));
+          "a fetch of %s has not timed out after %s",
+          fetch.attempt(),
+          Durations.format(fetch.waitedNanos()));
     }
   }
 
@@ -114,13 +117,12 @@ final class WorkerLimits extends JobInvariant {
     // Each output's share is rounded up to a whole byte.
     if (stage.dependency() != Dependency.INPUT
         && Math.abs(slot.fetchedBytes - stage.inputBytes()) > stage.firstTask()) {
-      report(
+      violated(
           verdicts,
-          slot.attempt
-              + " fetched "
-              + slot.fetchedBytes
-              + " bytes of an input of "
-              + stage.inputBytes());
+          "%s fetched %s bytes of an input of %s",
+          slot.attempt,
+          slot.fetchedBytes,
+          stage.inputBytes());
     }
   }
 }

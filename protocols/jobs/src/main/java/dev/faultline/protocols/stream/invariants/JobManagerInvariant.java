@@ -71,7 +71,7 @@ abstract class JobManagerInvariant extends RootCauseInvariant {
 
   static void require(boolean holds, Verdicts verdicts, String format, Object... args) {
     if (!holds) {
-      verdicts.violated(List.of(verdicts.sighting()), format, args);
+      violated(verdicts, format, args);
     }
   }
 }

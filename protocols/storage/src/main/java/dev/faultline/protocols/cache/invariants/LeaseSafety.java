@@ -1,5 +1,6 @@
 package dev.faultline.protocols.cache.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.cache.CacheFact.EntryInvalidated;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A key has one lease at a time, and only the read that holds it refills the key. */
-final class LeaseSafety extends CacheInvariant {
+final class LeaseSafety extends NamedInvariant {
   private final Duration interval;
 
   /** The latest fact about each key, by node. A lease is outstanding if that fact is a miss. */
@@ -26,6 +27,7 @@ final class LeaseSafety extends CacheInvariant {
 
   LeaseSafety(Duration interval) {
     super(
+        CacheInvariants.GROUP,
         "leases",
         "A refill without a valid lease can cache an overwritten value, and a second lease lets a stampede through.",
         List.of(

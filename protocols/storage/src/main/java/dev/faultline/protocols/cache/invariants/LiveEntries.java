@@ -1,5 +1,6 @@
 package dev.faultline.protocols.cache.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.cache.CacheConfig;
@@ -20,7 +21,7 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** A node serves exactly the entries that it stored and that have not expired or been removed. */
-final class LiveEntries extends CacheInvariant {
+final class LiveEntries extends NamedInvariant {
   private final CacheConfig config;
 
   /** Where each entry was stored, by node; the least recently used is first. */
@@ -28,6 +29,7 @@ final class LiveEntries extends CacheInvariant {
 
   LiveEntries(CacheConfig config) {
     super(
+        CacheInvariants.GROUP,
         "live-entries",
         "Only expiry and invalidation limit staleness, and entries that vanish early add load to the database.",
         List.of(

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.cache.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.cache.CacheFact.EntryInvalidated;
@@ -11,11 +12,12 @@ import java.util.List;
 import java.util.Map;
 
 /** Unless clients eject nodes, all refills and invalidations of a key reach the same node. */
-final class OneNodePerKey extends CacheInvariant {
+final class OneNodePerKey extends NamedInvariant {
   private final Map<String, Sighting> first = new HashMap<>();
 
   OneNodePerKey() {
     super(
+        CacheInvariants.GROUP,
         "one-node-per-key",
         "An invalidation does not remove an entry on another node, which then stays stale.",
         List.of(EntryStored.class, EntryInvalidated.class));

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.cache.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.cache.CacheFact.CallFinished;
@@ -18,7 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Every value that is cached or returned for a key is one that the database held for that key. */
-final class ValuesFromDatabase extends CacheInvariant {
+final class ValuesFromDatabase extends NamedInvariant {
   private final StoreAdapter store;
   private final Map<RequestId, Object> open = new HashMap<>();
   private final Set<Row> held = new HashSet<>();
@@ -27,6 +28,7 @@ final class ValuesFromDatabase extends CacheInvariant {
 
   ValuesFromDatabase(StoreAdapter store) {
     super(
+        CacheInvariants.GROUP,
         "values-from-database",
         "A cache may return an old value, but never that of another key or of a write that did not happen.",
         List.of(

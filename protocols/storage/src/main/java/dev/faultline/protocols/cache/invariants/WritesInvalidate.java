@@ -1,5 +1,6 @@
 package dev.faultline.protocols.cache.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.history.Outcome;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A write that may have taken effect issues an invalidation after the database has returned. */
-final class WritesInvalidate extends CacheInvariant {
+final class WritesInvalidate extends NamedInvariant {
   private final StoreAdapter store;
 
   /** The operations that the database has returned, with no invalidation since. */
@@ -24,6 +25,7 @@ final class WritesInvalidate extends CacheInvariant {
 
   WritesInvalidate(StoreAdapter store) {
     super(
+        CacheInvariants.GROUP,
         "writes-invalidate",
         "Unless an invalidation follows the write, the old value can stay cached until it expires.",
         List.of(DatabaseReturned.class, InvalidationIssued.class, CallFinished.class));

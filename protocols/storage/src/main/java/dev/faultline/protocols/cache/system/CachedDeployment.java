@@ -14,7 +14,7 @@ import dev.faultline.protocols.cache.CacheMessage;
 import dev.faultline.protocols.cache.CacheServer;
 import dev.faultline.protocols.cache.CacheSetup;
 import dev.faultline.protocols.cache.client.CachingClient;
-import dev.faultline.protocols.cache.invariants.CacheInvariant;
+import dev.faultline.protocols.cache.invariants.CacheInvariants;
 import dev.faultline.protocols.cache.invariants.DatabaseHistoryCheck;
 import dev.faultline.protocols.cache.metrics.DatabaseLoadMeter;
 import dev.faultline.protocols.cache.metrics.MeasuredPeriod;
@@ -127,7 +127,7 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
 
   @Override
   public List<Invariant> invariants() {
-    return concat(backend.invariants(), CacheInvariant.all(cache.config(), cache.store()));
+    return concat(backend.invariants(), CacheInvariants.all(cache.config(), cache.store()));
   }
 
   @Override

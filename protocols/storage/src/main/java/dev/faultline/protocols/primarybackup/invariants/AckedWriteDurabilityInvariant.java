@@ -1,5 +1,6 @@
 package dev.faultline.protocols.primarybackup.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
@@ -17,14 +18,14 @@ import java.util.function.BiPredicate;
  * Checks that a promotion loses no acknowledged write. A weaker form checks only the writes that
  * were on a server that the new primary consulted.
  */
-final class AckedWriteDurabilityInvariant extends ReplicationInvariant {
+final class AckedWriteDurabilityInvariant extends NamedInvariant {
   private final BiPredicate<Acknowledged, Promoted> mayBeLost;
   private final LostWriteDetector<Sighting> lostWrites = new LostWriteDetector<>();
   private final Map<Promoted, Sighting> promotions = new HashMap<>();
 
   private AckedWriteDurabilityInvariant(
       String name, String reason, BiPredicate<Acknowledged, Promoted> mayBeLost) {
-    super(name, reason, List.of(Promoted.class, Acknowledged.class));
+    super(ReplicationClaims.GROUP, name, reason, List.of(Promoted.class, Acknowledged.class));
     this.mayBeLost = mayBeLost;
   }
 

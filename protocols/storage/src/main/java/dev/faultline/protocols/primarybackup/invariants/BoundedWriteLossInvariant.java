@@ -1,5 +1,6 @@
 package dev.faultline.protocols.primarybackup.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
@@ -17,7 +18,7 @@ import java.util.Objects;
  * Checks that a promotion loses no more acknowledged writes than the lag that the old primary had
  * last reported. Writes that it acknowledges after the promotion add to the loss, not to the lag.
  */
-final class BoundedWriteLossInvariant extends ReplicationInvariant {
+final class BoundedWriteLossInvariant extends NamedInvariant {
   private final LostWriteDetector<Sighting> lostWrites = new LostWriteDetector<>();
   private final Map<Promoted, Allowance> allowances = new HashMap<>();
   private final Map<Promoted, Long> lost = new HashMap<>();
@@ -31,6 +32,7 @@ final class BoundedWriteLossInvariant extends ReplicationInvariant {
 
   BoundedWriteLossInvariant() {
     super(
+        ReplicationClaims.GROUP,
         "loss-within-lag",
         "Operators use the replication lag to estimate what a failover will lose. A primary that continues alongside its successor can lose any number of writes.",
         List.of(Promoted.class, SteppedDown.class, Lag.class, Acknowledged.class));

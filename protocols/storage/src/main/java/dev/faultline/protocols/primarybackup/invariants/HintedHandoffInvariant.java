@@ -1,6 +1,7 @@
 package dev.faultline.protocols.primarybackup.invariants;
 
 import dev.faultline.check.Claim;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
@@ -17,12 +18,13 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /** Checks that, at quiescence, a primary has acknowledged every hinted write. */
-final class HintedHandoffInvariant extends ReplicationInvariant {
+final class HintedHandoffInvariant extends NamedInvariant {
   private final SequencedMap<WriteId, Sighting> pending = new LinkedHashMap<>();
   private final Set<WriteId> delivered = new HashSet<>();
 
   HintedHandoffInvariant() {
     super(
+        ReplicationClaims.GROUP,
         "hints-delivered",
         "A write that stays on a fallback server is never read again, although it was acknowledged to its client.",
         List.of(Hinted.class, Acknowledged.class));
@@ -30,7 +32,9 @@ final class HintedHandoffInvariant extends ReplicationInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return fact instanceof Hinted(WriteId write) ? ofWrite(write, "at " + node) : Optional.empty();
+    return fact instanceof Hinted(WriteId write)
+        ? ReplicationClaims.ofWrite(write, "at " + node)
+        : Optional.empty();
   }
 
   @Override

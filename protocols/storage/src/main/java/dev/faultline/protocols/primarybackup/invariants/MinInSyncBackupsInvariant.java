@@ -1,5 +1,6 @@
 package dev.faultline.protocols.primarybackup.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.InSync;
@@ -13,7 +14,7 @@ import java.util.Map;
  * Checks that a write is acknowledged only when the required number of in-sync backups have it, or
  * all in-sync backups if there are fewer.
  */
-final class MinInSyncBackupsInvariant extends ReplicationInvariant {
+final class MinInSyncBackupsInvariant extends NamedInvariant {
   private final int awaited;
 
   /** The number of backups on each primary's latest roster; never iterated. */
@@ -21,6 +22,7 @@ final class MinInSyncBackupsInvariant extends ReplicationInvariant {
 
   MinInSyncBackupsInvariant(int awaited) {
     super(
+        ReplicationClaims.GROUP,
         "second-copy",
         "A write that only the primary has is lost with that one server, which waiting for a backup is meant to prevent.",
         List.of(InSync.class, Acknowledged.class));

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.primarybackup.invariants;
 
 import dev.faultline.check.Claim;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.primarybackup.Position;
@@ -15,12 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Checks that no log contains a write twice. A write that was lost may be executed again. */
-final class NoDuplicateWriteInvariant extends ReplicationInvariant {
+final class NoDuplicateWriteInvariant extends NamedInvariant {
   private final Map<Integer, PrimaryLogLineage> histories = new HashMap<>();
   private final Map<WriteId, Sighting> executions = new HashMap<>();
 
   NoDuplicateWriteInvariant() {
     super(
+        ReplicationClaims.GROUP,
         "executed-once",
         "Clients and fallback servers retry a write when the response is late. If it is executed twice, it can undo what others wrote in between.",
         List.of(Promoted.class, Executed.class));
@@ -29,7 +31,7 @@ final class NoDuplicateWriteInvariant extends ReplicationInvariant {
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return fact instanceof Executed(WriteId write, Position position)
-        ? ofWrite(write, position.toString())
+        ? ReplicationClaims.ofWrite(write, position.toString())
         : Optional.empty();
   }
 

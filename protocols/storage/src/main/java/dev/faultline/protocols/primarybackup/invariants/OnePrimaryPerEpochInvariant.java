@@ -1,5 +1,6 @@
 package dev.faultline.protocols.primarybackup.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Promoted;
@@ -10,13 +11,14 @@ import java.util.List;
 import java.util.Map;
 
 /** Checks that each epoch of a group has at most one promotion. */
-final class OnePrimaryPerEpochInvariant extends ReplicationInvariant {
+final class OnePrimaryPerEpochInvariant extends NamedInvariant {
   private final Map<Epoch, Sighting> begun = new HashMap<>();
 
   private record Epoch(int group, long number) {}
 
   OnePrimaryPerEpochInvariant() {
     super(
+        ReplicationClaims.GROUP,
         "one-primary-per-epoch",
         "Servers distinguish primaries only by their epochs. Two primaries with the same epoch cannot fence each other.",
         List.of(Promoted.class));

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.primarybackup.invariants;
 
 import dev.faultline.check.Claim;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.ReplicationLag;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -16,11 +17,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Checks that, at quiescence, the servers of a group have the same keys and values. */
-final class ReplicaConvergenceInvariant extends ReplicationInvariant implements ReplicationLag {
+final class ReplicaConvergenceInvariant extends NamedInvariant implements ReplicationLag {
   private final SortedMap<NodeId, Sighting> latest = new TreeMap<>();
 
   ReplicaConvergenceInvariant() {
     super(
+        ReplicationClaims.GROUP,
         "convergence",
         "Servers that still differ after recovery will never converge, and the next failover changes what clients read.",
         List.of(Holds.class, FoundDamage.class));
@@ -28,7 +30,9 @@ final class ReplicaConvergenceInvariant extends ReplicationInvariant implements 
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return fact instanceof Holds holds ? ofLog(holds.group(), holds.end()) : Optional.empty();
+    return fact instanceof Holds holds
+        ? ReplicationClaims.ofLog(holds.group(), holds.end())
+        : Optional.empty();
   }
 
   @Override

@@ -31,8 +31,8 @@ final class SameLogSameDataInvariant extends RootCauseInvariant {
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {
-      case Holds holds -> ReplicationInvariant.ofLog(holds.group(), holds.end());
-      case Promoted promoted -> ReplicationInvariant.ofLog(promoted.group(), promoted.base());
+      case Holds holds -> ReplicationClaims.ofLog(holds.group(), holds.end());
+      case Promoted promoted -> ReplicationClaims.ofLog(promoted.group(), promoted.base());
       default -> Optional.empty();
     };
   }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.sharded.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kit.RequestId;
@@ -11,12 +12,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Checks that a write takes effect at one position of one shard, wherever its retries go. */
-final class AppliedOnce extends PerShardInvariant {
+final class AppliedOnce extends NamedInvariant {
   private final Map<RequestId, Sighting> applied = new HashMap<>();
 
   AppliedOnce() {
     super(
-        "sharded-store/applied-once",
+        ShardClaims.GROUP,
+        "applied-once",
         "A retry that takes effect again can undo what others wrote in between.",
         List.of(WriteApplied.class));
   }

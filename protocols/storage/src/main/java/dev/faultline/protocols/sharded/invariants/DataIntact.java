@@ -1,5 +1,6 @@
 package dev.faultline.protocols.sharded.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.sharded.ShardAudit.ShardContents;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that after a move, split, merge or snapshot, each replica has the values of a table that
  * was never partitioned, and can still recognize a retry of each write.
  */
-final class DataIntact extends PerShardInvariant {
+final class DataIntact extends NamedInvariant {
   private final ReferenceTable reference;
 
   /** For each shard, the reference's time after 0, 1, 2 and more writes to it. */
@@ -31,7 +32,8 @@ final class DataIntact extends PerShardInvariant {
 
   DataIntact(ShardedCluster cluster) {
     super(
-        "sharded-store/data-intact",
+        ShardClaims.GROUP,
+        "data-intact",
         "Moving, splitting or merging a shard must not change what clients read, or let a retry take effect again.",
         List.of(WriteApplied.class, ShardContents.class));
     this.reference = new ReferenceTable(cluster);

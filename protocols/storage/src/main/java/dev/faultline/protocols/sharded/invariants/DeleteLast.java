@@ -1,5 +1,6 @@
 package dev.faultline.protocols.sharded.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.sharded.ShardFact.MoveFinished;
 import dev.faultline.protocols.sharded.ShardFact.ShardActivated;
@@ -12,13 +13,14 @@ import java.util.List;
 import java.util.Set;
 
 /** Checks that a source deletes its shard, but only once the destination has committed its copy. */
-final class DeleteLast extends PerShardInvariant {
+final class DeleteLast extends NamedInvariant {
   private final Set<Long> activated = new HashSet<>();
   private final Set<Long> deleted = new HashSet<>();
 
   DeleteLast() {
     super(
-        "sharded-store/delete-last",
+        ShardClaims.GROUP,
+        "delete-last",
         "Until the destination has committed a shard, the source has the only durable copy.",
         List.of(ShardActivated.class, SourceDeleted.class, MoveFinished.class));
   }

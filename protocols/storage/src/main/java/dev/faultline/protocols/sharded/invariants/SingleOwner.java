@@ -1,5 +1,6 @@
 package dev.faultline.protocols.sharded.invariants;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.sharded.ShardAudit.ReadExecuted;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * split or merge. A lagging replica may still finish a read that was confirmed before the fence, so
  * reads are judged by what their own node has applied.
  */
-final class SingleOwner extends PerShardInvariant {
+final class SingleOwner extends NamedInvariant {
   private final Partitioner partitioner;
   private final Map<ShardVersion, Tenure> tenures = new HashMap<>();
   private final Set<Long> fencedMoves = new HashSet<>();
@@ -39,7 +40,8 @@ final class SingleOwner extends PerShardInvariant {
 
   SingleOwner(Partitioner partitioner) {
     super(
-        "sharded-store/single-owner",
+        ShardClaims.GROUP,
+        "single-owner",
         "If two owners serve a key, each misses the writes that the other acknowledges.",
         List.of(
             ServerStarted.class,

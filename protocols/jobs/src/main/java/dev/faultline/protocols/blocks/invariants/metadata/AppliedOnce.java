@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants.metadata;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.Call;
 import dev.faultline.protocols.blocks.CallResult;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A mutation takes effect at most once, and is answered only with the outcome that it had. */
-final class AppliedOnce extends MetadataInvariant {
+final class AppliedOnce extends NamedInvariant {
 
   private record Applied(int txid, Status status) {}
 
@@ -24,8 +25,8 @@ final class AppliedOnce extends MetadataInvariant {
 
   AppliedOnce() {
     super(
+        MetadataInvariants.about(fact -> "the retry cache"),
         "applied-once",
-        "the retry cache",
         "Clients retry across failovers. A create or rename that runs twice fails on its own result, and a delete removes a newer file.",
         List.of(EditApplied.class, CallAnswered.class));
   }

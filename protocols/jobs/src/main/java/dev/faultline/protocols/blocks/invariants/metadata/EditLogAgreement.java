@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants.metadata;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.MetadataFact.EditApplied;
@@ -16,7 +17,7 @@ import java.util.Map;
  * All name nodes apply the same edits, each only after a majority of journal nodes have synced it
  * in one epoch.
  */
-final class EditLogAgreement extends MetadataInvariant {
+final class EditLogAgreement extends NamedInvariant {
   private record Prefix(long epoch, int size) {}
 
   private final int majority;
@@ -27,15 +28,14 @@ final class EditLogAgreement extends MetadataInvariant {
 
   EditLogAgreement(int majority) {
     super(
+        MetadataInvariants.about(EditLogAgreement::subjectOf),
         "edit-log",
-        "the edit log",
         "A standby rebuilds the namespace from the edit log. An edit that is not on a majority of journal nodes can vanish in a failover.",
         List.of(EditsSynced.class, EditApplied.class));
     this.majority = majority;
   }
 
-  @Override
-  String subjectOf(Fact fact) {
+  private static String subjectOf(Fact fact) {
     return "edit " + (fact instanceof EditApplied edit ? edit.txid() : ((EditsSynced) fact).size());
   }
 

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants.metadata;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.BlockCluster;
@@ -22,7 +23,7 @@ import java.util.Set;
  * Each epoch has one active name node, and no journal node or data node goes back to an older
  * epoch.
  */
-final class EpochFencing extends MetadataInvariant {
+final class EpochFencing extends NamedInvariant {
   private final int majority;
   private final NodeTable<Long> newestEpoch = new NodeTable<>();
 
@@ -34,8 +35,8 @@ final class EpochFencing extends MetadataInvariant {
 
   EpochFencing(int majority) {
     super(
+        MetadataInvariants.about(fact -> "the epoch"),
         "fencing",
-        "the epoch",
         "Two name nodes that are both obeyed can overwrite each other's edits, and delete different replicas of one block until none is left.",
         List.of(
             PromiseSynced.class,

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants.metadata;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.Call;
 import dev.faultline.protocols.blocks.MetadataFact.CallAnswered;
@@ -16,7 +17,7 @@ import java.util.Objects;
 /**
  * The answer to a query reflects each edit that any name node had applied when the query arrived.
  */
-final class FreshQueries extends MetadataInvariant {
+final class FreshQueries extends NamedInvariant {
 
   private record Query(NodeId nameNode, RequestId id) {}
 
@@ -25,8 +26,8 @@ final class FreshQueries extends MetadataInvariant {
 
   FreshQueries() {
     super(
+        MetadataInvariants.about(fact -> "the namespace"),
         "fresh-queries",
-        "the namespace",
         "A deposed name node that still answers queries hides committed files and appends from their readers.",
         List.of(EditApplied.class, QueryReceived.class, CallAnswered.class));
   }

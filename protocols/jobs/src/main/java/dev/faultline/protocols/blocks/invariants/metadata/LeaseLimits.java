@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants.metadata;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.MetadataFact.LeaseExpired;
 import dev.faultline.protocols.blocks.MetadataFact.LeaseRenewed;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A lease expires no earlier than its limit after the last renewal, on the name node's clock. */
-final class LeaseLimits extends MetadataInvariant {
+final class LeaseLimits extends NamedInvariant {
 
   private record Lease(NodeId nameNode, long id) {}
 
@@ -22,15 +23,14 @@ final class LeaseLimits extends MetadataInvariant {
 
   LeaseLimits(StorageConfig config) {
     super(
+        MetadataInvariants.about(LeaseLimits::subjectOf),
         "lease-limits",
-        "the lease",
         "A lease that expires early fails the write of a client that has renewed it in time.",
         List.of(LeaseRenewed.class, LeaseExpired.class));
     this.config = config;
   }
 
-  @Override
-  String subjectOf(Fact fact) {
+  private static String subjectOf(Fact fact) {
     return "lease "
         + (fact instanceof LeaseRenewed renewed ? renewed.lease() : ((LeaseExpired) fact).lease());
   }

@@ -1,17 +1,33 @@
 package dev.faultline.protocols.blocks.invariants.metadata;
 
+import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
+import dev.faultline.check.InvariantGroup;
 import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockMessage.EpochPromised;
 import dev.faultline.protocols.blocks.BlockMessage.WriteAck;
 import dev.faultline.protocols.blocks.MetadataFact.EditsSynced;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
+import dev.faultline.trace.Fact;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Creates the invariants of this package for one run. */
 public final class MetadataInvariants {
 
   private MetadataInvariants() {}
+
+  /**
+   * Returns the group of an invariant whose evidence is about one part of the metadata. A run
+   * without clients may give it nothing to check.
+   */
+  static InvariantGroup about(Function<Fact, String> subject) {
+    return InvariantGroup.of(
+            "block-store", (fact, node) -> Optional.of(new Claim(subject.apply(fact), node.name())))
+        .claimingOnlyObservedFacts()
+        .mayBeIdle();
+  }
 
   /** It can make a run wait for the hard limit of a lease, so it is not among {@link #all}. */
   public static Invariant leasesEnd(BlockCluster cluster) {

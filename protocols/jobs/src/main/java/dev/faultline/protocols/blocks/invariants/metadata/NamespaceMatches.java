@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants.metadata;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.BlockRemoved;
@@ -21,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Edits, answers and acknowledged writes agree with a sequential file system. */
-final class NamespaceMatches extends MetadataInvariant {
+final class NamespaceMatches extends NamedInvariant {
   private final ReferenceFiles reference;
   private final long blockBytes;
   private final Set<Integer> removed = new TreeSet<>();
@@ -30,8 +31,8 @@ final class NamespaceMatches extends MetadataInvariant {
 
   NamespaceMatches(BlockCluster cluster) {
     super(
+        MetadataInvariants.about(fact -> "the namespace"),
         "namespace",
-        "the namespace",
         "Jobs rely on exclusive creates, atomic renames and a single writer for each file, and readers on getting what was written.",
         List.of(
             EditApplied.class, BlockRemoved.class, CallAnswered.class, WriteAcknowledged.class));

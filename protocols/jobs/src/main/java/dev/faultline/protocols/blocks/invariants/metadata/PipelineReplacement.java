@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants.metadata;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.BlockFact.PipelineRecovered;
 import dev.faultline.protocols.blocks.config.HdfsConfig;
@@ -8,13 +9,13 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /** A writer replaces a failed data node exactly when the configured policy says so. */
-final class PipelineReplacement extends MetadataInvariant {
+final class PipelineReplacement extends NamedInvariant {
   private final HdfsConfig config;
 
   PipelineReplacement(HdfsConfig config) {
     super(
+        MetadataInvariants.about(fact -> "the pipeline"),
         "pipeline-replacement",
-        "the pipeline",
         "The replacement policy decides how few replicas an acknowledged write can have, and how long a write takes after a failure.",
         List.of(PipelineRecovered.class));
     this.config = config;

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants.metadata;
 
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.BlockFact.NameNodeStarted;
 import dev.faultline.protocols.blocks.BlockFact.SafeModeLeft;
@@ -12,13 +13,13 @@ import java.util.List;
 import java.util.Set;
 
 /** A name node in safe mode accepts no mutation and expires no lease. */
-final class ReadOnlySafeMode extends MetadataInvariant {
+final class ReadOnlySafeMode extends NamedInvariant {
   private final Set<NodeId> inSafeMode = new HashSet<>();
 
   ReadOnlySafeMode() {
     super(
+        MetadataInvariants.about(fact -> "safe mode"),
         "read-only-safe-mode",
-        "safe mode",
         "In safe mode the name node knows only some replicas, so an append would leave out the others and make them stale.",
         List.of(
             NameNodeStarted.class, SafeModeLeft.class, MutationAccepted.class, LeaseExpired.class));

@@ -1,23 +1,21 @@
 package dev.faultline.protocols.sharded.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.InvariantGroup;
 import dev.faultline.protocols.sharded.ShardAudit;
 import dev.faultline.protocols.sharded.ShardFact;
 import dev.faultline.protocols.sharded.placement.Shard;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.List;
 import java.util.Optional;
 
-/** An invariant whose violations are explained by the facts about one shard. */
-abstract class PerShardInvariant extends NamedInvariant {
-  PerShardInvariant(String name, String reason, List<Class<? extends Fact>> observed) {
-    super(name, reason, observed);
-  }
+/** Says what a fact asserts about one shard, for the explanation of a violation. */
+final class ShardClaims {
+  static final InvariantGroup GROUP = InvariantGroup.of("sharded-store", ShardClaims::of);
 
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  private ShardClaims() {}
+
+  private static Optional<Claim> of(Fact fact, NodeId node) {
     return switch (fact) {
       case ShardFact.MoveStarted started -> about(started.shard(), "moving");
       case ShardFact.ShardFenced fenced -> about(fenced.shard(), "fenced");

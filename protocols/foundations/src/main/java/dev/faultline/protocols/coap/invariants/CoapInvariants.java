@@ -2,7 +2,7 @@ package dev.faultline.protocols.coap.invariants;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.InvariantGroup;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.coap.CoapConfig;
@@ -16,11 +16,11 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** The base class of CoAP's invariants, whose evidence is about one message of one client. */
-public abstract class CoapInvariant extends NamedInvariant {
-  CoapInvariant(String name, String reason, List<Class<? extends Fact>> observed) {
-    super("coap/" + name, reason, observed);
-  }
+/** The invariants of CoAP, whose evidence is about one message of one client. */
+public final class CoapInvariants {
+  static final InvariantGroup GROUP = InvariantGroup.of("coap", CoapInvariants::claim);
+
+  private CoapInvariants() {}
 
   /** Creates all invariants for one run. */
   public static List<Invariant> all(CoapConfig config) {
@@ -33,8 +33,7 @@ public abstract class CoapInvariant extends NamedInvariant {
         new SyncBeforeAckInvariant("coap", List.of(Acknowledgement.class)));
   }
 
-  @Override
-  public final Optional<Claim> claim(Fact fact, NodeId node) {
+  private static Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case RequestFact copy -> about(copy.client(), copy.messageId(), "reading " + copy.reading());
       case Acknowledged ack -> about(node, ack.messageId(), "reading " + ack.reading());
@@ -48,7 +47,7 @@ public abstract class CoapInvariant extends NamedInvariant {
   }
 
   /** Reports a violation: the last fact of the evidence, followed by what is wrong with it. */
-  static void violated(Verdicts verdicts, String problem, Sighting... evidence) {
+  static void report(Verdicts verdicts, String problem, Sighting... evidence) {
     Sighting last = evidence[evidence.length - 1];
     verdicts.violated(List.of(evidence), "%s %s%s", last.node(), last.fact().inWords(), problem);
   }

@@ -2,9 +2,7 @@ package dev.faultline.protocols.cache.invariants;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.NamedInvariant;
-import dev.faultline.check.Sighting;
-import dev.faultline.check.Verdicts;
+import dev.faultline.check.InvariantGroup;
 import dev.faultline.protocols.cache.CacheConfig;
 import dev.faultline.protocols.cache.CacheFact;
 import dev.faultline.protocols.cache.StoreAdapter;
@@ -14,13 +12,13 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** An invariant of the cache. It may be idle, since a workload need not read or write. */
-public abstract class CacheInvariant extends NamedInvariant {
-  CacheInvariant(String name, String reason, List<Class<? extends Fact>> observed) {
-    super("cache/" + name, reason, observed);
-  }
+/** The invariants of the cache. They may be idle, since a workload need not read or write. */
+public final class CacheInvariants {
+  static final InvariantGroup GROUP =
+      InvariantGroup.of("cache", CacheInvariants::claim).mayBeIdle();
+
+  private CacheInvariants() {}
 
   /** Creates the invariants that apply to a configuration. */
   public static List<Invariant> all(CacheConfig config, StoreAdapter store) {
@@ -37,19 +35,8 @@ public abstract class CacheInvariant extends NamedInvariant {
     return all;
   }
 
-  @Override
-  public boolean mayBeIdle() {
-    return true;
-  }
-
-  /** Returns the current fact, preceded by an earlier one if there is any. */
-  static List<Sighting> evidence(@Nullable Sighting earlier, Verdicts verdicts) {
-    return earlier == null ? List.of(verdicts.sighting()) : List.of(earlier, verdicts.sighting());
-  }
-
   /** The facts of a cache node are about a key, and those of a client about its request. */
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  private static Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case CacheFact.EntryStored stored -> Optional.of(new Claim(stored.key(), "cached"));
       case CacheFact.EntryServed served -> Optional.of(new Claim(served.key(), "cached"));

@@ -1,25 +1,23 @@
 package dev.faultline.protocols.primarybackup.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.InvariantGroup;
 import dev.faultline.protocols.primarybackup.Position;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Promoted;
 import dev.faultline.protocols.primarybackup.WriteId;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.List;
 import java.util.Optional;
 
-/** The base class of the invariants of primary-backup replication. */
-abstract class ReplicationInvariant extends NamedInvariant {
-  ReplicationInvariant(String name, String reason, List<Class<? extends Fact>> observed) {
-    super("primary-backup/" + name, reason, observed);
-  }
+/** Says what a fact asserts about a group's log, for the explanation of a violation. */
+final class ReplicationClaims {
+  static final InvariantGroup GROUP = InvariantGroup.of("primary-backup", ReplicationClaims::of);
+
+  private ReplicationClaims() {}
 
   /** Returns the position in a group's log that a promotion or an acknowledgement implies. */
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  private static Optional<Claim> of(Fact fact, NodeId node) {
     return switch (fact) {
       case Promoted promoted -> ofLog(promoted.group(), promoted.base());
       case Acknowledged write -> ofLog(write.write().group(), write.position());
