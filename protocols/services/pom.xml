@@ -23,5 +23,10 @@
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>scenarios-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -2,18 +2,11 @@ package dev.faultline.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.library.SettingChanges.Setting;
-import dev.faultline.scenario.PreparedRun;
-import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.SettingWarnings;
-import dev.faultline.scenario.form.RenamedKeys;
-import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Options;
-import dev.faultline.simulation.RunResult;
-import dev.faultline.simulation.Simulation;
+import dev.faultline.testkit.scenario.Scenarios;
+import dev.faultline.testkit.scenario.SettingChanges.Setting;
+import dev.faultline.testkit.scenario.SettingExperiment;
+import dev.faultline.testkit.scenario.SettingExperiment.Effect;
+import dev.faultline.testkit.scenario.Sketch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("system")
 class SettingsTakeEffectTest {
-  private static final Protocols PROTOCOLS = Protocols.installed();
 
   /** Short, with enough load and faults that timeouts expire, batches fill and servers catch up. */
   private static final String SCENARIO =
@@ -169,16 +161,22 @@ class SettingsTakeEffectTest {
   @ParameterizedTest
   @MethodSource("protocols")
   void eachSettingChangesTheRunOrIsReported(String protocol) {
-    List<String> usual = CIRCUMSTANCES.getOrDefault(protocol, List.of());
+    char letter = Scenarios.PROTOCOLS.require(protocol).tiers().getFirst().letter();
+    SettingExperiment usual =
+        new SettingExperiment(
+            new Sketch(String.format(Locale.ROOT, SCENARIO, protocol, letter)),
+            CIRCUMSTANCES.getOrDefault(protocol, List.of()));
     List<String> findings = new ArrayList<>(findings(protocol, usual, "the default mode"));
-    for (Setting choice :
-        SettingChanges.of(load(protocol, usual).orElseThrow().system().config())) {
-      for (String value :
-          choice.isChoice() && choice.sections().isEmpty() ? choice.values() : List.<String>of()) {
-        List<String> mode = with(usual, List.of(choice.override(value)));
-        // A choice that has no effect itself makes no other mode.
-        if (load(protocol, mode).filter(each -> !isInactive(each, choice)).isPresent()) {
-          findings.addAll(findings(protocol, mode, choice.path() + "=" + value));
+    for (Setting choice : usual.settings()) {
+      if (choice.isChoice() && choice.sections().isEmpty()) {
+        for (String value : choice.values()) {
+          // A choice that has no effect itself makes no other mode.
+          if (!usual.reportsAsInactive(choice.withValues(List.of(value)))) {
+            usual
+                .with(List.of(choice.override(value)))
+                .ifPresent(
+                    mode -> findings.addAll(findings(protocol, mode, choice.path() + "=" + value)));
+          }
         }
       }
     }
@@ -187,94 +185,22 @@ class SettingsTakeEffectTest {
         .isEmpty();
   }
 
-  private static List<String> findings(String protocol, List<String> mode, String name) {
+  private static List<String> findings(String protocol, SettingExperiment mode, String name) {
     List<String> findings = new ArrayList<>();
-    Map<List<String>, Optional<RunResult>> baselines = new HashMap<>();
-    for (Setting setting :
-        SettingChanges.of(load(protocol, mode).orElseThrow().system().config())) {
-      List<String> before = with(mode, setting.sections());
-      baselines
-          .computeIfAbsent(
-              before, overrides -> load(protocol, overrides).map(SettingsTakeEffectTest::run))
-          .flatMap(baseline -> fault(protocol, before, setting, baseline))
-          .ifPresent(
-              fault -> findings.add(protocol + " " + setting.path() + " in " + name + fault));
+    Map<List<String>, Optional<SettingExperiment>> bySections = new HashMap<>();
+    for (Setting setting : mode.settings()) {
+      String finding = protocol + " " + setting.path() + " in " + name;
+      Effect effect =
+          bySections
+              .computeIfAbsent(setting.sections(), mode::with)
+              .map(experiment -> experiment.effectOf(setting))
+              .orElse(Effect.REFUSED);
+      if (effect == Effect.IGNORED) {
+        findings.add(finding);
+      } else if (effect == Effect.FALSELY_REPORTED) {
+        findings.add(finding + ": said to have no effect, but has one");
+      }
     }
     return findings;
-  }
-
-  /** What is wrong with a setting, to follow its name; an empty text where it is just ignored. */
-  private static Optional<String> fault(
-      String protocol, List<String> before, Setting setting, RunResult baseline) {
-    boolean accepted = false;
-    for (String value : setting.values()) {
-      Optional<Scenario> changed = load(protocol, with(before, List.of(setting.override(value))));
-      if (changed.isEmpty()) {
-        continue;
-      }
-      accepted = true;
-      RunResult result = run(changed.get());
-      if (isInactive(changed.get(), setting)) {
-        // Not the fingerprint: a size in a message changes that, with or without a bandwidth.
-        return result.events() == baseline.events()
-            ? Optional.empty()
-            : Optional.of(": said to have no effect, but has one");
-      }
-      if (result.fingerprint() != baseline.fingerprint() || isMisfit(changed.get(), setting)) {
-        return Optional.empty();
-      }
-    }
-    return accepted ? Optional.of("") : Optional.empty();
-  }
-
-  static boolean isInactive(Scenario scenario, Setting setting) {
-    return SettingWarnings.of(scenario, scenario.prepare(PROTOCOLS).settings(), PROTOCOLS).stream()
-        .filter(warning -> warning.contains(" has no effect: it needs "))
-        .anyMatch(warning -> covers(componentPath(warning, scenario), setting));
-  }
-
-  /** The setting that a warning begins with, by the names of its record components. */
-  private static String componentPath(String warning, Scenario scenario) {
-    RenamedKeys keys = RenamedKeys.of(scenario.system().config().getClass());
-    return Pattern.compile("\\w+")
-        .matcher(warning.substring(0, warning.indexOf(' ')))
-        .replaceAll(key -> keys.former(key.group()));
-  }
-
-  private static boolean isMisfit(Scenario scenario, Setting setting) {
-    PreparedRun run = scenario.prepare(PROTOCOLS);
-    return run.deployment().misfits(run.settings()).stream()
-        .anyMatch(misfit -> covers(misfit.setting(), setting));
-  }
-
-  private static boolean covers(String path, Setting setting) {
-    // A warning may name one entry of a mapping, such as weights.s1.
-    return new InactiveSetting(path, "").covers(setting.path())
-        || new InactiveSetting(setting.path(), "").covers(path);
-  }
-
-  static List<String> with(List<String> overrides, List<String> more) {
-    return Stream.concat(overrides.stream(), more.stream()).toList();
-  }
-
-  /** Empty where it is refused. */
-  private static Optional<Scenario> load(String protocol, List<String> overrides) {
-    char letter = PROTOCOLS.require(protocol).tiers().getFirst().letter();
-    String text = String.format(Locale.ROOT, SCENARIO, protocol, letter);
-    try {
-      return Optional.of(new ScenarioLoader(PROTOCOLS).parse(text, "settings", overrides));
-    } catch (ScenarioException refused) {
-      return Optional.empty();
-    }
-  }
-
-  /** Without checks, since a violation would end it. */
-  static RunResult run(Scenario scenario) {
-    PreparedRun run = scenario.prepare(PROTOCOLS);
-    return new Simulation(
-            run.deployment(),
-            run.settings(),
-            Options.DEFAULT.checking(Optional.of(List.of()), List.of()))
-        .run();
   }
 }

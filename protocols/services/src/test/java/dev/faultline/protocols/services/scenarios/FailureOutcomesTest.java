@@ -1,4 +1,4 @@
-package dev.faultline.services;
+package dev.faultline.protocols.services.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -8,6 +8,7 @@ import dev.faultline.protocols.services.ServicesFact.HostNotReady;
 import dev.faultline.protocols.services.ServicesFact.PodTerminating;
 import dev.faultline.protocols.services.ServicesFact.ProbeFailed;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.testkit.scenario.Scenarios;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -103,7 +104,7 @@ class FailureOutcomesTest {
   void theDefaultTimeToRecoverAllowsForTheSlowestPod() {
     Scenario scenario = ObservedRun.scenario(PODS, ".slow={ startupTime: 5m }");
 
-    assertThat(scenario.prepare(ObservedRun.INSTALLED).deployment().recovery().bound())
+    assertThat(scenario.prepare(Scenarios.PROTOCOLS).deployment().recovery().bound())
         .as("7 min, the grace period and the startup")
         .isEqualTo(Duration.ofMinutes(7 + 5).plusSeconds(30));
   }

@@ -1,19 +1,15 @@
-package dev.faultline.library;
+package dev.faultline.protocols.kafka.scenarios;
 
-import static dev.faultline.library.SettingsTakeEffectTest.isInactive;
-import static dev.faultline.library.SettingsTakeEffectTest.run;
-import static dev.faultline.library.SettingsTakeEffectTest.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.library.SettingChanges.Setting;
-import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioException;
-import dev.faultline.simulation.RunResult;
+import dev.faultline.testkit.scenario.SettingChanges;
+import dev.faultline.testkit.scenario.SettingChanges.Setting;
+import dev.faultline.testkit.scenario.SettingExperiment;
+import dev.faultline.testkit.scenario.SettingExperiment.Effect;
 import dev.faultline.testkit.scenario.Sketch;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,64 +78,43 @@ class KafkaSettingsTakeEffectTest {
           "broker.group.consumer.min.session.timeout.ms", "50s",
           "broker.group.consumer.max.session.timeout.ms", "40s");
 
-  private record Situation(List<String> overrides, RunResult baseline) {
-    static Situation of(String... settings) {
-      List<String> overrides = Stream.of(settings).map(each -> "system.config." + each).toList();
-      return new Situation(overrides, run(load(overrides)));
-    }
-
-    /** Returns the accepted scenarios that have another value for a setting. */
-    Stream<Scenario> changing(Setting setting) {
-      Stream<String> special =
-          VALUES.entrySet().stream()
-              .filter(each -> setting.path().endsWith(each.getKey()))
-              .map(Map.Entry::getValue);
-      return Stream.concat(special, setting.values().stream())
-          .flatMap(value -> accepted(with(overrides, List.of(setting.override(value)))).stream());
-    }
-
-    boolean dependsOn(Setting setting) {
-      return changing(setting).anyMatch(each -> run(each).fingerprint() != baseline.fingerprint());
-    }
-
-    boolean warnsFalselyOf(Setting setting) {
-      return changing(setting)
-          .limit(1)
-          .anyMatch(each -> isInactive(each, setting) && run(each).events() != baseline.events());
-    }
+  private static SettingExperiment situation(String... settings) {
+    return new SettingExperiment(
+        CLUSTER, Stream.of(settings).map(each -> "system.config." + each).toList());
   }
 
-  private static List<Situation> situations() {
+  private static List<SettingExperiment> situations() {
     return List.of(
-        Situation.of(),
-        Situation.of("producer.transactional.id=tx", "aborts=20%", "commitInterval=500ms"),
-        Situation.of("consumer.group.protocol=consumer", "broker.num.partitions=5"),
-        Situation.of("recordBytes=200000", "broker.log.retention.bytes=1"),
-        Situation.of("recordBytes=200000", "broker.log.segment.bytes=1048576"),
-        Situation.of("broker.log.roll.ms=500", "broker.log.retention.ms=2s"),
-        Situation.of(GROUP, "topics.other={}", "broker.auto.leader.rebalance.enable=false"),
-        Situation.of("topics.other={}", "groups.app.output=other"),
-        Situation.of("producer.request.timeout.ms=100"),
-        Situation.of(
+        situation(),
+        situation("producer.transactional.id=tx", "aborts=20%", "commitInterval=500ms"),
+        situation("consumer.group.protocol=consumer", "broker.num.partitions=5"),
+        situation("recordBytes=200000", "broker.log.retention.bytes=1"),
+        situation("recordBytes=200000", "broker.log.segment.bytes=1048576"),
+        situation("broker.log.roll.ms=500", "broker.log.retention.ms=2s"),
+        situation(GROUP, "topics.other={}", "broker.auto.leader.rebalance.enable=false"),
+        situation("topics.other={}", "groups.app.output=other"),
+        situation("producer.request.timeout.ms=100"),
+        situation(
             "broker.offsets.topic.replication.factor=1",
             "consumer.enable.auto.commit=false",
             "groups.app.processing=100ms"),
-        Situation.of(
+        situation(
             "broker.log.roll.ms=500",
             "broker.log.retention.ms=2s",
             "groups.app.processing=500ms",
             "consumer.session.timeout.ms=6s"),
-        Situation.of("broker.leader.imbalance.check.interval.seconds=3"));
+        situation("broker.leader.imbalance.check.interval.seconds=3"));
   }
 
   @Test
   void eachSettingChangesSomeRun() {
-    List<Situation> situations = situations();
+    List<SettingExperiment> situations = situations();
 
     assertThat(settings())
         .filteredOn(setting -> !BOUNDS.containsKey(setting.path()))
         .filteredOn(setting -> !setting.path().equals("groups.app.members"))
-        .filteredOn(setting -> situations.stream().noneMatch(each -> each.dependsOn(setting)))
+        .filteredOn(setting ->
+            situations.stream().noneMatch(each -> each.effectOf(setting) == Effect.CHANGES_THE_RUN))
         .extracting(Setting::path)
         .isEmpty();
   }
@@ -148,21 +123,22 @@ class KafkaSettingsTakeEffectTest {
   void membersDivideTheConsumersAmongTheGroups() {
     List<String> even =
         List.of("system.nodes.consumers=4", "system.config.groups={ a: {}, b: {} }");
-    List<String> uneven = with(even, List.of("system.config.groups.a.members=3"));
-
-    assertThat(run(load(uneven)).fingerprint()).isNotEqualTo(run(load(even)).fingerprint());
+    assertThat(new SettingExperiment(CLUSTER, even).isChangedBy("system.config.groups.a.members=3"))
+        .isTrue();
   }
 
   @Test
   void aSettingThatIsSaidToHaveNoEffectHasNone() {
-    Situation other =
-        Situation.of(
+    SettingExperiment other =
+        situation(
             GROUP,
             "consumer.group.protocol=consumer",
             "consumer.enable.auto.commit=false",
             "broker.auto.leader.rebalance.enable=false");
-    for (Situation situation : List.of(Situation.of(), other)) {
-      assertThat(settings()).filteredOn(situation::warnsFalselyOf).isEmpty();
+    for (SettingExperiment situation : List.of(situation(), other)) {
+      assertThat(settings())
+          .filteredOn(situation::reportsAsInactive)
+          .noneMatch(setting -> situation.effectOf(setting) == Effect.FALSELY_REPORTED);
     }
   }
 
@@ -177,18 +153,16 @@ class KafkaSettingsTakeEffectTest {
   }
 
   private static List<Setting> settings() {
-    return SettingChanges.of(CLUSTER.load("system.config." + GROUP).system().config());
+    return situation(GROUP).settings().stream()
+        .map(setting -> setting.withValues(values(setting)))
+        .toList();
   }
 
-  private static Scenario load(List<String> overrides) {
-    return CLUSTER.load(overrides.toArray(String[]::new));
-  }
-
-  private static Optional<Scenario> accepted(List<String> overrides) {
-    try {
-      return Optional.of(load(overrides));
-    } catch (ScenarioException refused) {
-      return Optional.empty();
-    }
+  private static List<String> values(Setting setting) {
+    Stream<String> special =
+        VALUES.entrySet().stream()
+            .filter(each -> setting.path().endsWith(each.getKey()))
+            .map(Map.Entry::getValue);
+    return Stream.concat(special, setting.values().stream()).toList();
   }
 }

@@ -1,4 +1,4 @@
-package dev.faultline.services;
+package dev.faultline.protocols.services.scenarios;
 
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,7 +1,6 @@
-package dev.faultline.library;
+package dev.faultline.testkit.scenario;
 
-import dev.faultline.protocols.business.Step;
-import dev.faultline.protocols.kafka.config.KafkaConfig;
+import dev.faultline.values.AsText;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Lists the settings of a configuration with other values for each, as overrides of the command
  * line. A type that it does not know throws, so that no new setting is left out unnoticed.
  */
-final class SettingChanges {
+public final class SettingChanges {
   /**
    * The mappings of {@code services} whose keys the user invents. No one run exercises them all, so
    * {@code EverySettingTakesEffectTest} has a situation for each of their settings.
@@ -39,16 +38,53 @@ final class SettingChanges {
    * @param values moderate ones first; for a choice, all others
    * @param isChoice does it choose between modes, in which other settings may mean nothing?
    */
-  record Setting(String path, List<String> sections, List<String> values, boolean isChoice) {
-    String override(String value) {
+  public record Setting(String path, List<String> sections, List<String> values, boolean isChoice) {
+    public String override(String value) {
       return "system.config." + path + "=" + value;
+    }
+
+    public Setting withValues(List<String> others) {
+      return new Setting(path, sections, others, isChoice);
     }
   }
 
-  static List<Setting> of(Record config) {
+  public static List<Setting> of(Record config) {
     List<Setting> settings = new ArrayList<>();
     collect(config, "", List.of(), settings);
     return settings;
+  }
+
+  /** Returns the paths of all settings of a type, with a star for each name and without indexes. */
+  public static List<String> paths(Class<? extends Record> config) {
+    return paths("", config).toList();
+  }
+
+  private static Stream<String> paths(String path, Type type) {
+    if (type instanceof ParameterizedType generic) {
+      Type inner = lastArgument(generic);
+      return paths(
+          generic.getActualTypeArguments().length == 2 && isSection(inner) ? path + ".*" : path,
+          inner);
+    }
+    if (!isSection(type)) {
+      return Stream.of(path);
+    }
+    String prefix = path.isEmpty() ? "" : path + ".";
+    return RecordShape.of((Class<?>) type).components().stream()
+        .flatMap(each -> paths(prefix + RecordShape.key(each), each.getGenericType()));
+  }
+
+  /** Returns whether a type is written as a mapping of further settings. */
+  private static boolean isSection(Type type) {
+    return type instanceof Class<?> plain
+        && plain.isRecord()
+        && plain.getName().startsWith("dev.faultline.protocols.")
+        && !plain.isAnnotationPresent(AsText.class);
+  }
+
+  private static Type lastArgument(Type generic) {
+    Type[] arguments = ((ParameterizedType) generic).getActualTypeArguments();
+    return arguments[arguments.length - 1];
   }
 
   private static void collect(
@@ -63,9 +99,12 @@ final class SettingChanges {
       type =
           read instanceof Optional ? ((ParameterizedType) type).getActualTypeArguments()[0] : type;
       Optional<Record> defaults = shape.sectionDefaults(i);
+      if (value instanceof Map && ARCHITECTURE.contains(path)) {
+        continue;
+      }
       if (components.get(i).isAnnotationPresent(Inline.class) && value instanceof Record inner) {
         collect(inner, prefix, sections, to);
-      } else if (section instanceof KafkaConfig && value instanceof Map<?, ?> named) {
+      } else if (value instanceof Map<?, ?> named && isSection(lastArgument(type))) {
         named.forEach(
             (name, each) -> collect((Record) each, path + "." + name + ".", sections, to));
       } else if (defaults.isPresent() && value instanceof Record inner) {
@@ -77,11 +116,11 @@ final class SettingChanges {
             path + ".",
             Stream.concat(sections.stream(), Stream.of(on)).toList(),
             to);
-      } else if (value instanceof List<?> list && shape.isListOf(Step.class, i)) {
+      } else if (value instanceof List<?> list && isSection(lastArgument(type))) {
         for (int place = 0; place < list.size(); place++) {
-          collect((Step) list.get(place), path + "[" + place + "].", sections, to);
+          collect((Record) list.get(place), path + "[" + place + "].", sections, to);
         }
-      } else if (!(value instanceof Map && ARCHITECTURE.contains(path))) {
+      } else {
         boolean isChoice =
             prefix.indexOf('[') < 0 && (value instanceof Enum || value instanceof Boolean);
         to.add(new Setting(path, sections, others(path, type, value), isChoice));

@@ -1,10 +1,11 @@
-package dev.faultline.services;
+package dev.faultline.protocols.services.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.testkit.scenario.Scenarios;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,7 +78,7 @@ class ServicesDeterminismTest {
     RunResult original = new ObservedRun(scenario).result();
 
     String text =
-        new ScenarioWriter(ObservedRun.INSTALLED)
+        new ScenarioWriter(Scenarios.PROTOCOLS)
             .print(scenario.recording(original, "1.0.0"), Optional.empty());
 
     assertThat(ObservedRun.of(text).result().fingerprint()).isEqualTo(original.fingerprint());

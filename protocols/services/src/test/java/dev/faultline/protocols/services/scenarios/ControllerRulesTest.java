@@ -1,4 +1,4 @@
-package dev.faultline.services;
+package dev.faultline.protocols.services.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

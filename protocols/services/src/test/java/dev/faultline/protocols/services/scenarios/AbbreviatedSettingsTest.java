@@ -1,9 +1,10 @@
-package dev.faultline.services;
+package dev.faultline.protocols.services.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -35,7 +36,7 @@ class AbbreviatedSettingsTest {
   @Test
   void onlyWhatDiffersIsPrintedAndItMeansTheSame() {
     Scenario scenario = ObservedRun.scenario(SCENARIO);
-    String brief = new ScenarioWriter(ObservedRun.INSTALLED).printBriefly(scenario);
+    String brief = new ScenarioWriter(Scenarios.PROTOCOLS).printBriefly(scenario);
 
     assertThat(ObservedRun.scenario(brief).system().config()).isEqualTo(scenario.system().config());
     assertThat(keysOfConfig(brief)).isEqualTo(keysOfConfig(SCENARIO));

@@ -1,4 +1,4 @@
-package dev.faultline.services;
+package dev.faultline.protocols.services.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,13 +7,10 @@ import dev.faultline.callgraph.CallStats;
 import dev.faultline.check.FactObserver;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.services.ServicesFact;
-import dev.faultline.scenario.PreparedRun;
-import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.simulation.Simulation;
+import dev.faultline.testkit.scenario.Scenarios;
 import dev.faultline.trace.Fact;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,15 +21,12 @@ import java.util.stream.Stream;
  */
 final class ObservedRun {
 
-  static final Protocols INSTALLED = Protocols.installed();
-
   private final List<Event> events = new ArrayList<>();
   private final RunResult result;
 
   private record Event(Fact fact, double time) {}
 
   ObservedRun(Scenario scenario) {
-    PreparedRun run = scenario.prepare(INSTALLED);
     long end = scenario.duration().toNanos();
     FactObserver observer =
         (fact, node, time, event) -> {
@@ -40,8 +34,7 @@ final class ObservedRun {
             events.add(new Event(fact, time / 1e9));
           }
         };
-    result =
-        new Simulation(run.deployment(), run.settings(), run.options().observing(observer)).run();
+    result = Scenarios.run(scenario, options -> options.observing(observer));
     assertThat(result.violations()).isEmpty();
   }
 
@@ -51,11 +44,11 @@ final class ObservedRun {
   }
 
   static Scenario scenario(String yaml, String... overrides) {
-    List<String> absolute =
+    String[] absolute =
         Stream.of(overrides)
             .map(each -> each.startsWith(".") ? "system.config.services" + each : each)
-            .toList();
-    return new ScenarioLoader(INSTALLED).parse(yaml, "test", absolute).keeping(Retention.FULL);
+            .toArray(String[]::new);
+    return Scenarios.parse(yaml, absolute).keeping(Retention.FULL);
   }
 
   RunResult result() {
