@@ -1,7 +1,8 @@
 package dev.faultline.program.config;
 
+import dev.faultline.program.wire.FailureKind;
 import dev.faultline.random.SeededRandom;
-import dev.faultline.simulation.ProgramSettings;
+import dev.faultline.simulation.ExternalProcesses;
 import dev.faultline.values.About;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
@@ -48,12 +49,15 @@ public record ProgramConfig(
     @About(
             "The most servers that may be down at once; if omitted, a minority for availability, and campaigns may restart all.")
         Optional<Integer> maxDown)
-    implements ProgramSettings {
+    implements ExternalProcesses {
 
   /** The name of the pattern for becoming leader. Its first group, if any, is the term. */
   public static final String LEADER = "leader";
 
   public static final String FOLLOWER = "follower";
+
+  /** The name of the fact that a server reports whenever its process starts. */
+  public static final String STARTED = "ProcessStarted";
 
   /**
    * The most by which a drawn delay slows a thread down, for each point at which it can be
@@ -90,7 +94,7 @@ public record ProgramConfig(
     maxDown.ifPresent(count -> Require.atLeast(0, "maxDown", count));
   }
 
-  @Override
+  /** Returns a copy with random values for the settings that explore races, except those stated. */
   public ProgramConfig vary(Collection<String> stated, SeededRandom random) {
     boolean hasDelay = stated.contains("preemptionDelay");
     // A stated delay is only as harmless as the probability that it was chosen for.
@@ -142,6 +146,24 @@ public record ProgramConfig(
         .findFirst()
         .map(role -> role.launch().over(launch))
         .orElse(launch);
+  }
+
+  @Override
+  public List<String> factNames() {
+    Stream<String> logged =
+        facts.keySet().stream()
+            .map(name ->
+                switch (name) {
+                  case LEADER -> "BecameLeader";
+                  case FOLLOWER -> "BecameFollower";
+                  default -> name;
+                });
+    return Stream.concat(logged, Stream.of(STARTED)).distinct().sorted().toList();
+  }
+
+  @Override
+  public List<String> failureNames() {
+    return Stream.of(FailureKind.values()).map(FailureKind::checkName).toList();
   }
 
   @Override

@@ -44,8 +44,6 @@ final class WorkerPool {
 
   private @Nullable PatchedJdk jdk;
 
-  private WorkerPool() {}
-
   Lease acquire() {
     long thread = Thread.currentThread().threadId();
     starting.add(thread);
@@ -108,8 +106,8 @@ final class WorkerPool {
   }
 
   /**
-   * Returns the hang timeout of runs that nobody watches, such as repetitions: the longest of any
-   * watched run.
+   * Returns the hang timeout of runs that nobody watches, such as repetitions: the longest finite
+   * one of any watched run.
    */
   Duration fallbackTimeout() {
     long longest = longestTimeoutNanos.get();
@@ -120,7 +118,10 @@ final class WorkerPool {
    * Returns whether a thread is waiting for a worker, and if so applies the timeout to its request.
    */
   boolean takeOver(long threadId, Duration hangTimeout) {
-    longestTimeoutNanos.accumulateAndGet(hangTimeout.toNanos(), Math::max);
+    // A run in a debugger has no timeout, which must not apply to the later runs of this JVM.
+    if (hangTimeout.toNanos() < Long.MAX_VALUE) {
+      longestTimeoutNanos.accumulateAndGet(hangTimeout.toNanos(), Math::max);
+    }
     return starting.contains(threadId)
         || workers.stream().anyMatch(worker -> worker.setHangTimeout(threadId, hangTimeout));
   }

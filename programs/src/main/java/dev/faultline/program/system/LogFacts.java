@@ -4,19 +4,16 @@ import dev.faultline.node.Context;
 import dev.faultline.node.NodeFailure;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.program.wire.FailureKind;
-import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Following;
 import dev.faultline.trace.Leadership;
 import dev.faultline.trace.LogLine;
 import dev.faultline.trace.NamedFact;
-import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Reports a node's log lines, and the facts that the scenario's patterns find in them. */
 final class LogFacts {
@@ -49,19 +46,6 @@ final class LogFacts {
       patterns.remove(ProgramConfig.LEADER);
       patterns.remove(ProgramConfig.FOLLOWER);
     }
-  }
-
-  /** Returns the names under which triggers refer to the facts of a configuration. */
-  static List<String> names(ProgramConfig config) {
-    Stream<String> logged =
-        config.facts().keySet().stream()
-            .map(name ->
-                switch (name) {
-                  case ProgramConfig.LEADER -> BecameLeader.class.getSimpleName();
-                  case ProgramConfig.FOLLOWER -> BecameFollower.class.getSimpleName();
-                  default -> name;
-                });
-    return Stream.concat(logged, Stream.of(ProgramSystem.STARTED)).distinct().sorted().toList();
   }
 
   void report(String line) {

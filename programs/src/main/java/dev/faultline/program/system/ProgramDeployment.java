@@ -7,9 +7,7 @@ import dev.faultline.program.config.ConfigValidator;
 import dev.faultline.program.config.ConfigWarnings;
 import dev.faultline.program.config.LaunchValidator;
 import dev.faultline.program.config.ProcessSpecs;
-import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.program.launcher.PatchedJdk;
-import dev.faultline.program.wire.FailureKind;
 import dev.faultline.program.wire.Segment;
 import dev.faultline.random.Distribution;
 import dev.faultline.service.Service;
@@ -18,7 +16,6 @@ import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Misfit;
-import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunRequirements;
 import dev.faultline.simulation.RunSettings;
@@ -34,8 +31,8 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** The servers and clients of one configuration. */
-record ProgramDeployment(ProcessSpecs specs, ClassLoader loader, List<Service> services)
-    implements Deployment<Segment>, ProgramSystem, RunRequirements {
+public record ProgramDeployment(ProcessSpecs specs, ClassLoader loader, List<Service> services)
+    implements Deployment<Segment>, RunRequirements {
 
   @Override
   public ProgramNode node(Context<Segment> context) {
@@ -110,35 +107,28 @@ record ProgramDeployment(ProcessSpecs specs, ClassLoader loader, List<Service> s
   }
 
   @Override
-  public List<String> factNames() {
-    return LogFacts.names(specs.config());
+  public <T> Optional<T> capability(Class<T> type) {
+    return Stream.of(this, specs.config()).filter(type::isInstance).findFirst().map(type::cast);
   }
 
-  @Override
-  public List<String> failureNames() {
-    return Stream.of(FailureKind.values()).map(FailureKind::checkName).toList();
-  }
-
-  @Override
-  public boolean reportsLeaders() {
-    return specs.config().facts().containsKey(ProgramConfig.LEADER);
-  }
-
-  @Override
-  public Service service(String name) {
+  private Service service(String name) {
     return services.stream()
         .filter(service -> service.name().equals(name))
         .findFirst()
         .orElseGet(() -> Services.named(name));
   }
 
-  @Override
+  /**
+   * Checks that the processes can be started. This reads files, so it is done once for a scenario.
+   *
+   * @throws IllegalArgumentException if not; the message begins with a setting's path and a colon
+   */
   public void validate(Optional<WorkloadSettings> workload) {
     LaunchValidator.check(specs);
     workload.ifPresent(load -> AdapterValidator.check(specs, service(load.service())));
   }
 
-  @Override
+  /** Returns why this machine cannot run programs, if so. */
   public Optional<String> platformProblem() {
     return PatchedJdk.problem();
   }

@@ -163,7 +163,7 @@ public record Account(
   }
 
   /** Describes an operation's request: {@code "put k4 v17"}. */
-  String request(Operation operation) {
+  public String request(Operation operation) {
     Record asked = operation.operation();
     return service
             .map(used ->

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the values that clients wrote or read, in operations and in messages of any protocol. */
-final class ClientValueFinder {
+public final class ClientValueFinder {
   /** Longer strings are not taken as a client's value, because they would dominate a sentence. */
   private static final int MAX_LENGTH = 40;
 
@@ -32,7 +32,7 @@ final class ClientValueFinder {
   }
 
   /** Returns the strings in a message or a result, at any depth. */
-  static SortedSet<String> in(@Nullable Object content) {
+  public static SortedSet<String> in(@Nullable Object content) {
     SortedSet<String> values = new TreeSet<>();
     collect(content, MAX_DEPTH, values);
     return values;

@@ -6,7 +6,6 @@ import dev.faultline.check.Violation;
 import dev.faultline.metrics.Availability;
 import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.simulation.Families;
-import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
@@ -42,9 +41,6 @@ public class ExplanationBuilder {
       return listingFaults(account, headlineWithoutViolation(account) + incomplete, "");
     }
     Violation broken = violation.get();
-    if (isProgramFailure(broken) && account.recording().step(broken.event()).isPresent()) {
-      return new ProgramFailureStory(account, broken).story();
-    }
     if (broken.stack().isPresent()) {
       return new ExceptionStory(account, broken).story();
     }
@@ -63,11 +59,6 @@ public class ExplanationBuilder {
     // Without evidence, as from a user's own check, the cause is unknown.
     return listingFaults(
         account, MessageTimes.abbreviated(broken.message()), account.reason(broken.check()));
-  }
-
-  /** Returns whether a program failed by itself, in which case any stacks are the program's. */
-  public static boolean isProgramFailure(Violation violation) {
-    return violation.check().startsWith(ProgramSystem.FAILURE_PREFIX);
   }
 
   private static Story listingFaults(Account account, String headline, String reason) {

@@ -15,7 +15,6 @@ import dev.faultline.reports.story.Story.Bar;
 import dev.faultline.reports.story.Story.Picture;
 import dev.faultline.trace.Leadership;
 import dev.faultline.trace.TraceEntry.Reported;
-import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,7 +28,7 @@ import java.util.stream.Stream;
  * Explains an inconsistent history. It shows the conflicting operations, the writes whose values
  * they read, the messages of each operation, and the leaders at the time.
  */
-final class OperationConflictStory {
+public final class OperationConflictStory {
   private static final String REASON =
       "Clients rely on the system to behave as one copy that does one thing at a time."
           + " No order of these operations explains what they saw.";
@@ -51,7 +50,7 @@ final class OperationConflictStory {
 
   private final long to;
 
-  OperationConflictStory(Account account, Violation violation) {
+  public OperationConflictStory(Account account, Violation violation) {
     this.account = account;
     this.recording = account.recording();
     this.violation = violation;
@@ -81,32 +80,23 @@ final class OperationConflictStory {
         : operation.completed();
   }
 
+  public List<Operation> included() {
+    return included;
+  }
+
+  public boolean isCulprit(Operation operation) {
+    return culprits.contains(operation);
+  }
+
+  public long from() {
+    return from;
+  }
+
+  public long to() {
+    return to;
+  }
+
   Story story() {
-    return recording.hasPrograms() ? ofPrograms() : ofProtocol();
-  }
-
-  private Story ofPrograms() {
-    StoryBuilder builder = new StoryBuilder();
-    ProgramOperationSentences sentences = new ProgramOperationSentences(account, builder, to);
-    for (Operation operation : included) {
-      sentences.describe(
-          operation, culprits.contains(operation) ? Priority.CULPRIT : Priority.SUBJECT);
-    }
-    SortedSet<Long> events = new TreeSet<>(sentences.events());
-    for (Reported leader : leaders()) {
-      builder.fact(leader, Priority.LEADER);
-      events.add(leader.event());
-    }
-    // Any server may have taken part, because the traffic between them cannot be interpreted.
-    SortedSet<NodeId> nodes = account.servers();
-    nodes.addAll(new StoryNodeOrder(account, events).nodes());
-    RelevantFaults relevant = new RelevantFaults(account, nodes, from, 0, to);
-    relevant.describe(builder);
-    return assemble(
-        builder.steps(Story.MAX_DETAILED_STEPS), Picture.of(account, events, relevant.faults()));
-  }
-
-  private Story ofProtocol() {
     SortedSet<String> values = new TreeSet<>();
     included.forEach(operation -> values.addAll(ClientValueFinder.of(operation)));
     SentMessages sentMessages = new SentMessages(recording, from, to);
@@ -128,7 +118,8 @@ final class OperationConflictStory {
         Picture.of(events, participants.lanes(relevant.faults()), relevant.faults()));
   }
 
-  private Story assemble(List<Story.Step> steps, Picture picture) {
+  /** Returns the story of these sentences and this picture, to which it adds the operations. */
+  public Story assemble(List<Story.Step> steps, Picture picture) {
     return new Story(
         Story.Opening.OPERATIONS,
         MessageTimes.abbreviated(violation.headline()),
@@ -227,7 +218,7 @@ final class OperationConflictStory {
   }
 
   /** Returns the leader at the start of the explained time range, and those elected during it. */
-  private List<Reported> leaders() {
+  public List<Reported> leaders() {
     List<Reported> leaders = new ArrayList<>();
     for (Reported fact : recording.facts()) {
       if (fact.fact() instanceof Leadership && fact.time() <= to) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * period that it covers. A run with random faults has dozens, and most are unrelated. In a shrunk
  * scenario, every fault is relevant.
  */
-final class RelevantFaults {
+public final class RelevantFaults {
   /** If a fault affected more messages than this, the fault is described instead of each one. */
   private static final int MAX_LISTED_MESSAGES = 3;
 
@@ -46,7 +46,7 @@ final class RelevantFaults {
    *     lost writes
    * @param to the end of the explained period
    */
-  RelevantFaults(Account account, Collection<NodeId> nodes, long from, long since, long to) {
+  public RelevantFaults(Account account, Collection<NodeId> nodes, long from, long since, long to) {
     this.account = account;
     this.recording = account.recording();
     this.nodes = new TreeSet<>(nodes);
@@ -66,7 +66,7 @@ final class RelevantFaults {
             .toList();
   }
 
-  List<FaultSpan> faults() {
+  public List<FaultSpan> faults() {
     return faults;
   }
 
@@ -192,12 +192,12 @@ final class RelevantFaults {
     return new MessageFaultDescriber(recording, nodes, begin(fault), to).of(fault);
   }
 
-  void describe(StoryBuilder builder) {
+  public void describe(StoryBuilder builder) {
     describe(builder, fault -> Priority.FAULT);
   }
 
   /** Adds sentences for the faults, ranked by {@code priorityOf} unless the scenario is shrunk. */
-  void describe(StoryBuilder builder, Function<FaultSpan, Priority> priorityOf) {
+  public void describe(StoryBuilder builder, Function<FaultSpan, Priority> priorityOf) {
     Set<AffectedMessage> included = new HashSet<>();
     for (FaultSpan fault : faults) {
       List<AffectedMessage> affected = affected(fault);

@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
  * @param value the value that it gives for the violation's subject, which the words may omit; may
  *     be empty
  */
-record Sentence(
+public record Sentence(
     long time, List<Long> events, Set<NodeId> who, String words, String value, Priority priority) {
   /** Matches a number that is not part of a name. */
   private static final Pattern NUMBER = Pattern.compile("(?<![\\w.-])\\d+(?![\\w.-])");
 
   /** The importance of a sentence, lowest first; the lowest are dropped if there are too many. */
-  enum Priority {
+  public enum Priority {
     CONTEXT,
     LEADER,
     FAULT,

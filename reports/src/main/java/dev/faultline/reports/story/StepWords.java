@@ -27,7 +27,7 @@ public final class StepWords {
   }
 
   /** Describes an operating-system signal, which is recorded as a timer; empty for real timers. */
-  static Optional<String> signal(Step step) {
+  public static Optional<String> signal(Step step) {
     String peer =
         step.content() instanceof Record news && RecordShape.of(news.getClass()).size() == 1
             ? " to " + RecordShape.of(news.getClass()).read(news, 0)

@@ -28,7 +28,7 @@ public record Story(
   public static final int MOST_STEPS = 7;
 
   /** The most sentences in an explanation, counting those for faults and messages. */
-  static final int MAX_DETAILED_STEPS = 20;
+  public static final int MAX_DETAILED_STEPS = 20;
 
   public Story {
     steps = List.copyOf(steps);
@@ -112,7 +112,7 @@ public record Story(
     }
 
     /** Returns a diagram with a row for each node of the events. */
-    static Picture of(Account account, SortedSet<Long> events, List<FaultSpan> faults) {
+    public static Picture of(Account account, SortedSet<Long> events, List<FaultSpan> faults) {
       return of(events, new StoryNodeOrder(account, events).lanes(faults), faults);
     }
 

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Set;
 
 /** Collects candidate sentences for a run's explanation, and keeps the most important ones. */
-final class StoryBuilder {
+public final class StoryBuilder {
   private final List<Sentence> sentences = new ArrayList<>();
 
-  void fact(Reported fact, Priority priority) {
+  public void fact(Reported fact, Priority priority) {
     fact(fact, "", priority);
   }
 
@@ -30,12 +30,12 @@ final class StoryBuilder {
   }
 
   /** Adds a complete sentence about one event (0 for none). */
-  void add(long time, long event, String text, Priority priority) {
+  public void add(long time, long event, String text, Priority priority) {
     add(time, event, List.of(), text, priority);
   }
 
   /** Adds a sentence about one event (0 for none) that begins with the names of {@code who}. */
-  void add(long time, long event, List<NodeId> who, String words, Priority priority) {
+  public void add(long time, long event, List<NodeId> who, String words, Priority priority) {
     List<Long> events = event > 0 ? List.of(event) : List.of();
     sentences.add(new Sentence(time, events, new LinkedHashSet<>(who), words, "", priority));
   }
@@ -44,12 +44,12 @@ final class StoryBuilder {
     return sentences.size();
   }
 
-  List<Story.Step> steps() {
+  public List<Story.Step> steps() {
     long causes = sentences.stream().filter(each -> each.priority() == Priority.CAUSE).count();
     return steps((int) Math.min(Story.MOST_STEPS + causes, Story.MAX_DETAILED_STEPS));
   }
 
-  List<Story.Step> steps(int most) {
+  public List<Story.Step> steps(int most) {
     sentences.sort(
         Comparator.comparingLong(Sentence::time).thenComparingLong(Sentence::firstEvent));
     List<Sentence> included = merged(sentences);

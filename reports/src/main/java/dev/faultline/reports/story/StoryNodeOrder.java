@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Orders the nodes of a diagram by first appearance, which keeps its arrows short. */
-final class StoryNodeOrder {
+public final class StoryNodeOrder {
   private final Account account;
   private final Set<NodeId> nodes = new LinkedHashSet<>();
 
-  StoryNodeOrder(Account account, Collection<Long> events) {
+  public StoryNodeOrder(Account account, Collection<Long> events) {
     this.account = account;
     for (long event : events) {
       account
@@ -34,7 +34,7 @@ final class StoryNodeOrder {
     nodes.add(node);
   }
 
-  List<NodeId> nodes() {
+  public List<NodeId> nodes() {
     return List.copyOf(nodes);
   }
 

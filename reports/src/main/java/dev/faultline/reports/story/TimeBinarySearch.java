@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** Binary search in a list that is sorted by time. */
-final class TimeBinarySearch {
+public final class TimeBinarySearch {
   private TimeBinarySearch() {}
 
   /** Returns the elements at or after the given time. */
-  static <T> List<T> since(long moment, List<T> all, ToLongFunction<T> time) {
+  public static <T> List<T> since(long moment, List<T> all, ToLongFunction<T> time) {
     int low = 0;
     int high = all.size();
     while (low < high) {

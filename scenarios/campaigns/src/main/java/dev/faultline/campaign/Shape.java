@@ -4,7 +4,6 @@ import dev.faultline.check.Anomaly;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Standstill;
 import dev.faultline.check.Violation;
-import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.values.Hash;
 import java.util.Arrays;
 import java.util.Locale;
@@ -42,10 +41,6 @@ public record Shape(String check, String text, Optional<Standstill> standstill) 
   }
 
   public static Shape of(Violation violation) {
-    if (violation.check().startsWith(ProgramSystem.FAILURE_PREFIX)) {
-      // Programs exit in one place for many reasons, which only the message tells apart.
-      return new Shape(violation.check(), ofFacts(violation));
-    }
     return new Shape(
         violation.check(),
         violation

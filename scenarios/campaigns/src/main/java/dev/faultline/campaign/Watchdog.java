@@ -1,12 +1,11 @@
 package dev.faultline.campaign;
 
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Families;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.simulation.WorkerSupervisor;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,16 +90,9 @@ final class Watchdog {
   }
 
   private boolean waitsForWorker(ActiveRun run) {
-    return ProgramScenarios.includes(run.scenario())
-        && Workers.SUPERVISOR.takeOver(run.thread().threadId(), timeout);
-  }
-
-  /** Is loaded only for programs. */
-  private static final class Workers {
-    static final WorkerSupervisor SUPERVISOR =
-        ServiceLoader.load(WorkerSupervisor.class, Watchdog.class.getClassLoader())
-            .findFirst()
-            .orElse((thread, timeout) -> false);
+    return run.scenario().system().hasExternalProcesses()
+        && Families.providers(WorkerSupervisor.class).stream()
+            .anyMatch(supervisor -> supervisor.takeOver(run.thread().threadId(), timeout));
   }
 
   private void measure(Thread thread) {

@@ -53,7 +53,7 @@ class ProgramInputTest {
           system.upgrade={classpath: [absent]} | system.upgrade.classpath[0]: there is no file
           system.nodes=101 | at most 100 servers
           system.protocol=progam | did you mean 'program'?
-          network.tcp=false | programs always communicate over TCP
+          network.tcp=false | this system always communicates over TCP
           expect={violation: program/exti} | did you mean 'program/exit'?
           faults=[{on: {fact: ready}, crash: {target: n1}}] | ProcessStarted
           """)

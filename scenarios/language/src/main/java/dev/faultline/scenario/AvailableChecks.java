@@ -8,10 +8,10 @@ import dev.faultline.check.Violation;
 import dev.faultline.service.ConsistencyChecks;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.ExternalProcesses;
 import dev.faultline.simulation.GuaranteedModels;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.LayeredDeployment;
-import dev.faultline.simulation.ProgramSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -110,7 +110,10 @@ public record AvailableChecks(
   /** Returns the names under which violations of these checks are reported. */
   List<String> violationNames(List<Check> checks, Deployment<?> deployment) {
     List<String> ofNodes =
-        ProgramSystem.of(deployment).map(ProgramSystem::failureNames).orElse(List.of());
+        deployment
+            .capability(ExternalProcesses.class)
+            .map(ExternalProcesses::failureNames)
+            .orElse(List.of());
     return Stream.of(
             checks.stream().flatMap(this::violationNames), ENGINE_CHECKS.stream(), ofNodes.stream())
         .flatMap(names -> names)

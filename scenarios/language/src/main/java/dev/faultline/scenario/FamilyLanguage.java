@@ -17,4 +17,10 @@ public interface FamilyLanguage {
    * @param root what the scenario was decoded from, for the position of an error
    */
   default void validate(Scenario scenario, Value root, Deployment<?> deployment) {}
+
+  /**
+   * Checks that this machine can run a scenario. It may read files, so it is called only for a
+   * scenario that is loaded, and not for those that are generated from it.
+   */
+  default void validateEnvironment(Scenario scenario, Value root, Protocols protocols) {}
 }

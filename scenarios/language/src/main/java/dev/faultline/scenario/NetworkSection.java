@@ -12,6 +12,8 @@ import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.TcpSettings;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.form.Roster;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.RequiredFeatures;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
@@ -411,5 +413,13 @@ public record NetworkSection(
               fifo.orElse(usual.fifo()),
               bandwidth.or(usual::bandwidth)));
     }
+  }
+
+  /** Returns this network, with TCP if the system needs it. */
+  @API(status = API.Status.INTERNAL)
+  public NetworkSection asRequiredBy(Deployment<?> system) {
+    return tcp.isEmpty() && RequiredFeatures.of(system).tcp()
+        ? over(Optional.of(TcpSettings.DEFAULT))
+        : this;
   }
 }

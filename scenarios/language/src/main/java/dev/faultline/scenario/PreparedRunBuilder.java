@@ -38,7 +38,7 @@ final class PreparedRunBuilder {
     Deployment<?> deployment = deploy(protocol, scenario.system());
     GuardedDeployment.tryOut(deployment);
     scenario.workload().ifPresent(load -> deployment.isLinearizable(load.service()));
-    RunSettings settings = settings(scenario, upgrade(protocol, scenario.system()));
+    RunSettings settings = settings(scenario, deployment, upgrade(protocol, scenario.system()));
     deployment.misfits(settings); // called only to fail early if the protocol throws
     List<BugPreconditionCheck> witness =
         scenario.found().map(BugPreconditionCheck::new).stream().toList();
@@ -125,13 +125,13 @@ final class PreparedRunBuilder {
   /** Returns the first configuration problem for which the scenario is rejected. */
   static Optional<Misfit> refusal(Scenario scenario, Protocols protocols) {
     Protocol<?> protocol = protocols.guarded(scenario.system().protocol());
-    RunSettings run = settings(scenario, upgrade(protocol, scenario.system()));
-    return deploy(protocol, scenario.system()).misfits(run).stream()
-        .filter(Misfit::refused)
-        .findFirst();
+    Deployment<?> deployment = deploy(protocol, scenario.system());
+    RunSettings run = settings(scenario, deployment, upgrade(protocol, scenario.system()));
+    return deployment.misfits(run).stream().filter(Misfit::refused).findFirst();
   }
 
-  private static RunSettings settings(Scenario scenario, Optional<Deployment<?>> upgrade) {
+  private static RunSettings settings(
+      Scenario scenario, Deployment<?> deployment, Optional<Deployment<?>> upgrade) {
     List<FaultAction> actions = new ArrayList<>();
     List<FaultRule> rules = new ArrayList<>();
     for (Fault fault : scenario.faults()) {
@@ -147,7 +147,7 @@ final class PreparedRunBuilder {
         scenario.system().nodes(),
         scenario.system().spares(),
         upgrade,
-        ProgramScenarios.network(scenario).settings(),
+        scenario.network().asRequiredBy(deployment).settings(),
         scenario.disk(),
         scenario.clocks(),
         scenario.system().serviceTime(),

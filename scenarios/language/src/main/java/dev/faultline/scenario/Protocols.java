@@ -30,7 +30,7 @@ public final class Protocols {
   private final SortedMap<String, Protocol<?>> byName;
   private final SequencedMap<String, Service> services;
 
-  /** The error for a scenario without programs, if the class path is of no use to it. */
+  /** The error for a scenario whose protocol has no use for the class path. */
   private final Optional<String> classPathError;
 
   private final LanguageExtensions language;
@@ -52,10 +52,7 @@ public final class Protocols {
   private static SequencedMap<String, Service> services(Collection<Protocol<?>> protocols) {
     Stream<Service> provided =
         protocols.stream()
-            .map(protocol ->
-                protocol instanceof ClassPathAware aware
-                    ? aware.classLoader()
-                    : protocol.getClass().getClassLoader())
+            .map(ClassPathAware::loaderOf)
             .filter(loader -> loader != Services.class.getClassLoader())
             .distinct()
             .flatMap(loader -> Services.visibleTo(loader).stream());
@@ -290,7 +287,11 @@ public final class Protocols {
     return language;
   }
 
-  Protocols onlyForPrograms(String message) {
+  /**
+   * Returns a copy that accepts only {@link ClassPathAware} protocols, with this error for others.
+   */
+  @API(status = API.Status.INTERNAL)
+  public Protocols onlyClassPathAware(String message) {
     return new Protocols(byName, Optional.of(message), language, secrets);
   }
 

@@ -44,11 +44,13 @@ record ScenarioReader(Protocols protocols, Path folder) {
   /** Reads a scenario, which is called {@code name} unless it states a name. */
   Scenario read(Value root, String name) {
     Scenario scenario = decode(root, name);
-    ProgramScenarios.validate(scenario, root, protocols);
+    for (FamilyLanguage family : Families.providers(FamilyLanguage.class)) {
+      family.validateEnvironment(scenario, root, protocols);
+    }
     return scenario;
   }
 
-  /** Like {@link #read}, but does not require that the scenario's programs can be started. */
+  /** Like {@link #read}, but does not require that this machine can run the scenario. */
   Scenario decode(Value root, String name) {
     if (!(root.tree() instanceof Mapping)) {
       throw root.expected("a scenario, which has a system and more");
@@ -113,8 +115,8 @@ record ScenarioReader(Protocols protocols, Path folder) {
             .alreadyRead("workload", workload)
             .alreadyRead("checks", checks);
     Scenario read =
-        ProgramScenarios.withTcp(
-            scenario.read(root).edited(draft -> draft.extensions = sections), root);
+        withRequiredTcp(
+            scenario.read(root).edited(draft -> draft.extensions = sections), root, deployment);
     CoreRecovery.refusal(read, protocols)
         .ifPresent(why -> {
           throw keys.get("recovery").orElse(root).error(why);
@@ -135,6 +137,20 @@ record ScenarioReader(Protocols protocols, Path folder) {
     new LogGateValidator(read, deployment).refuse(writtenChecks);
     new FigureGateValidator(read, deployment).refuse(writtenChecks);
     return read;
+  }
+
+  /** Turns TCP on for a system that needs it, and rejects a scenario that turns it off. */
+  private static Scenario withRequiredTcp(Scenario read, Value root, Deployment<?> deployment) {
+    NetworkSection network = read.network().asRequiredBy(deployment);
+    if (network.equals(read.network())) {
+      return read;
+    }
+    root.get("network")
+        .flatMap(section -> section.get("tcp"))
+        .ifPresent(tcp -> {
+          throw tcp.error("this system always communicates over TCP; leave this key out");
+        });
+    return read.edited(draft -> draft.network = network);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.form.Roster;
+import dev.faultline.simulation.ExternalProcesses;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -112,5 +113,11 @@ public record SystemSection(
   /** Returns a copy with another service time. */
   public SystemSection withServiceTime(Optional<Distribution> other) {
     return new SystemSection(protocol, nodes, spares, config, upgrade, flaw, other, stated);
+  }
+
+  /** Returns whether the nodes run in {@link ExternalProcesses}. */
+  @API(status = API.Status.INTERNAL)
+  public boolean hasExternalProcesses() {
+    return config instanceof ExternalProcesses;
   }
 }

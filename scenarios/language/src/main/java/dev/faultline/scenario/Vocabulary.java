@@ -10,12 +10,12 @@ import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.UnionCodec;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.ExternalProcesses;
 import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.LayeredDeployment;
 import dev.faultline.simulation.LogMeters;
 import dev.faultline.simulation.Meters;
 import dev.faultline.simulation.Orchestration;
-import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.trace.SilentFact;
 import dev.faultline.values.Extensions;
 import java.lang.reflect.ParameterizedType;
@@ -79,8 +79,9 @@ public record Vocabulary(List<String> facts, List<String> messages) {
             && !LogMeters.isPartitionedLog(deployment)
             && !Meters.isMetered(deployment);
     return new Vocabulary(
-        ProgramSystem.of(deployment)
-            .map(ProgramSystem::factNames)
+        deployment
+            .capability(ExternalProcesses.class)
+            .map(ExternalProcesses::factNames)
             .orElseGet(() -> facts(deployment.invariants(), withSilent)),
         LayeredDeployment.of(deployment)
             .map(Vocabulary::messages)

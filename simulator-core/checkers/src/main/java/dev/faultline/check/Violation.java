@@ -136,6 +136,12 @@ public record Violation(
     return parts(evidence).filter(ViolationMessage::isOfOverload).isPresent();
   }
 
+  /** Returns whether a node reported its own failure, in which case it also wrote any stack. */
+  @API(status = API.Status.INTERNAL)
+  public boolean isOfNodeFailure() {
+    return parts(evidence).filter(ViolationMessage::isOfNodeFailure).isPresent();
+  }
+
   /**
    * Returns the message without its details, such as an example, the description of what the
    * stalled system did, and {@link #WITHOUT_FAULTS}.

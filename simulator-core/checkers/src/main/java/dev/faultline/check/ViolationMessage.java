@@ -17,23 +17,28 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.STABLE)
 @SuppressWarnings("AnnotateFormatMethod") // the core has no dependency on Error Prone
 public final class ViolationMessage {
+  private enum Cause {
+    UNSTATED,
+    OVERLOAD,
+    NODE_FAILURE
+  }
+
   private final String claim;
   private final String details;
   private final Optional<String> signature;
-  private final boolean overload;
+  private final Cause cause;
 
-  private ViolationMessage(
-      String claim, String details, Optional<String> signature, boolean overload) {
+  private ViolationMessage(String claim, String details, Optional<String> signature, Cause cause) {
     this.claim = claim;
     this.details = details;
     this.signature = signature;
-    this.overload = overload;
+    this.cause = cause;
   }
 
   /** Creates a message from a format for {@code String.format} in the root locale. */
   public static ViolationMessage of(String format, Object... args) {
     String claim = String.format(Locale.ROOT, format, args);
-    return new ViolationMessage(claim, "", Optional.empty(), false);
+    return new ViolationMessage(claim, "", Optional.empty(), Cause.UNSTATED);
   }
 
   /**
@@ -47,7 +52,16 @@ public final class ViolationMessage {
         String.format(Locale.ROOT, format, args),
         "",
         Optional.of(String.format(Locale.ROOT, signature, args)),
-        false);
+        Cause.UNSTATED);
+  }
+
+  /**
+   * Creates the message of a failure that a node reported itself. It is also the signature, because
+   * a process exits in one place for many reasons, which its stack trace does not tell apart.
+   */
+  @API(status = API.Status.INTERNAL)
+  public static ViolationMessage ofNodeFailure(String text) {
+    return new ViolationMessage(text, "", Optional.of(text), Cause.NODE_FAILURE);
   }
 
   /**
@@ -56,26 +70,26 @@ public final class ViolationMessage {
    * @param more including its leading punctuation
    */
   public ViolationMessage withDetails(String more) {
-    return new ViolationMessage(claim, details + more, signature, overload);
+    return new ViolationMessage(claim, details + more, signature, cause);
   }
 
   /** Returns a copy whose claim and signature begin with a text. */
   @API(status = API.Status.INTERNAL)
   public ViolationMessage withPrefix(String prefix) {
-    return new ViolationMessage(prefix + claim, details, signature.map(prefix::concat), overload);
+    return new ViolationMessage(prefix + claim, details, signature.map(prefix::concat), cause);
   }
 
   /** Returns a copy whose claim and signature end with a text. */
   @API(status = API.Status.INTERNAL)
   public ViolationMessage withSuffix(String suffix) {
     return new ViolationMessage(
-        claim + suffix, details, signature.map(stated -> stated + suffix), overload);
+        claim + suffix, details, signature.map(stated -> stated + suffix), cause);
   }
 
   /** Returns a copy that gives overload as the cause, with the evidence for it. */
   @API(status = API.Status.INTERNAL)
   public ViolationMessage withOverload(String evidence) {
-    return new ViolationMessage(claim, details, signature, true)
+    return new ViolationMessage(claim, details, signature, Cause.OVERLOAD)
         .withSuffix(Violation.OVERLOADED + evidence);
   }
 
@@ -95,12 +109,16 @@ public final class ViolationMessage {
   }
 
   boolean isOfOverload() {
-    return overload;
+    return cause == Cause.OVERLOAD;
+  }
+
+  boolean isOfNodeFailure() {
+    return cause == Cause.NODE_FAILURE;
   }
 
   /** Returns whether the text alone says everything. */
   boolean isPlain() {
-    return details.isEmpty() && signature.isEmpty() && !overload;
+    return details.isEmpty() && signature.isEmpty() && cause == Cause.UNSTATED;
   }
 
   @Override
@@ -109,12 +127,12 @@ public final class ViolationMessage {
         && claim.equals(that.claim)
         && details.equals(that.details)
         && signature.equals(that.signature)
-        && overload == that.overload;
+        && cause == that.cause;
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(claim, details, signature, overload);
+    return Objects.hash(claim, details, signature, cause);
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
+import org.apiguardian.api.API;
 
 public final class Services {
   private static final List<Service> ALL = visibleTo(Services.class.getClassLoader());
@@ -47,8 +48,14 @@ public final class Services {
    * @throws IllegalArgumentException when there is none; the message names those that exist
    */
   public static Service named(String name, Class<?> system) {
+    return named(name, system.getClassLoader());
+  }
+
+  /** Like {@link #named(String, Class)}, for the class loader itself. */
+  @API(status = API.Status.INTERNAL)
+  public static Service named(String name, ClassLoader loader) {
     boolean known = ALL.stream().anyMatch(service -> service.name().equals(name));
-    return named(name, known ? ALL : visibleTo(system.getClassLoader()));
+    return named(name, known ? ALL : visibleTo(loader));
   }
 
   private static Service named(String name, List<Service> services) {

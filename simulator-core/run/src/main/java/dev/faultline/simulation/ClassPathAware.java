@@ -5,6 +5,13 @@ package dev.faultline.simulation;
  */
 public interface ClassPathAware {
 
+  /** Returns the class loader that provides the services of any protocol. */
+  static ClassLoader loaderOf(Protocol<?> protocol) {
+    return protocol instanceof ClassPathAware aware
+        ? aware.classLoader()
+        : protocol.getClass().getClassLoader();
+  }
+
   /** Returns a copy of the protocol that uses the class path of this loader. */
   Protocol<?> withClassPathOf(ClassLoader loader);
 

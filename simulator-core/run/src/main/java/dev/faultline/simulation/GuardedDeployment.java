@@ -43,7 +43,7 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
       new Recovery(new Distribution.Constant(Duration.ofMillis(1)), Duration.ofSeconds(1), 1);
 
   private final Deployment<M> system;
-  private final Class<?> protocol;
+  private final ClassLoader services;
   private final List<NodeId> servers;
   private final Function<Class<?>, ThreadGuard> threads;
   private final ContractViolations violations;
@@ -53,20 +53,21 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
   /**
    * Wraps a deployment that a protocol has set up for the given servers.
    *
+   * @param services provides the services that the protocol offers
    * @param threads creates the thread guard for a run of the given class
    * @param violations the contract violations of the set-up; those of the system are added to it
    * @param callProtocol calls those methods of the protocol that need the settings of a run
    */
   GuardedDeployment(
       Deployment<M> system,
-      Class<?> protocol,
+      ClassLoader services,
       List<NodeId> servers,
       Function<Class<?>, ThreadGuard> threads,
       ContractViolations violations,
       boolean multiplexes,
       Consumer<RunSettings> callProtocol) {
     this.system = system;
-    this.protocol = protocol;
+    this.services = services;
     this.servers = servers;
     this.threads = threads;
     this.violations = violations;
@@ -150,11 +151,7 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
 
   /** Returns a service that the system offers, which may be the user's own. */
   static Service service(String name, Deployment<?> deployment) {
-    Service service =
-        ProgramSystem.of(deployment)
-            .map(programs -> programs.service(name))
-            .orElseGet(() -> Services.named(name, originOf(deployment)));
-    return configured(service, deployment);
+    return configured(Services.named(name, serviceLoaderOf(deployment)), deployment);
   }
 
   /** Adapts a service to a system, if that is a {@link ServiceConfigurer}. */
@@ -167,10 +164,12 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
         service);
   }
 
-  /** Returns a class whose class loader also provides the system's services. */
-  private static Class<?> originOf(Deployment<?> deployment) {
+  /** Returns the class loader that provides the system's services. */
+  private static ClassLoader serviceLoaderOf(Deployment<?> deployment) {
     Deployment<?> first = initial(deployment);
-    return first instanceof GuardedDeployment<?> guarded ? guarded.protocol : first.getClass();
+    return first instanceof GuardedDeployment<?> guarded
+        ? guarded.services
+        : first.getClass().getClassLoader();
   }
 
   /**

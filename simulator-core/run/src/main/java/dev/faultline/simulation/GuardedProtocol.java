@@ -201,7 +201,7 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
     }
     return new GuardedDeployment<>(
         system,
-        protocol.getClass(),
+        ClassPathAware.loaderOf(protocol),
         nodes,
         threads,
         violations,

@@ -7,6 +7,7 @@ import dev.faultline.check.FactObserver;
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.ObservingValidation;
 import dev.faultline.check.Violation;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.disk.Disk;
 import dev.faultline.engine.Engine;
 import dev.faultline.fault.Cluster;
@@ -274,14 +275,17 @@ final class SimulationAssembler {
         if (recorder.tape() instanceof LogTape logs) {
           logs.failed(recorder.events(), engine.now(), node, failure.check());
         }
+        ViolationMessage message =
+            ViolationMessage.ofNodeFailure(node + " " + failure.getMessage());
         invariantRunner.add(
             new Violation(
-                failure.check(),
-                node + " " + failure.getMessage(),
-                engine.now(),
-                recorder.current(),
-                List.of(),
-                failure.stack()));
+                    failure.check(),
+                    message.text(),
+                    engine.now(),
+                    recorder.current(),
+                    List.of(),
+                    failure.stack())
+                .withMessage(message));
         return;
       }
       String what = node + " threw " + thrown + " while handling " + handler;

@@ -115,7 +115,7 @@ class ForwardingDeploymentTest {
   private static Deployment<Object> guarded(Deployment<Object> system) {
     return new GuardedDeployment<>(
         system,
-        ForwardingDeploymentTest.class,
+        ForwardingDeploymentTest.class.getClassLoader(),
         List.of(),
         type -> ThreadGuard.NONE,
         new ContractViolations(),

@@ -13,7 +13,6 @@ import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.ProgressAggregator;
 import dev.faultline.execution.SimulationListener;
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,7 +86,7 @@ final class FailureGroupShrinker {
     if (!groups.isEmpty()) {
       runFirstAttempts(groups);
     }
-    List<Integer> unfinished = runsPrograms(groups) ? List.of() : unfinished();
+    List<Integer> unfinished = hasCostlyRuns(groups) ? List.of() : unfinished();
     while (!unfinished.isEmpty() && !listener.isCancelled()) {
       continueShrinking(unfinished, groups);
       unfinished = unfinished();
@@ -97,10 +96,12 @@ final class FailureGroupShrinker {
         .toList();
   }
 
-  /** Programs get a single attempt with all the time, because each attempt repeats several runs. */
-  private static boolean runsPrograms(List<FailureGroup> groups) {
+  /**
+   * Costly runs get a single attempt with all the time, because each attempt repeats several runs.
+   */
+  private static boolean hasCostlyRuns(List<FailureGroup> groups) {
     return groups.stream()
-        .anyMatch(group -> ProgramScenarios.includes(group.smallest().scenario()));
+        .anyMatch(group -> group.smallest().scenario().system().hasExternalProcesses());
   }
 
   private void runFirstAttempts(List<FailureGroup> groups) {
@@ -109,7 +110,7 @@ final class FailureGroupShrinker {
     Duration time = Collections.min(List.of(FIRST_TIME, budget.among(tried.size())));
     Shrinker brief =
         shrinker.with(
-            runsPrograms(groups)
+            hasCostlyRuns(groups)
                 ? effortPerFailure.within(
                     Collections.min(List.of(effortPerFailure.time(), budget.among(tried.size()))))
                 : new Effort(Math.min(FIRST_RUNS, (effortPerFailure.runs() + 3) / 4), time));

@@ -22,7 +22,6 @@ import dev.faultline.check.Verdict;
 import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.execution.Verification;
 import dev.faultline.scenario.Expectation;
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
@@ -51,7 +50,7 @@ public final class FuzzCampaign {
       "the runs were not compared with a second JVM: interrupted";
 
   /** A sampled seed runs three more times, so this adds about a tenth to a campaign of programs. */
-  private static final int PROGRAM_SEEDS_PER_SAMPLE = 32;
+  private static final int EXTERNAL_SEEDS_PER_SAMPLE = 32;
 
   private final FuzzPlan plan;
   private final FuzzListener listener;
@@ -150,12 +149,12 @@ public final class FuzzCampaign {
   }
 
   private List<SampledRun> canarySample(CampaignResult search) {
-    if (!ProgramScenarios.includes(scenario)) {
+    if (!scenario.system().hasExternalProcesses()) {
       return search.sample();
     }
     // Late seeds ran in a worker that earlier ones had used.
     return search.sample().reversed().stream()
-        .limit(Math.ceilDiv(search.counts().total(), PROGRAM_SEEDS_PER_SAMPLE))
+        .limit(Math.ceilDiv(search.counts().total(), EXTERNAL_SEEDS_PER_SAMPLE))
         .toList();
   }
 

@@ -24,4 +24,17 @@ public interface FamilyShrinker {
   default boolean keepsLoad() {
     return false;
   }
+
+  /**
+   * Returns whether only faults and operations are shrunk, and no message is lost to find out
+   * whether it is needed. That suits a system that can afford only dozens of runs.
+   */
+  default boolean isCoarse() {
+    return false;
+  }
+
+  /** Returns whether the scenario's family {@linkplain #isCoarse() shrinks coarsely}. */
+  static boolean isCoarse(Scenario scenario, Protocols protocols) {
+    return of(scenario, protocols).filter(family -> family.isCoarse()).isPresent();
+  }
 }

@@ -1,6 +1,5 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.values.NumberFormats;
@@ -79,7 +78,7 @@ public final class MinimalText {
     String rest =
         minimal.isCutShort()
             ? ", and perhaps not all of them; the search was cut short:"
-            : ProgramScenarios.includes(minimal.scenario())
+            : FamilyShrinker.isCoarse(minimal.scenario(), protocols)
                 ? ", apart from messages and timers:"
                 : "; all other messages can be lost:";
     String count = NumberFormats.count(steps.size(), "step");

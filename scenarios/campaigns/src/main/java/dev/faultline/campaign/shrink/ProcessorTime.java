@@ -1,6 +1,5 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Scenario;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -19,10 +18,10 @@ public final class ProcessorTime {
   }
 
   /**
-   * Returns the clock for shrinking a scenario. Programs work in another process, so they get
-   * wall-clock time.
+   * Returns the clock for shrinking a scenario. Work in other processes is measured in wall-clock
+   * time.
    */
   public static LongSupplier clockFor(Scenario scenario) {
-    return ProgramScenarios.includes(scenario) ? System::nanoTime : ProcessorTime::ofThread;
+    return scenario.system().hasExternalProcesses() ? System::nanoTime : ProcessorTime::ofThread;
   }
 }

@@ -7,7 +7,6 @@ import dev.faultline.execution.SimulationListener;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.PreparedRun;
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
@@ -41,7 +40,7 @@ public final class Shrinker {
    */
   private static final int COARSE_CHUNKS = 32;
 
-  private static final int PROGRAM_CHUNKS = 4;
+  private static final int FEW_CHUNKS = 4;
 
   private static final long SEEDS = 60;
 
@@ -236,7 +235,7 @@ public final class Shrinker {
    * system of a {@link FamilyShrinker} must stay as it is instead.
    */
   private Predicate<Scenario> permitted(Scenario failing) {
-    if (FamilyShrinker.of(failing, protocols).isPresent() || ProgramScenarios.includes(failing)) {
+    if (FamilyShrinker.of(failing, protocols).isPresent()) {
       return scenario -> scenario.system().equals(failing.system());
     }
     return withoutNewMisfits(failing).and(VariantTolerance.forShrinking(failing, protocols));
@@ -267,8 +266,8 @@ public final class Shrinker {
   private static ScenarioWithResult search(
       ScenarioWithResult start, Scenario defaults, CandidateRunner runner, long trial) {
     ScenarioCostFunction cost = new ScenarioCostFunction(defaults);
-    if (ProgramScenarios.includes(start.scenario())) {
-      return programPasses(cost).shrink(start, runner);
+    if (FamilyShrinker.isCoarse(start.scenario(), runner.protocols())) {
+      return coarsePasses(cost).shrink(start, runner);
     }
     ScenarioWithResult smallest =
         passes(defaults, runner.protocols(), cost, trial).shrink(start, runner);
@@ -324,11 +323,11 @@ public final class Shrinker {
         thorough.shrink(runner.apply(brief, narrower.shrink(sample, runner)), runner);
   }
 
-  /** Programs can afford only dozens of runs, so they get the passes that gain most from each. */
-  private static ShrinkPass programPasses(ScenarioCostFunction cost) {
+  /** Returns the passes that gain most from each run. */
+  private static ShrinkPass coarsePasses(ScenarioCostFunction cost) {
     return FixedPointPass.of(
         new ChunkRemovalPass<>(ScenarioEdits::actions, ScenarioEdits::withActions, COARSE_CHUNKS),
-        fewer(PROGRAM_CHUNKS),
+        fewer(FEW_CHUNKS),
         fewer(Integer.MAX_VALUE),
         new GreedyShrinkPass(FaultWeakener::neighbours, cost));
   }
@@ -357,13 +356,13 @@ public final class Shrinker {
       ScenarioWithResult smallest,
       Minimal.End searched,
       CandidateRunner runner) {
-    boolean isProgram = ProgramScenarios.includes(smallest.scenario());
+    boolean isCoarse = FamilyShrinker.isCoarse(smallest.scenario(), protocols);
     FailureWithSteps traced =
-        isProgram
+        isCoarse
             ? FailureWithSteps.withoutMessages(smallest, runner)
             : FailureWithSteps.of(smallest, runner);
     Minimal.End end = searched == Minimal.End.SMALLEST ? runner.end() : searched;
-    FailureWithSteps best = isProgram ? traced : traced.underBestSeed(runner);
+    FailureWithSteps best = isCoarse ? traced : traced.underBestSeed(runner);
     List<String> witness = new FailureWitnessBuilder(best.sample(), runner).words();
     Found found = new Found(best.sample().violation().check(), version, witness);
     Scenario marked = best.sample().scenario().edited(draft -> draft.found = Optional.of(found));

@@ -8,7 +8,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.ProgramSystem;
+import dev.faultline.simulation.ExternalProcesses;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,7 @@ record TargetFailure(
     return violation.stack().isEmpty()
             && violation.evidence().isEmpty()
             && !hasNamedAnomaly(violation)
-            && !violation.check().startsWith(ProgramSystem.FAILURE_PREFIX)
+            && !violation.isOfNodeFailure()
         ? ""
         : Shape.of(violation).text();
   }
@@ -94,7 +94,8 @@ record TargetFailure(
     if (ofModel.isPresent()) {
       return List.of(ofModel.get());
     }
-    if (check.startsWith(ProgramSystem.FAILURE_PREFIX)) {
+    if (scenario.system().config() instanceof ExternalProcesses processes
+        && processes.failureNames().contains(check)) {
       return List.of(new Check.Rules(scenario.system().protocol()));
     }
     if (check.contains("/")) {

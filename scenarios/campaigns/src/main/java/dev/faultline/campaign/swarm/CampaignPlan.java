@@ -5,11 +5,11 @@ import dev.faultline.check.Validation;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -94,10 +94,13 @@ public final class CampaignPlan {
     boolean drawsFaults = pinned.fuzz().faults().map(kinds -> !kinds.isEmpty()).orElse(true);
     List<String> parts = new ArrayList<>(sections(pinned, false));
     parts.remove("faults");
-    if (ProgramScenarios.includes(base) && !pinned.isVaried(Kept.SYSTEM)) {
-      parts.replaceAll(part -> part.equals("system") ? "preemption, partial reads" : part);
+    if (!pinned.isVaried(Kept.SYSTEM)) {
+      pinned
+          .generator()
+          .flatMap(FamilyGenerator::variedSettings)
+          .ifPresent(settings -> Collections.replaceAll(parts, "system", settings));
     }
-    if (parts.contains("workload")) {
+    if (parts.contains("workload") && !pinned.keepsOperationMix()) {
       parts.set(parts.indexOf("workload"), "workload" + operations(base, protocols));
     }
     if (drawsFaults) {
@@ -119,7 +122,6 @@ public final class CampaignPlan {
     return protocols
         .service(base)
         .filter(service -> base.fuzz().flatMap(FuzzSection::mix).isEmpty())
-        .filter(service -> !ProgramScenarios.includes(base))
         .map(service -> " (" + String.join(", ", WorkloadGenerator.kinds(service, base)) + ")")
         .orElse("");
   }

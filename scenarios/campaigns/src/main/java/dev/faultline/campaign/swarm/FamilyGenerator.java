@@ -3,6 +3,7 @@ package dev.faultline.campaign.swarm;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import java.util.Optional;
 
 /** Generates the scenarios of campaigns for a family, in place of {@link ScenarioGenerator}. */
 public interface FamilyGenerator {
@@ -23,4 +24,14 @@ public interface FamilyGenerator {
       PinnedScenarioSections pinned,
       SeededRandom random,
       long seed);
+
+  /** Names the settings that it varies, if it keeps the rest of a system that is not pinned. */
+  default Optional<String> variedSettings() {
+    return Optional.empty();
+  }
+
+  /** Returns whether it derives the workload from the written one, and keeps its operations. */
+  default boolean keepsOperationMix() {
+    return false;
+  }
 }

@@ -28,7 +28,7 @@ import java.util.Optional;
  *
  * @param load the rate of the workload, if it has one
  */
-record FaultGenerator(
+public record FaultGenerator(
     Scene scene, Optional<Rate> load, EnvironmentGenerator world, DefaultFuzzRanges usual) {
   /** Each seed picks one of these as the probability with which a fault kind is enabled. */
   private static final List<Double> KIND_PROBABILITIES =
@@ -145,7 +145,7 @@ record FaultGenerator(
   }
 
   /** Draws permanent crashes, which may hit any number of servers. */
-  List<Fault> permanentCrashes(SeededRandom random) {
+  public List<Fault> permanentCrashes(SeededRandom random) {
     List<Fault> crashes = new ArrayList<>();
     int count = random.at("count").pick(COUNTS);
     for (int i = 1; i <= count; i++) {

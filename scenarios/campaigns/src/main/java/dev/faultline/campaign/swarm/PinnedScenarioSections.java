@@ -30,9 +30,7 @@ public record PinnedScenarioSections(
   /** Also keeps the sections that the scenario's family keeps. */
   static PinnedScenarioSections of(Scenario base, Protocols protocols) {
     Optional<FamilyGenerator> generator =
-        Stream.concat(
-                Families.providers(FamilyGenerator.class).stream(),
-                Stream.of(new ProgramsGenerator()))
+        Families.providers(FamilyGenerator.class).stream()
             .filter(family -> family.appliesTo(base, protocols))
             .findFirst();
     PinnedScenarioSections listed = new PinnedScenarioSections(base, of(base).listed(), generator);
@@ -57,6 +55,10 @@ public record PinnedScenarioSections(
         drawn.edited(draft -> draft.fuzz = base.fuzz()),
         Stream.of(Kept.values()).filter(kept -> kept != Kept.CHECKS || includes(kept)).toList(),
         generator);
+  }
+
+  boolean keepsOperationMix() {
+    return generator.filter(FamilyGenerator::keepsOperationMix).isPresent();
   }
 
   public FuzzSection fuzz() {

@@ -4,7 +4,6 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.CoreRecovery;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection.Kept;
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
@@ -100,14 +99,16 @@ final class StatedFaultScenarioGenerator {
   }
 
   private PinnedScenarioSections keepingSystem() {
-    // Programs keep their servers and settings anyway, and vary how their threads are scheduled.
-    return ProgramScenarios.includes(base) ? pinned : pinned.andUnlessVaried(Kept.SYSTEM);
+    // Such a generator keeps the servers anyway, and what it varies does not affect the faults.
+    return pinned.generator().flatMap(FamilyGenerator::variedSettings).isPresent()
+        ? pinned
+        : pinned.andUnlessVaried(Kept.SYSTEM);
   }
 
   private boolean drawsWorkload() {
     return !pinned.includes(Kept.WORKLOAD)
         && !pinned.isVaried(Kept.WORKLOAD)
-        && !ProgramScenarios.includes(base);
+        && !pinned.keepsOperationMix();
   }
 
   /** Replaces the generated faults with stated ones, and lengthens the run to hold them. */

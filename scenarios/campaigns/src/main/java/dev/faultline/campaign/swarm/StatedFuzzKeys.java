@@ -48,7 +48,7 @@ public record StatedFuzzKeys(List<String> names) {
   }
 
   /** Returns these settings and one more, which is drawn although it is not stated. */
-  StatedFuzzKeys and(String name) {
+  public StatedFuzzKeys and(String name) {
     return new StatedFuzzKeys(Stream.concat(names.stream(), Stream.of(name)).toList());
   }
 
@@ -56,7 +56,7 @@ public record StatedFuzzKeys(List<String> names) {
    * Returns a section with another value for one setting, which must not conflict with the rest.
    */
   @SuppressWarnings("unchecked") // A changed record has the class of the original.
-  static <R extends Record> R with(R section, String name, Object value) {
+  public static <R extends Record> R with(R section, String name, Object value) {
     RecordShape shape = RecordShape.of(section.getClass());
     return (R) shape.with(section, indexOf(name, shape), value).orElseThrow();
   }

@@ -56,7 +56,7 @@ public final class UnmodifiedSeedSelector {
     });
   }
 
-  static List<Check> checks(Scenario base) {
+  public static List<Check> checks(Scenario base) {
     if (PinnedScenarioSections.of(base).includes(Kept.CHECKS)) {
       return base.checks();
     }

@@ -62,7 +62,7 @@ public final class ValueRangeSampler {
     return Math.min(high, Math.floor(size) + shift);
   }
 
-  static double rounded(double size) {
+  public static double rounded(double size) {
     return new BigDecimal(size).round(DIGITS).doubleValue();
   }
 

@@ -2,7 +2,6 @@ package dev.faultline.cli.support;
 
 import dev.faultline.outside.WatchingLoader;
 import dev.faultline.scenario.ClassPathEntries;
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.SecretVariables;
@@ -72,12 +71,12 @@ public final class ClassPathOption {
           new WatchingLoader(urls(path), ClassPathOption.class.getClassLoader());
       List<String> serviceFiles = serviceFiles();
       if (serviceFiles.stream().allMatch(file -> loader.findResource(file) == null)) {
-        return ProgramScenarios.only(
-            Protocols.visibleTo(loader),
-            "--classpath "
-                + path
-                + ": provides no protocol, because it has no file "
-                + String.join(" or ", serviceFiles));
+        return Protocols.visibleTo(loader)
+            .onlyClassPathAware(
+                "--classpath "
+                    + path
+                    + ": provides no protocol, because it has no file "
+                    + String.join(" or ", serviceFiles));
       }
       return Protocols.visibleTo(loader);
     } catch (LinkageError e) {

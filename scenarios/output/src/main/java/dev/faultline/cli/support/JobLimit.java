@@ -1,7 +1,6 @@
 package dev.faultline.cli.support;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Scenario;
 import java.lang.management.ManagementFactory;
 import java.util.Collection;
@@ -16,7 +15,7 @@ public final class JobLimit {
 
   /** Returns how many of the jobs fit into this machine's memory, and warns if not all do. */
   public static int apply(int jobs, Collection<Scenario> scenarios, Consumer<String> warnings) {
-    return scenarios.stream().anyMatch(ProgramScenarios::includes)
+    return scenarios.stream().anyMatch(each -> each.system().hasExternalProcesses())
         ? apply(
             jobs,
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize(),

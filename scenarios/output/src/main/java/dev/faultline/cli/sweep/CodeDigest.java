@@ -9,8 +9,8 @@ import dev.faultline.scenario.FamilyLanguage;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.simulation.ExternalProcesses;
 import dev.faultline.simulation.Families;
-import dev.faultline.simulation.ProgramSettings;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.sweep.Digest;
 import dev.faultline.sweep.Sweep;
@@ -79,8 +79,8 @@ public final class CodeDigest {
     List<String> inputs =
         Stream.concat(Stream.of(scenario.system().config()), scenario.system().upgrade().stream())
             .flatMap(config ->
-                config instanceof ProgramSettings programs
-                    ? programs.inputs().stream()
+                config instanceof ExternalProcesses processes
+                    ? processes.inputs().stream()
                     : Stream.empty())
             .toList();
     if (inputs.isEmpty()) {

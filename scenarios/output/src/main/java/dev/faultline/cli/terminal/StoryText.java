@@ -1,7 +1,7 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.check.Violation;
 import dev.faultline.reports.anomaly.ReportView;
-import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.reports.story.Story;
 import dev.faultline.simulation.Families;
 import dev.faultline.simulation.RunResult;
@@ -64,7 +64,7 @@ public final class StoryText {
   }
 
   private void stack(RunResult result) {
-    if (result.violations().stream().limit(1).anyMatch(ExplanationBuilder::isProgramFailure)) {
+    if (result.violations().stream().limit(1).anyMatch(Violation::isOfNodeFailure)) {
       ProgramText.stacks(rows, 2, story.stack());
     } else if (!story.stack().isEmpty()) {
       rows.gap();

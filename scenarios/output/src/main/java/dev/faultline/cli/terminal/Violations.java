@@ -5,7 +5,6 @@ import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
 import dev.faultline.reports.anomaly.FindingView;
 import dev.faultline.reports.anomaly.ReportView;
-import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +52,7 @@ public final class Violations {
       rows.gap();
       evidence(violation.evidence());
     }
-    if (ExplanationBuilder.isProgramFailure(violation)) {
+    if (violation.isOfNodeFailure()) {
       ProgramText.stacks(rows, INDENT, violation.stack().orElse(""));
     } else {
       violation.stack().ifPresent(this::stack);

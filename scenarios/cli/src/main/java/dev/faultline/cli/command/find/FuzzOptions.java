@@ -11,7 +11,6 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TimeLimit;
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Share;
 import java.nio.file.Path;
@@ -169,7 +168,9 @@ final class FuzzOptions {
   /** Like {@link #settings()}, but with fewer seeds by default if all scenarios run programs. */
   CampaignSettings settings(Collection<Scenario> loaded) {
     CampaignSettings settings = settings();
-    return seeds == null && time == null && loaded.stream().allMatch(ProgramScenarios::includes)
+    return seeds == null
+            && time == null
+            && loaded.stream().allMatch(each -> each.system().hasExternalProcesses())
         ? settings.over(settings.seeds().first(DEFAULT_PROGRAM_SEEDS))
         : settings;
   }

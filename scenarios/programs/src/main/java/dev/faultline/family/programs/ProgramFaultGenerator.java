@@ -1,4 +1,4 @@
-package dev.faultline.campaign.swarm;
+package dev.faultline.family.programs;
 
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Anchor.DiskPoint;
@@ -7,14 +7,13 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.LeaderTargets;
 import dev.faultline.fault.Target;
+import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.fault.FaultDescriptor;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.scenario.fault.Scene;
-import dev.faultline.simulation.ProgramSettings;
-import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
@@ -29,7 +28,7 @@ import java.util.Optional;
  * expensive, so they are limited and aimed at syncs, recovery and changes of role.
  */
 record ProgramFaultGenerator(
-    FaultParameterSource parameters, ProgramSettings settings, boolean hasLeaders) {
+    FaultParameterSource parameters, ProgramConfig settings, boolean hasLeaders) {
 
   /**
    * The kinds that are drawn unless {@code fuzz.faults} lists others, repeated by weight. TCP hides
@@ -191,7 +190,7 @@ record ProgramFaultGenerator(
       // Facts are rare and follow other faults, so this rule waits for them throughout.
       String fact =
           random.at("started").chance(0.3)
-              ? ProgramSystem.STARTED
+              ? ProgramConfig.STARTED
               : random.at("fact").pick(scene.facts());
       DurationRange after =
           new DurationRange(

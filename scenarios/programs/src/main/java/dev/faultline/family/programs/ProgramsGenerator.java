@@ -1,13 +1,14 @@
-package dev.faultline.campaign.swarm;
+package dev.faultline.family.programs;
 
+import dev.faultline.campaign.swarm.FamilyGenerator;
+import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.disk.DiskSettings;
+import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.NetworkSection;
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.ProgramSettings;
 import java.util.Optional;
 
 /** Campaigns for the user's programs. */
@@ -15,7 +16,7 @@ public final class ProgramsGenerator implements FamilyGenerator {
 
   @Override
   public boolean appliesTo(Scenario scenario, Protocols protocols) {
-    return ProgramScenarios.includes(scenario);
+    return scenario.system().config() instanceof ProgramConfig;
   }
 
   /** Keeps the environment that the user has described, unless {@code fuzz} has keys for it. */
@@ -42,8 +43,18 @@ public final class ProgramsGenerator implements FamilyGenerator {
       PinnedScenarioSections pinned,
       SeededRandom random,
       long seed) {
-    ProgramSettings settings = (ProgramSettings) pinned.base().system().config();
+    ProgramConfig settings = (ProgramConfig) pinned.base().system().config();
     return new ProgramScenarioGenerator(protocols, beyondBudget, pinned, settings, random)
         .scenario(seed);
+  }
+
+  @Override
+  public Optional<String> variedSettings() {
+    return Optional.of("preemption, partial reads");
+  }
+
+  @Override
+  public boolean keepsOperationMix() {
+    return true;
   }
 }

@@ -1,6 +1,18 @@
-package dev.faultline.campaign.swarm;
+package dev.faultline.family.programs;
 
+import dev.faultline.campaign.swarm.DefaultFuzzRanges;
+import dev.faultline.campaign.swarm.EnvironmentGenerator;
+import dev.faultline.campaign.swarm.FaultGenerator;
+import dev.faultline.campaign.swarm.FaultParameterGenerator;
+import dev.faultline.campaign.swarm.PinnedScenarioSections;
+import dev.faultline.campaign.swarm.ScenarioGenerator;
+import dev.faultline.campaign.swarm.StatedFuzzKeys;
+import dev.faultline.campaign.swarm.SystemConfigGenerator;
+import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
+import dev.faultline.campaign.swarm.ValueRangeSampler;
+import dev.faultline.campaign.swarm.WorkloadGenerator;
 import dev.faultline.disk.DiskSettings;
+import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Expectation;
@@ -9,7 +21,6 @@ import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.Possible;
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioDraft;
@@ -17,8 +28,6 @@ import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Healing;
-import dev.faultline.simulation.ProgramSettings;
-import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Share;
@@ -38,7 +47,7 @@ record ProgramScenarioGenerator(
     Protocols protocols,
     boolean beyondBudget,
     PinnedScenarioSections pinned,
-    ProgramSettings settings,
+    ProgramConfig settings,
     SeededRandom random) {
 
   /** The length of a run after the programs have started. */
@@ -79,7 +88,8 @@ record ProgramScenarioGenerator(
               draft.expect = new Expectation.Pass();
               fill(draft, pinned.fuzz());
             });
-    return drawn.edited(draft -> draft.network = ProgramScenarios.network(drawn));
+    return drawn.edited(
+        draft -> draft.network = drawn.network().asRequiredBy(protocols.deploy(drawn.system())));
   }
 
   private void fill(ScenarioDraft draft, FuzzSection fuzz) {
@@ -127,7 +137,7 @@ record ProgramScenarioGenerator(
    * race only if one arrives while the thread of the other is delayed.
    */
   private boolean seeksRaces(Record config) {
-    Duration delay = ((ProgramSettings) config).preemptionDelay();
+    Duration delay = ((ProgramConfig) config).preemptionDelay();
     return settings.preemptionDelay().isZero()
         && delay.isPositive()
         && delay.compareTo(SHORT_DELAY) < 0;
@@ -218,8 +228,8 @@ record ProgramScenarioGenerator(
         new ArrayList<>(
             new ProgramFaultGenerator(
                     new FaultParameterGenerator(scene, world, FAULTS, false),
-                    (ProgramSettings) draft.system.config(),
-                    ProgramSystem.of(deployment).orElseThrow().reportsLeaders())
+                    (ProgramConfig) draft.system.config(),
+                    settings.facts().containsKey(ProgramConfig.LEADER))
                 .draw(kinds, random.at("faults")));
     if (beyondBudget) {
       faults.addAll(

@@ -1,10 +1,15 @@
-package dev.faultline.reports.story;
+package dev.faultline.family.programs;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
+import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.Causes;
+import dev.faultline.reports.story.ClientValueFinder;
 import dev.faultline.reports.story.Sentence.Priority;
+import dev.faultline.reports.story.StoryBuilder;
+import dev.faultline.reports.story.TimeBinarySearch;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.StreamSegment;
 import dev.faultline.values.NodeId;

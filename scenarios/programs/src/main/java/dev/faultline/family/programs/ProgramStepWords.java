@@ -1,6 +1,7 @@
-package dev.faultline.reports.story;
+package dev.faultline.family.programs;
 
 import dev.faultline.recording.Happening.Step;
+import dev.faultline.reports.story.StepWords;
 import dev.faultline.trace.StreamSegment;
 import dev.faultline.values.NumberFormats;
 import java.util.regex.Pattern;

@@ -1,10 +1,16 @@
-package dev.faultline.reports.story;
+package dev.faultline.family.programs;
 
 import dev.faultline.check.Violation;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.PrintableText;
 import dev.faultline.recording.Recording;
+import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.RelevantFaults;
 import dev.faultline.reports.story.Sentence.Priority;
+import dev.faultline.reports.story.StepWords;
+import dev.faultline.reports.story.Story;
+import dev.faultline.reports.story.StoryBuilder;
+import dev.faultline.reports.story.StoryNodeOrder;
 import dev.faultline.trace.EventKind;
 import dev.faultline.values.NodeId;
 import java.util.List;
