@@ -4,6 +4,8 @@ import dev.faultline.program.bridge.Hooks;
 import dev.faultline.program.runtime.EnvironmentCalls;
 import dev.faultline.program.worker.PatchMain;
 import dev.faultline.program.worker.WorkerMain;
+import dev.faultline.service.Service;
+import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NodeId;
 import java.io.File;
 import java.io.IOException;
@@ -75,9 +77,15 @@ public final class PatchedJdk {
 
   private static final Path HOME = Path.of(System.getProperty("java.home"));
 
-  /** The code that a worker runs. */
+  /** The code that a worker runs, with one class from each module of the core. */
   private static final List<Path> CODE =
-      Stream.of(WorkerMain.class, NodeId.class, ClassReader.class, ClassNode.class)
+      Stream.of(
+              WorkerMain.class,
+              NodeId.class,
+              Service.class,
+              Simulation.class,
+              ClassReader.class,
+              ClassNode.class)
           .map(PatchedJdk::location)
           .distinct()
           .toList();
