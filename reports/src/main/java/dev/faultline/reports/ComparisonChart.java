@@ -58,7 +58,8 @@ final class ComparisonChart {
   static ChartWithHeight of(
       String title, List<Subject> subjects, ChartThresholds limits, NodeNames names) {
     if (subjects.isEmpty() || subjects.size() > MAX_RUNS) {
-      throw new IllegalArgumentException(subjects.size() + " runs in one chart");
+      throw new IllegalArgumentException(
+          subjects.size() + " runs cannot be shown in one comparison chart");
     }
     ComparisonChart chart = new ComparisonChart(subjects);
     RunAnnotations annotations =

@@ -298,12 +298,12 @@ class CoordinationStoriesTest {
       value = {
         "lock/calm | system.config.lease=200ms | lease must be at least two heartbeats, 500ms",
         "discovery/calm | system.config={ heartbeat: 2s, lease: 1s } | lease must be at least two heartbeats, 4s",
-        "discovery/calm | system.config.ttl=1ms | is over before the registry can answer",
-        "controller/calm | system.upgrade.log=multi-paxos | an upgrade must keep log and lease",
+        "discovery/calm | system.config.ttl=1ms | expires before the registry can answer",
+        "controller/calm | system.upgrade.log=multi-paxos | an upgrade cannot change log or lease",
         "coordination/calm | system.config.clockError=50% | clockError must be 0% to 30%",
         "coordination/calm | operations=[{ at: 1s, client: c1, watch: { path: /a//b } }] | did you mean '/a/b'",
-        "coordination/calm | operations=[{ at: 1s, client: c1, delete: { path: /recipes/locks } }] | can only be read and watched",
-        "counter/g-counter | system.nodes=1 | a counter by gossip needs two servers or more",
+        "coordination/calm | operations=[{ at: 1s, client: c1, delete: { path: /recipes/locks } }] | its descendants are read-only",
+        "counter/g-counter | system.nodes=1 | a gossip-based counter needs at least two servers",
         "counter/pn-counter | system.nodes=129 | at most 128 servers can gossip",
         "counter/calm | system.config.kind=single | a single counter must have one server",
         "redlock/calm | system.config.lease=0s | lease must be at least 10ms"

@@ -123,7 +123,7 @@ class RegionsTest {
   @ValueSource(strings = {"[eu-a, us]", "{ random: 2, of: zones }"})
   void isolatingSeveralPlacesIsAmbiguous(String target) {
     assertThatThrownBy(() -> cut("isolate: " + target))
-        .hasMessageContainingAll("s.yaml:5:", "expected one place");
+        .hasMessageContainingAll("s.yaml:5:", "expected one region, zone or rack");
   }
 
   private Effect cut(String shape) throws IOException {
@@ -205,7 +205,7 @@ class RegionsTest {
         "regions: { eu: n1, us: n1 } | n1 is in the region eu already",
         "regions: { eu: n1, us: n2 }, zones: { a: n1..n2 } | with all of a",
         "regions: [eu, us], zones: [a] | it is in no region",
-        "regions: [eu], zones: [eu] | has this name already",
+        "regions: [eu], zones: [eu] | already has this name",
         "zones: [leader] | no zone can be called",
         "regions: [eu, us], matrix: { eu: { usa: 1ms } } | did you mean 'us'?",
         "regions: [eu, us], matrix: {} | between eu and us",

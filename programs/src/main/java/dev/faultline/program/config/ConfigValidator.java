@@ -34,7 +34,7 @@ public final class ConfigValidator {
     require(
         config.unavailable().stream().noneMatch(String::isBlank),
         "unavailable",
-        "expected the beginning of a method's name, got an empty text");
+        "expected a method name prefix, got an empty string");
   }
 
   /** Checks that the configuration suits these servers. */
@@ -81,7 +81,7 @@ public final class ConfigValidator {
       require(
           !Pattern.compile(pattern).pattern().isEmpty(),
           "facts." + name,
-          "expected a regular expression, got an empty text");
+          "expected a regular expression, got an empty string");
     } catch (PatternSyntaxException e) {
       throw new IllegalArgumentException(
           "facts."

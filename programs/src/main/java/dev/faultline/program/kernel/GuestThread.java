@@ -47,7 +47,8 @@ public final class GuestThread implements Executor {
   }
 
   public static GuestThread current() {
-    return Objects.requireNonNull(of(Thread.currentThread()), "the carrier must not block");
+    return Objects.requireNonNull(
+        of(Thread.currentThread()), "the carrier thread of a simulated thread must not block");
   }
 
   /** Returns the object by which the guest knows this thread. */

@@ -2,8 +2,8 @@ package dev.faultline.reports.story;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultExtent;
 import dev.faultline.fault.FaultLabels;
-import dev.faultline.fault.FaultScope;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.Lie;
 import dev.faultline.recording.Recording.Stop;
@@ -38,7 +38,7 @@ record FaultSentence(Account account, FaultSpan fault, long until) {
 
   /** Names the zones or other domains that a fault of a system of services hits as a whole. */
   private String domains() {
-    List<String> domains = fault.scope().domains();
+    List<String> domains = fault.extent().domains();
     return domains.isEmpty() || !account.hasPods() ? "" : " (" + String.join(" ", domains) + ")";
   }
 
@@ -47,13 +47,13 @@ record FaultSentence(Account account, FaultSpan fault, long until) {
   }
 
   private String partition(String names) {
-    FaultScope scope = fault.scope();
-    String others = scope.connected().isEmpty() ? "all others" : "all other servers";
+    FaultExtent extent = fault.extent();
+    String others = extent.connected().isEmpty() ? "all others" : "all other servers";
     return switch (account.effect(fault).orElse(null)) {
       case Effect.Partition(Cut.Isolate cut) ->
-          "The network cuts " + names + " off from " + others + scope.note();
+          "The network cuts " + names + " off from " + others + extent.note();
       case Effect.Partition(Cut.Split cut) ->
-          "The network cuts " + names + " off from the others" + scope.note();
+          "The network cuts " + names + " off from the others" + extent.note();
       case Effect.Partition(Cut.OneWay cut) -> "The network cuts " + FaultLabels.links(cut);
       case Effect.Partition(Cut.Links cut) -> "The network cuts " + FaultLabels.links(cut);
       case null, default -> "The network splits: " + fault.label();

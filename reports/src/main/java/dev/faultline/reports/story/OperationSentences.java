@@ -242,6 +242,6 @@ final class OperationSentences {
   }
 
   private static NodeId sender(Step message) {
-    return Objects.requireNonNull(message.peer(), "a message has a sender");
+    return Objects.requireNonNull(message.peer(), "a message step must have a sender");
   }
 }

@@ -223,7 +223,9 @@ public final class Campaign {
     memoryReserve.release();
     if (first != null && exhausted != null) {
       count(first.seed(), exhausted.trial(), exhausted.run());
-      end = new CampaignEnd.Broke(first.seed(), new OutOfMemoryError("used up by the system"));
+      end =
+          new CampaignEnd.Broke(
+              first.seed(), new OutOfMemoryError("the system under test exhausted the heap"));
     }
   }
 

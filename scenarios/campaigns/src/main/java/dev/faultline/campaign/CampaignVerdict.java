@@ -84,7 +84,7 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
   }
 
   private static void checkCoverage(Coverage coverage, List<String> doubts) {
-    coverage.checksNeverMade().forEach(check -> doubts.add(check + " never had anything to check"));
+    coverage.checksNeverMade().forEach(check -> doubts.add(check + " was never evaluated"));
     coverage.signsNeverSeen(true).forEach(sign -> doubts.add(sign + " never happened"));
   }
 }

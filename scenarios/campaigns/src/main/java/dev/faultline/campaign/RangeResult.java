@@ -74,7 +74,8 @@ public record RangeResult(
         || counts.failed() != failures.stream().mapToLong(FailedSeeds::count).sum()
         || abort.isPresent() != isAborted
         || abort.flatMap(Abort::hang).isPresent() != (end == End.HUNG)) {
-      throw new IllegalArgumentException("its counts, failures and end contradict each other");
+      throw new IllegalArgumentException(
+          "the seed counts, failures and end state of a range are inconsistent");
     }
   }
 

@@ -77,7 +77,7 @@ public final class ComparedScenarios {
 
   private static void put(String name, Scenario scenario, SequencedMap<String, Scenario> all) {
     if (all.put(name, scenario) != null) {
-      throw new ScenarioException("'" + name + "' is there twice; nothing to compare");
+      throw new ScenarioException("'" + name + "' is given twice, so there is nothing to compare");
     }
   }
 

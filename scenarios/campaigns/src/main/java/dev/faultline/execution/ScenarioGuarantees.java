@@ -68,7 +68,7 @@ record ScenarioGuarantees(Scenario scenario, Service service, GuaranteedModels g
     }
     if (scenario.checks().contains(Check.of(ConsistencyModel.EVENTUAL)) && !hasKeys()) {
       warnings.add(
-          "eventual may miss what the faults did: the service "
+          "the check eventual may miss the effects of faults: the service "
               + service.name()
               + " has no keys, so the probe writes of the recovery phase change its only value");
     }

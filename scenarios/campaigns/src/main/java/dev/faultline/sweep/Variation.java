@@ -32,7 +32,7 @@ public final class Variation {
       throw error("expected PATH=a,b,c or PATH=FROM..TO:N, such as workload.rate=100/s..900/s:9");
     }
     if (path.equals("seed")) {
-      throw error("all points have the same seeds; --seeds says which");
+      throw error("the seed cannot be varied; choose the seeds of all points with --seeds");
     }
     this.items = split(text.substring(equals + 1));
     if (items.contains("")) {
@@ -61,7 +61,7 @@ public final class Variation {
     Set<String> seen = new HashSet<>();
     for (String value : values) {
       if (!seen.add(Axis.canonical(value))) {
-        throw error("'" + value + "' is there twice");
+        throw error("'" + value + "' is given twice");
       }
     }
     return Axis.of(path, values);
@@ -75,7 +75,8 @@ public final class Variation {
     Quantity from = end(range.group(1));
     Quantity to = end(range.group(2));
     if (!from.isComparableTo(to)) {
-      throw error("expected two ends of one kind, each with its unit, got " + from + " and " + to);
+      throw error(
+          "expected range bounds of the same type, each with its unit, got " + from + " and " + to);
     }
     return from.stepsTo(to, count(range).intValueExact()).stream().map(Quantity::toString);
   }
@@ -103,7 +104,7 @@ public final class Variation {
       }
     }
     if (depth != 0) {
-      throw error("expected brackets and braces in pairs");
+      throw error("expected balanced brackets and braces");
     }
     parts.add(values.substring(start).strip());
     return parts;

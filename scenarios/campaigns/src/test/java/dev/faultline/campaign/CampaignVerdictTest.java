@@ -57,7 +57,7 @@ class CampaignVerdictTest {
     assertThat(verdict(new CampaignEnd.AllSeeds(), FINE, coverage(1, 1)).verdict())
         .isEqualTo(Verdict.PASS);
     assertThat(verdict(new CampaignEnd.AllSeeds(), FINE, coverage(0, 1)).doubts())
-        .containsExactly("some/check never had anything to check");
+        .containsExactly("some/check was never evaluated");
     assertThat(verdict(new CampaignEnd.AllSeeds(), FINE, coverage(1, 0)).doubts())
         .containsExactly("some/sign never happened");
   }

@@ -232,8 +232,8 @@ class DataFilesTest {
           latency (ms)~#VALUE!~3            |                     | line 2: expected a duration
           latency (ms)~N/A~3ms              |                     | line 2: expected a duration
           1ms~oops~3ms                      |                     | line 2: expected a duration
-          id,latency (ticks)~1,5            |                     | in column 'latency (ticks)', got '5'; put its unit beside file
-          latency_min~5                     |                     | put its unit beside file
+          id,latency (ticks)~1,5            |                     | in column 'latency (ticks)', got '5'; set its unit next to file
+          latency_min~5                     |                     | set its unit next to file
           id,latency_ms~1,~2,5              |                     | line 2: expected a duration
           id,latency_ms~1,-5                |                     | got '-5'
           id,latency_ms~1,1,5               |                     | line 2: expected at most 2 cells, got 3
@@ -241,7 +241,7 @@ class DataFilesTest {
           latency_ms,text~5,a~6,"b~7,c      |                     | line 3: a quote is opened and never closed
           latency_ms,text~5,"a~6,b~7,"c"    |                     | line 2: expected a row of CSV
           latency (ms)~1.5~2,5              |                     | line 3: expected numbers with points or with commas
-          id,size~1,5                       |                     | put column beside file, with 'id' or 'size'
+          id,size~1,5                       |                     | set column next to file, with 'id' or 'size'
           id,latency_ms~1,5                 | column: latncy_ms   | empirical.column: expected a column ('id' or 'latency_ms'), got 'latncy_ms'; did you mean
           id,latency_ms~1,5                 | unit: sec           | empirical.unit: expected ns, us, ms, s, m or h
           op,latency_ms~read,5              | where: { op: raed } | no row has 'raed' in column 'op'; did you mean 'read'?
@@ -267,7 +267,7 @@ class DataFilesTest {
           time~1772366401~1772366401000            | line 3: expected a time
           time_s~1772366401~0                      | line 3: expected a time within 1000h
           time~2026-02-30T12:00:00Z                | line 2: expected a time
-          timeout_ms,id~5,1                        | put column beside file
+          timeout_ms,id~5,1                        | set column next to file
           """)
   void arrivalsAreRefused(String text, String message) throws IOException {
     write(text);

@@ -164,9 +164,9 @@ class LoadSettingsTest {
           workload.open=unlimted | did you mean 'unlimited'?
           workload.open=0 | workload.open: expected a whole number from 1
           workload.arrivals=poison | did you mean 'poisson'?
-          workload.arrivals=constant | workload.arrivals: these also need a rate
+          workload.arrivals=constant | workload.arrivals: this arrival pattern also needs a rate
           workload.arrivals={ times: [2s, 1s] } | times[1]: expected times in ascending order
-          workload.think=1s & workload.rate=1/s | only clients of a closed loop think
+          workload.think=1s & workload.rate=1/s | a think time applies only to a closed loop
           system.protocol=raft | operations of kv carry no work
           system.protocol=raft & workload.open=1001 | has at most 1000; use more clients
           system.nodes={ balancer: 2 } | did you mean 'balancers'?

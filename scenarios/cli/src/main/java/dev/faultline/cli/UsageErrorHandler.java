@@ -54,7 +54,7 @@ final class UsageErrorHandler {
     // The help omits hidden commands.
     Set<String> names = command.getHelp().subcommands().keySet();
     return names.isEmpty()
-        ? "'" + word + "' is one argument too many"
+        ? "'" + word + "' is an unexpected extra argument"
         : "there is no command '" + word + "'" + Spelling.hint(word, names);
   }
 

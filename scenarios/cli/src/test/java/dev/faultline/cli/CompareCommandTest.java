@@ -275,7 +275,7 @@ class CompareCommandTest {
   void theSameTwiceIsOneLine() {
     Path scenario = shell.scenario(SOUND);
     assertThat(compare(scenario, scenario.toString()).err())
-        .isEqualTo("'" + scenario + "' is there twice; nothing to compare\n");
+        .isEqualTo("'" + scenario + "' is given twice, so there is nothing to compare\n");
   }
 
   @Test

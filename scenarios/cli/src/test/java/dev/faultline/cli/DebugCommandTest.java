@@ -59,7 +59,7 @@ class DebugCommandTest {
             .probe("debug", shell.scenario(SOUND));
 
     assertThat(answer.out())
-        .contains("cannot write " + mine + ": it is already there")
+        .contains("cannot write " + mine + ": the file already exists")
         .contains("cannot write " + folder + ": it is a folder")
         .containsSubsequence(
             "./faultline run " + fresh + " --classpath ", "./faultline run " + fresh);

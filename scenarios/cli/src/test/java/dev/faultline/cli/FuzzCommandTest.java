@@ -68,7 +68,7 @@ class FuzzCommandTest extends Fuzzing {
         .startsWith("UNDECIDED  silent")
         .contains("0 passed · 0 failed · 5 without a successful operation")
         .contains("no operation succeeded in any seed")
-        .contains("linearizable never had anything to check");
+        .contains("linearizable was never evaluated");
   }
 
   @Test

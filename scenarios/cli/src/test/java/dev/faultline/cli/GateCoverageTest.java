@@ -68,7 +68,7 @@ class GateCoverageTest extends GateScenarios {
                     + " { every: 2s, from: 9s, for: 20ms, pause: { target: s1 } }]",
                 "checks=[{ requestsLost: \"< 2000\" }]"))
         .startsWith("UNDECIDED")
-        .contains("not back between faults");
+        .contains("did not recover between faults");
   }
 
   @Test
@@ -144,7 +144,7 @@ class GateCoverageTest extends GateScenarios {
                 "faults=[{ at: 4s, for: 4s, kill: { target: [s1, s2] } }]",
                 "checks=[" + check + "]"))
         .startsWith("UNDECIDED")
-        .contains("a greater share of the clients' time");
+        .contains("a larger share of their time");
   }
 
   @Test
@@ -197,6 +197,6 @@ class GateCoverageTest extends GateScenarios {
                 "workload={ clients: 2, work: 1ms }",
                 "checks=[{ availability: { atLeast: 98% } }]"))
         .startsWith("UNDECIDED")
-        .contains("a greater share of the clients' time");
+        .contains("a larger share of their time");
   }
 }

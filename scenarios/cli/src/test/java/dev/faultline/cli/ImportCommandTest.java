@@ -144,7 +144,7 @@ class ImportCommandTest {
               .run("import", "kubernetes", "-");
       assertThat(answer.err()).contains(":3:6: not YAML").doesNotContain("hunter");
     }
-    assertRefused("kind: Secret\ndata:\n\tp: x\n", "indent with spaces");
+    assertRefused("kind: Secret\ndata:\n\tp: x\n", "use spaces");
   }
 
   @Test
@@ -539,7 +539,7 @@ class ImportCommandTest {
         .isZero();
     assertThat(Shell.read(file)).isEqualTo(imported(SHOP));
     assertThat(shell.run("import", "kubernetes", folder.toString(), "-o", file.toString()).err())
-        .contains("is already there");
+        .contains("already exists");
   }
 
   @Test

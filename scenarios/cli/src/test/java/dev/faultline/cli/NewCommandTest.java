@@ -82,7 +82,7 @@ class NewCommandTest {
     Answer answer = shell.run("new", "scenario", folder.resolve("mine").toString());
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err()).isEqualTo(file + " is already there; nothing was written\n");
+    assertThat(answer.err()).isEqualTo(file + " already exists; nothing was written\n");
     assertThat(Shell.read(file)).isEqualTo("precious");
     assertThat(shell.run("new", "protocol", folder.resolve("library/..").toString()).code())
         .isEqualTo(64);
@@ -169,7 +169,8 @@ class NewCommandTest {
     Answer answer = shell.run("new", "protocol", folder.resolve(name).toString());
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err()).isEqualTo("'" + name + "' is a value in YAML; choose another name\n");
+    assertThat(answer.err())
+        .isEqualTo("'" + name + "' is a reserved word in YAML; choose another name\n");
   }
 
   private static Path source(Path made) throws IOException {
@@ -183,7 +184,7 @@ class NewCommandTest {
     Answer answer = shell.run("new", "protocol", folder.resolve("raft").toString());
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err()).isEqualTo("there is a protocol 'raft' already; choose another name\n");
+    assertThat(answer.err()).isEqualTo("the protocol 'raft' already exists; choose another name\n");
     assertThat(folder.resolve("raft")).doesNotExist();
   }
 

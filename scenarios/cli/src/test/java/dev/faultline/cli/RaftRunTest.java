@@ -113,7 +113,8 @@ class RaftRunTest {
         .containsPattern("clients +3 clients did not keep up with 34/s: ");
     assertThat(run(IN_VAIN).out())
         .containsPattern("faults +1–1\\.3 s  pause n1\n")
-        .containsPattern("never acted +drop InstallSnapshot all → all: no such message was sent\n")
+        .containsPattern(
+            "never acted +drop InstallSnapshot all → all: no matching message was sent\n")
         .containsPattern("\n +crash leader: BecameLeader came once, not 7 times\n");
   }
 
@@ -135,7 +136,7 @@ class RaftRunTest {
 
     assertThat(idle).hasSize(2);
     assertThat(idle.get(0).get("fault").asString()).isEqualTo("drop InstallSnapshot all → all");
-    assertThat(idle.get(0).get("why").asString()).isEqualTo("no such message was sent");
+    assertThat(idle.get(0).get("why").asString()).isEqualTo("no matching message was sent");
     assertThat(idle.get(1).get("id").asString()).isNotEmpty();
   }
 }

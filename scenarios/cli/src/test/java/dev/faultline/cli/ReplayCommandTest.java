@@ -178,7 +178,7 @@ class ReplayCommandTest {
     Answer answer = shell.probe("replay", shell.results("sound", 1));
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err()).isEqualTo(file + " is not the text that a run wrote\n");
+    assertThat(answer.err()).isEqualTo(file + " is not ASCII text, so no run wrote it\n");
   }
 
   @Test

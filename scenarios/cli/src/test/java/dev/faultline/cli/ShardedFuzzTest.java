@@ -219,8 +219,8 @@ class ShardedFuzzTest extends Sharding {
           --shard=3                       | --shard: expected a shard such as 3/16, got '3'
           --shard=1/10001                 | --shard: expected 1 to 10000 shards, got 10001
           --shard=1/2 --stop-after=1      | --stop-after cannot be combined with --shard
-          --shard=1/2 --json              | give it to merge
-          --shard=1/2 --junit-xml=x.xml   | give it to merge
+          --shard=1/2 --json              | pass this option to merge
+          --shard=1/2 --junit-xml=x.xml   | pass this option to merge
           --shard=1/2 --strategy=coverage | its seeds depend on earlier ones
           --shard=1/2 --time=1m           | --time without --seeds cannot be combined
           """)
@@ -250,13 +250,13 @@ class ShardedFuzzTest extends Sharding {
     shard(fuzz(Behaviour.SOUND, "--seeds=5"), 2, 2);
     assertBadInput(merge(), "--seeds=5", "--seeds=4");
     run(shell.running(new Version("9.9", "fffffff")), "machines/2", command, "--shard=2/2");
-    assertBadInput(merge(), "expected a part of Faultline 9.9+abc1234, got 9.9+fffffff");
+    assertBadInput(merge(), "expected a shard result from Faultline 9.9+abc1234, got 9.9+fffffff");
     shell.scenario(Behaviour.SOUND, Fuzzing.CALM, "network: { loss: 1% }");
     shard(command, 2, 2);
-    assertBadInput(merge(), "its scenario or data files had other contents");
+    assertBadInput(merge(), "its scenario or data files had different contents");
     shell.write("classpath/extra.txt", "changes the digest");
     shard(command, 2, 2);
-    assertBadInput(merge(), "it ran other code");
+    assertBadInput(merge(), "it ran different code");
     shard(command, 3, 3);
     run(shell, "machines/2", command, "--shard=2/2");
     assertBadInput(
@@ -270,7 +270,7 @@ class ShardedFuzzTest extends Sharding {
 
     assertBadInput(shell.run("merge", path("machines"), "--out", path("out")), "--classpath");
     shell.scenario(Behaviour.SOUND, Fuzzing.CALM, "network: { loss: 1% }");
-    assertBadInput(merge(), "has other contents here");
+    assertBadInput(merge(), "has different contents here");
   }
 
   @ParameterizedTest
@@ -284,7 +284,7 @@ class ShardedFuzzTest extends Sharding {
           "first" : \\d  | "first" : 9          | its seeds are not those of shard 1/2
           "--no-canary"  | "--classpath=other"  | its command is not that of a shard
           "--no-canary"  | "--unknown"          | its command is not that of a shard
-          (?s).+         | []                   | expected a part that --shard wrote
+          (?s).+         | []                   | expected a shard result file (part.json) written by --shard
           """)
   void damagedPartsAreRefused(String regex, String replacement, String message) throws IOException {
     allShards(fuzz(Behaviour.SOUND, "--seeds=4"), 2);

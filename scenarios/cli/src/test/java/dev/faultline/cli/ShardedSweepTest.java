@@ -100,10 +100,10 @@ class ShardedSweepTest extends Sharding {
     assertBadInput(run(shell, "out", command, "--shard=1/2", "--no-files"), "--no-files cannot");
     allShards(command, 2);
 
-    assertBadInput(merge("--junit-xml", path("x.xml")), "expected the parts of fuzz");
+    assertBadInput(merge("--junit-xml", path("x.xml")), "expected the shard results of fuzz");
     assertBadInput(merge("--jobs=0"), "--jobs", "merge --help");
     shell.scenario(Behaviour.SOUND, "seed: 9");
-    assertBadInput(merge(), "has other contents here");
+    assertBadInput(merge(), "has different contents here");
     shell.scenario(Behaviour.SOUND);
     Files.delete(part(2, 2).resolveSibling("runs.journal"));
     assertBadInput(merge(), "runs.journal beside it lacks runs");

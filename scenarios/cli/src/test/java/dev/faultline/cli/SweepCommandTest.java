@@ -253,14 +253,14 @@ class SweepCommandTest {
           """
           workload.rate                            | expected PATH=a,b,c
           workload.rate=1/s,                       | expected a value
-          workload.rate=1/s,60/m                   | is there twice
-          workload.rate=1..9/s:3                   | two ends of one kind
+          workload.rate=1/s,60/m                   | is given twice
+          workload.rate=1..9/s:3                   | bounds of the same type
           workload.rate=1/s..9/s:1                 | at least 2
           workload.rate=a..b:3                     | expected a rate, duration
           workload.rate=1/s,2/s --at 3/s           | workload.rate: 1/s, 2/s
-          checks=[a,b                              | in pairs
+          checks=[a,b                              | balanced brackets
           about="a,b                               | expected a closing
-          seed=1,2                                 | --seeds says which
+          seed=1,2                                 | the seed cannot be varied
           duration=1s --vary duration=2s           | varied twice
           duration=1s --jobs 0                     | --jobs: expected
           duration=1s --seeds 0                    | at least one seed

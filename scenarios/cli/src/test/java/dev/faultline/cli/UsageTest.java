@@ -87,7 +87,8 @@ class UsageTest {
         mistake("run x --sed 3", "there is no option '--sed'; did you mean '--seed'? ('./faultl"),
         mistake("run x --zzzzzzz", "there is no option '--zzzzzzz' ('./faultline run --help' expl"),
         mistake("run", "missing required parameter: 'SCENARIO' ('./faultline run --help' explains"),
-        mistake("run x y", "'y' is one argument too many ('./faultline run --help' explains)"),
+        mistake(
+            "run x y", "'y' is an unexpected extra argument ('./faultline run --help' explains)"),
         mistake(
             "run x --seed abc",
             "invalid value for option '--seed': expected a whole number of 64 bits, got 'abc'"),

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What a library calls inside a handler is a finding that names the call, or it is harmless. */
 class EscapesTest {
   private static final String CLOCK = "reads the real clock";
-  private static final String CHANCE = "draws chance that no seed decides";
+  private static final String CHANCE = "uses unseeded randomness";
   private static final String THREAD = "starts a thread";
   private static final String SLEEP = "sleeps";
 

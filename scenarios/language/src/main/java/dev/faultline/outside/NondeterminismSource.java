@@ -7,7 +7,7 @@ enum NondeterminismSource {
       "a node's time is that of its Context, or of the clock of a Host",
       false),
   RANDOMNESS(
-      "draws chance that no seed decides",
+      "uses unseeded randomness",
       "a node's chance is that of its Context, or of the random of a Host",
       false),
   THREAD(

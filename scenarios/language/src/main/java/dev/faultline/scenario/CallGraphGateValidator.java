@@ -64,7 +64,7 @@ record CallGraphGateValidator(Scenario scenario, Optional<Orchestration> system)
       throw check.error(
           system.isEmpty()
               ? scenario.system().protocol() + " has no monitoring"
-              : "nothing can page; add system.config.monitoring, such as { slo: 99.9% }");
+              : "no alert is configured; add system.config.monitoring, such as { slo: 99.9% }");
     }
   }
 

@@ -98,7 +98,7 @@ final class FaultCodec implements Codec<Fault> {
     String start = start(keys);
     if (effect.isAimedAt(new Target.Reporter()) && !WITH_REPORTER.contains(start)) {
       throw written.error(
-          "the target reporter can be used with " + Words.either(WITH_REPORTER) + " only");
+          "the target 'reporter' can be used with " + Words.either(WITH_REPORTER) + " only");
     }
     return switch (start) {
       case "at" -> once(id, new Anchor.At(keys.require("at", time)), keys, effect);
@@ -133,7 +133,7 @@ final class FaultCodec implements Codec<Fault> {
               + " supports no traitors; its deployment does not implement ByzantineFaults");
     }
     if (effect instanceof Effect.Upgrade && !capabilities.upgrade()) {
-      throw written.error("system.upgrade does not say what servers are upgraded to");
+      throw written.error("this fault needs system.upgrade, the configuration to upgrade to");
     }
   }
 
@@ -146,7 +146,9 @@ final class FaultCodec implements Codec<Fault> {
   private static Duration single(DurationRange range) {
     if (!range.min().equals(range.max())) {
       throw new IllegalArgumentException(
-          "expected one duration, got '" + range + "'; a range goes with each, every or random");
+          "expected one duration, got '"
+              + range
+              + "'; a range is allowed only with each, every or random");
     }
     return range.min();
   }

@@ -90,7 +90,12 @@ final class FaultIds {
       if (matcher.matches() && rules.contains(matcher.group(1))) {
         String rule = matcher.group(1);
         throw idOf(list, i)
-            .error("an id such as '" + rule + ".1' belongs to what the fault '" + rule + "' does");
+            .error(
+                "an id such as '"
+                    + rule
+                    + ".1' is reserved for the occurrences of the fault '"
+                    + rule
+                    + "'");
       }
     }
   }

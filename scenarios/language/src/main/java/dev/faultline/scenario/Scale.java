@@ -46,7 +46,8 @@ public record Scale<T>(Class<T> type, ToDoubleFunction<T> sizes, DoubleFunction<
   @SuppressWarnings("unchecked") // The class of a T is a Class<T> here.
   public static <T> Scale<T> of(T value) {
     return of((Class<T>) value.getClass())
-        .orElseThrow(() -> new IllegalArgumentException("there is nothing between such values"));
+        .orElseThrow(
+            () -> new IllegalArgumentException("values of this type cannot be interpolated"));
   }
 
   public double size(T value) {

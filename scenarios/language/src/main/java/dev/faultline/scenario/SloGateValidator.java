@@ -62,7 +62,7 @@ final class SloGateValidator {
             .error(
                 "no operation of the service "
                     + service.name()
-                    + " ends in this way; expected one of "
+                    + " can have this outcome; expected one of "
                     + String.join(", ", possible));
       }
     }

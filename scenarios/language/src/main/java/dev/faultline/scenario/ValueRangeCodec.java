@@ -34,13 +34,13 @@ record ValueRangeCodec<T>(Codec<T> item, boolean numeric, OneOfCodec<Possible<T>
         "between",
         "Picks a value from the range [min, max], favouring small values.",
         Possible.Between.class::isInstance,
-        Codecs.list(item, "the least and the most")
+        Codecs.list(item, "a minimum and a maximum")
             .as(ValueRangeCodec::range, possible -> ends((Possible.Between<T>) possible)));
   }
 
   private static <T> Possible<T> range(List<T> ends) {
     if (ends.size() != 2) {
-      throw new IllegalArgumentException("expected the least and the most, got " + ends.size());
+      throw new IllegalArgumentException("expected a minimum and a maximum, got " + ends.size());
     }
     return new Possible.Between<>(ends.getFirst(), ends.getLast());
   }

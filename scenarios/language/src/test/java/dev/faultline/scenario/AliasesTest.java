@@ -74,7 +74,7 @@ class AliasesTest {
           """
           about: &a text~duration: *a              | s:3:11: duration: expected a duration
           x-a: &a { loss: much }~network: { <<: *a } | s:2:17: network.loss: expected a share
-          network: &a { links: [*a] }              | s:2:23: the alias *a stands inside its own anchor
+          network: &a { links: [*a] }              | s:2:23: the alias *a refers to its own enclosing anchor
           about: &a text~network: { <<: *a }       | s:3:16: expected a mapping to merge
           network: { "<<": { loss: 1% } }          | network.<<: unknown key
           bounds: { events: 010 }                  | got '010', which can be decimal or octal; leave out the leading zero

@@ -56,7 +56,7 @@ class AtRestTest {
                 "locks/nothing-held",
                 Verdict.UNDECIDED,
                 0,
-                Optional.of("the run has no recovery, or ended before it came to rest")));
+                Optional.of("the run has no recovery phase, or ended before quiescence")));
   }
 
   private static RunResult run(String text) {

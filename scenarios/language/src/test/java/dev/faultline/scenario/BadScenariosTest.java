@@ -120,8 +120,7 @@ class BadScenariosTest {
     assertThat(messageOf(write("copied.yaml", "system:\n  protocol:\u00A0toy\n  nodes: 5\n")))
         .startsWith("copied.yaml:3:8: not YAML: ")
         .endsWith(
-            "; line 2 has a no-break space (U+00A0) in column 12, where YAML knows the plain one"
-                + " only");
+            "; line 2 has a no-break space (U+00A0) in column 12, where YAML accepts only the ASCII character");
     assertThat(messageOf(write("typed.yaml", "system\uFF1A { protocol: toy }\n")))
         .contains("line 1 has a fullwidth colon (U+FF1A) in column 7");
   }

@@ -163,7 +163,7 @@ public class InvariantRunner implements Verdicts {
   }
 
   private Violation thrown(Invariant invariant, String subject, Throwable thrown) {
-    String what = invariant.name() + " threw " + thrown + " while judging " + subject;
+    String what = invariant.name() + " threw " + thrown + " while checking " + subject;
     return Violation.thrown(what, thrown, time, event);
   }
 
@@ -215,7 +215,7 @@ public class InvariantRunner implements Verdicts {
         try {
           state.invariant.atRest(this);
         } catch (Throwable thrown) { // whatever it is, the invariant threw it
-          add(thrown(state.invariant, "the system at rest", thrown).foundInRecovery());
+          add(thrown(state.invariant, "the quiescent state", thrown).foundInRecovery());
         }
       }
     }
@@ -309,7 +309,7 @@ public class InvariantRunner implements Verdicts {
           state.invariant.name(), Verdict.VIOLATION, evaluations, Optional.of(times));
     }
     if (state.judgesRest && !state.sawQuiescence) {
-      return undecided(state, "the run has no recovery, or ended before it came to rest");
+      return undecided(state, "the run has no recovery phase, or ended before quiescence");
     }
     PropertyStatus status =
         state.invariant instanceof SharedInvariant member ? member.status().orElse(null) : null;

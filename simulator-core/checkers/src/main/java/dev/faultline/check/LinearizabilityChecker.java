@@ -40,7 +40,7 @@ public final class LinearizabilityChecker implements HistoryChecker {
   /** Returns a copy whose search gives up after this many attempts to apply an operation. */
   public LinearizabilityChecker withMaxSteps(long steps) {
     if (steps < 1) {
-      throw new IllegalArgumentException("the limit of steps must be positive, but is " + steps);
+      throw new IllegalArgumentException("the step limit must be positive, but is " + steps);
     }
     return new LinearizabilityChecker(specification, OptionalLong.of(steps));
   }

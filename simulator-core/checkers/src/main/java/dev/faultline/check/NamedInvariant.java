@@ -64,6 +64,11 @@ public abstract class NamedInvariant implements Invariant {
     verdicts.violated(List.of(verdicts.sighting()), format, args);
   }
 
+  /** Like {@link #violated(Verdicts, String, Object...)}, for a message with a signature. */
+  protected static void violated(Verdicts verdicts, ViolationMessage message) {
+    verdicts.violated(List.of(verdicts.sighting()), message);
+  }
+
   /** Returns the current fact, preceded by an earlier one if there is any. */
   protected static List<Sighting> evidence(@Nullable Sighting earlier, Verdicts verdicts) {
     return earlier == null ? List.of(verdicts.sighting()) : List.of(earlier, verdicts.sighting());

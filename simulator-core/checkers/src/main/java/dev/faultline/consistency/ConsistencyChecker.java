@@ -51,7 +51,7 @@ public final class ConsistencyChecker implements HistoryChecker {
   /** Returns a copy whose searches give up after this many steps each. */
   public ConsistencyChecker withMaxSteps(long steps) {
     if (steps < 1) {
-      throw new IllegalArgumentException("the limit of steps must be positive, but is " + steps);
+      throw new IllegalArgumentException("the step limit must be positive, but is " + steps);
     }
     return new ConsistencyChecker(specification, OptionalLong.of(steps), deadline);
   }
@@ -62,7 +62,7 @@ public final class ConsistencyChecker implements HistoryChecker {
    */
   public ConsistencyChecker withSettleTime(Duration time) {
     if (time.isNegative()) {
-      throw new IllegalArgumentException("the time to settle must not be negative, but is " + time);
+      throw new IllegalArgumentException("the settle time must not be negative, but is " + time);
     }
     return new ConsistencyChecker(
         specification,

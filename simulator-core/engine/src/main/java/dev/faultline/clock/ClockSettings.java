@@ -26,7 +26,7 @@ public record ClockSettings(Drift drift, Duration offset) {
     }
     if (offset.isNegative()) {
       throw new IllegalArgumentException(
-          "the greatest offset must not be negative, got " + Durations.format(offset));
+          "the maximum offset must not be negative, got " + Durations.format(offset));
     }
   }
 

@@ -51,7 +51,11 @@ public final class Engine {
   /** Schedules an event with a sequence number that was reserved earlier. */
   public Event schedule(long time, long sequence, Receiver receiver) {
     if (time < now) {
-      throw new IllegalArgumentException("scheduled for " + time + ", but it is " + now);
+      throw new IllegalArgumentException(
+          "cannot schedule an event in the past: its time in ns is "
+              + time
+              + ", and the current time is "
+              + now);
     }
     Event event = queue.acquire();
     event.receiver = receiver;
@@ -127,7 +131,8 @@ public final class Engine {
   /** Moves virtual time forward without running anything, at most to the next event. */
   public void advanceTo(long time) {
     if (time < now || time > nextTime()) {
-      throw new IllegalArgumentException("cannot move from " + now + " to " + time);
+      throw new IllegalArgumentException(
+          "cannot advance virtual time (in ns) from " + now + " to " + time);
     }
     now = time;
   }

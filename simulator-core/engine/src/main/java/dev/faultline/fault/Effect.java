@@ -253,7 +253,8 @@ public sealed interface Effect {
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
-      throw new IllegalStateException("the injector carries out its turns");
+      throw new IllegalStateException(
+          "a rolling restart must be expanded by the fault injector, not applied directly");
     }
   }
 

@@ -283,8 +283,8 @@ public final class FaultInjector {
     long now = engine.now();
     long until = Math.min(end, now + durationNanos(action));
     long event = begin(EventKind.FAULT, nodes.isEmpty() ? null : nodes.get(0), effect, 0);
-    FaultScope scope =
-        new FaultScope(
+    FaultExtent extent =
+        new FaultExtent(
             FaultLabels.domains(effect, nodes, network.sites()),
             FaultNotes.connected(effect, nodes, cluster),
             FaultNotes.of(effect, nodes, cluster));
@@ -292,8 +292,8 @@ public final class FaultInjector {
         new FaultSpan(
             action.id(),
             effect.kind(),
-            FaultLabels.label(effect, nodes, network.sites()) + scope.note(),
-            Extensions.NONE.with(scope).storedIn(nodes.isEmpty() ? named(effect) : nodes),
+            FaultLabels.label(effect, nodes, network.sites()) + extent.note(),
+            Extensions.NONE.with(extent).storedIn(nodes.isEmpty() ? named(effect) : nodes),
             now,
             until,
             "",

@@ -97,7 +97,7 @@ public record FaultSpan(
 
   /** Returns the data behind the label. It follows from the label, so equality ignores it. */
   @API(status = API.Status.INTERNAL)
-  public FaultScope scope() {
-    return Extensions.in(nodes).get(FaultScope.class).orElse(FaultScope.NONE);
+  public FaultExtent extent() {
+    return Extensions.in(nodes).get(FaultExtent.class).orElse(FaultExtent.NONE);
   }
 }

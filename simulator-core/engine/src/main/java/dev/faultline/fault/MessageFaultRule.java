@@ -53,7 +53,7 @@ final class MessageFaultRule implements MessageRule, Effects.Undo {
 
   @Override
   public String skipped() {
-    return matched ? "" : "no such message was sent";
+    return matched ? "" : "no matching message was sent";
   }
 
   @Override

@@ -23,6 +23,6 @@ final class TrackedLinkFilter implements LinkFilter {
 
   /** Returns why the fault had no effect, or an empty string if it matched a message. */
   String skipped() {
-    return touched ? "" : "no message met it";
+    return touched ? "" : "it hit no message";
   }
 }

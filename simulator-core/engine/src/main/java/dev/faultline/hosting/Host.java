@@ -71,7 +71,8 @@ public final class Host<M> {
         future.whenComplete((result, thrown) -> {
           if (thrown != null) {
             context.defer(() -> {
-              throw new IllegalStateException("a future failed that has to succeed", thrown);
+              throw new IllegalStateException(
+                  "a future that must succeed completed exceptionally", thrown);
             });
           }
         });

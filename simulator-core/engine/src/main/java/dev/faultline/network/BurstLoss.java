@@ -18,7 +18,7 @@ public record BurstLoss(Duration good, Duration bad, Share loss) {
   public BurstLoss {
     if (!good.isPositive() || !bad.isPositive()) {
       throw new IllegalArgumentException(
-          "the mean lengths good and bad must be above 0, got "
+          "the mean durations of the good and bad states must be above 0, got "
               + Durations.format(good)
               + " and "
               + Durations.format(bad));

@@ -59,11 +59,11 @@ public final class Domains {
     String name = domain.name();
     Extent taken = extents.put(name, extent);
     if (taken != null) {
-      throw invalid(name, "a " + taken.word() + " has this name already");
+      throw invalid(name, "a " + taken.word() + " already has this name");
     }
     for (String part : domain.parts()) {
       if (!below.contains(part)) {
-        throw invalid(name, "the next level has no '" + part + "'");
+        throw invalid(name, "the next level of failure domains has no '" + part + "'");
       }
       claim(name, part, part);
     }

@@ -148,14 +148,14 @@ final class Incarnation<M> implements Context<M>, Prefetchable {
 
   private void requireSendable(NodeId to, M message) {
     requireAlive();
-    Objects.requireNonNull(to, "a message needs a receiver");
-    Objects.requireNonNull(message, "there is no message to send");
+    Objects.requireNonNull(to, "the receiver of a message must not be null");
+    Objects.requireNonNull(message, "the message must not be null");
   }
 
   @Override
   public Timer timer(String name, Runnable action) {
     requireAlive();
-    Objects.requireNonNull(action, "a timer needs something to do");
+    Objects.requireNonNull(action, "the action of a timer must not be null");
     NodeTimer timer = new NodeTimer(this, machine, world, name, action);
     timers.add(timer);
     return timer;
@@ -164,7 +164,7 @@ final class Incarnation<M> implements Context<M>, Prefetchable {
   @Override
   public void defer(Runnable action) {
     requireAlive();
-    Objects.requireNonNull(action, "there is nothing to defer");
+    Objects.requireNonNull(action, "the deferred action must not be null");
     if (!machine.id().equals(world.acting())) {
       Context.super.defer(action); // No handler of this node is running.
       return;
@@ -199,7 +199,7 @@ final class Incarnation<M> implements Context<M>, Prefetchable {
   public <J> Workers<J> workers(WorkerSettings settings, Jobs<J> jobs) {
     requireAlive();
     if (workers != null) {
-      throw new IllegalStateException(machine.id() + " has its workers already");
+      throw new IllegalStateException(machine.id() + " has already created its worker pool");
     }
     SimulatedWorkers<J> made =
         new SimulatedWorkers<>(
@@ -216,10 +216,10 @@ final class Incarnation<M> implements Context<M>, Prefetchable {
   /** Reports a fact on behalf of the node or one of its additional sessions. */
   void reportAs(NodeId reporter, Fact fact) {
     requireAlive();
-    Objects.requireNonNull(fact, "there is no fact to report");
+    Objects.requireNonNull(fact, "the reported fact must not be null");
     if (fact instanceof Level level) {
-      Objects.requireNonNull(level.level(), "a level without a name");
-      Objects.requireNonNull(level.comparedAs(), "a level that is compared as null");
+      Objects.requireNonNull(level.level(), "the name of a gauge must not be null");
+      Objects.requireNonNull(level.comparedAs(), "the comparison name of a gauge must not be null");
     }
     world.recorder().report(reporter, fact);
   }
@@ -268,7 +268,7 @@ final class Incarnation<M> implements Context<M>, Prefetchable {
     world.thread().require(machine.id());
     if (!machine.isAlive(this)) {
       throw new IllegalStateException(
-          "an earlier life of " + machine.id() + " acts after its crash");
+          "an earlier incarnation of " + machine.id() + " used its context after it crashed");
     }
   }
 }

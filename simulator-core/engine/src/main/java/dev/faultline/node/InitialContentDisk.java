@@ -20,7 +20,8 @@ record InitialContentDisk(Supplier<? extends Disk> disk) implements Disk {
 
   @Override
   public void sync(Runnable durable) {
-    throw new UnsupportedOperationException("formatting needs no sync: its writes are durable");
+    throw new UnsupportedOperationException(
+        "sync must not be called while a disk is formatted: those writes are already durable");
   }
 
   @Override

@@ -148,7 +148,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     world.changed(this);
     begin(EventKind.START, null, 0, START, null, cause, 0);
     try {
-      node = Objects.requireNonNull(program.apply(started), "there is no program");
+      node = Objects.requireNonNull(program.apply(started), "the node factory returned null");
       node.start();
       started.runDeferred();
     } catch (Throwable thrown) { // Anything thrown here comes from protocol code.
@@ -270,7 +270,8 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   /** Returns the upgraded program, or throws {@link IllegalArgumentException} if there is none. */
   public Function<Context<M>, ? extends Node<M>> requireUpgrade() {
     if (upgrade == null) {
-      throw new IllegalArgumentException("there is nothing that " + id + " can be upgraded to");
+      throw new IllegalArgumentException(
+          "no upgrade is configured for " + id + " (system.upgrade)");
     }
     return upgrade;
   }

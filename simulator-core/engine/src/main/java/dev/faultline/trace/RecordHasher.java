@@ -80,7 +80,7 @@ final class RecordHasher {
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {
-      throw new IllegalStateException("a record cannot be read", e);
+      throw new IllegalStateException("cannot access the components of a record", e);
     }
   }
 

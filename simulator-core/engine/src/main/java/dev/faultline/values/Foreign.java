@@ -13,7 +13,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record Foreign<T>(T object) {
   public Foreign {
-    Objects.requireNonNull(object, "there is no object");
+    Objects.requireNonNull(object, "the wrapped object must not be null");
   }
 
   @Override

@@ -324,6 +324,6 @@ public final class RecordShape {
   }
 
   private static IllegalStateException failed(Throwable cause) {
-    return new IllegalStateException("a record cannot be read", cause);
+    return new IllegalStateException("cannot access the components of a record", cause);
   }
 }

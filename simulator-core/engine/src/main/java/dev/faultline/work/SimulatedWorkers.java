@@ -61,7 +61,7 @@ public final class SimulatedWorkers<J> implements Workers<J> {
   @Override
   public void submit(J job, long timeoutNanos) {
     requireAlive.run();
-    Objects.requireNonNull(job, "there is no job to submit");
+    Objects.requireNonNull(job, "the submitted job must not be null");
     meter.arrived();
     if (busy < settings.workers() && queue.isEmpty()) {
       begin(job, 0);

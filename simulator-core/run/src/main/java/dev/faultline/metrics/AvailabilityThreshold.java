@@ -59,7 +59,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
       return ThresholdResults.undecided(
           "no operation"
               + ofKind()
-              + " was due"
+              + " was scheduled"
               + ThresholdResults.afterWarmUp(ending)
               + (of.isEmpty() && stats.counts().total() > 0
                   ? " that counts for availability"
@@ -114,8 +114,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
             == counts.of(OperationClass.SUCCEEDED) + counts.counted(OperationClass.OPEN_AT_END);
     return reading.verdict() == Verdict.VIOLATION && found.steadilySlow() && lostOnlyAtEnd
         ? reading.undecided(
-            "the others were open at the end, and no success before the first fault shows how long"
-                + " is normal; start the fault later")
+            "the others were open at the end, and there is no baseline latency, because nothing succeeded before the first fault; start the fault later")
         : reading;
   }
 

@@ -58,7 +58,7 @@ record CoordinatedOmission(Disruptions found, int loops, Span measured) {
     double brief = briefErrorNanos / loops / (double) (span.to() - span.from());
     return brief > 0 && brief + found.blocked().share(span, loops) > tolerated
         ? reading.undecided(
-            "errors and waits took a greater share of the clients' time, and " + WHY)
+            "clients spent a larger share of their time on errors and waiting, and " + WHY)
         : reading;
   }
 

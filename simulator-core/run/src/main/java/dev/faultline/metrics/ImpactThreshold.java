@@ -174,7 +174,7 @@ public sealed interface ImpactThreshold extends Validation {
         lost += impact.lost();
         if (!threshold.admits((double) (lost + more))) {
           return Optional.of(
-              "service was not back between faults, which lost "
+              "service did not recover between faults, which lost "
                   + lost
                   + " together up to "
                   + impact.inWords());

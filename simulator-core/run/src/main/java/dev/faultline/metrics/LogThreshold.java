@@ -44,7 +44,7 @@ public record LogThreshold(KafkaMetric measure, Optional<String> subject, Thresh
   Judgement judgeAs(String check, Ending ending) {
     Optional<LogAnalysis> log = ending.readings().logAnalysis(ending.end()).map(this::narrowed);
     if (log.isEmpty()) {
-      return ThresholdResults.undecided("the system is no partitioned log");
+      return ThresholdResults.undecided("the system is not a partitioned log");
     }
     Optional<LogValue> value = log.get().value(measure);
     if (value.isEmpty()) {

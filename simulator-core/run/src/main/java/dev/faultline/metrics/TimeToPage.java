@@ -43,7 +43,7 @@ public record TimeToPage(Optional<String> fault, Threshold threshold) implements
       return ThresholdResults.undecided(
           fault
               .map(id -> "the fault " + id + " had no effect")
-              .orElse("no fault caused a dip with losses"));
+              .orElse("no fault caused a drop in availability with lost requests"));
     }
     Optional<FaultPage> missed =
         pages.stream().filter(page -> page.page().isEmpty() && isOverdue(page, ending)).findFirst();

@@ -24,7 +24,8 @@ public record Windows(long length, int count) {
 
   public Windows {
     if (length < 1 || count < 0) {
-      throw new IllegalArgumentException("windows of " + length + "ns, " + count + " of them");
+      throw new IllegalArgumentException(
+          "invalid time windows: length " + length + "ns, " + count + " windows");
     }
   }
 

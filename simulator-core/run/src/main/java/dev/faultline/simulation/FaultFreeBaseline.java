@@ -77,7 +77,7 @@ final class FaultFreeBaseline {
   /** Returns an undecided verdict if the load is too high even without faults. */
   Optional<LivenessResult> undecidedByLoad(GoodputSample last) {
     if (withoutFaults(last).succeeded() == 0) {
-      return Optional.of(undecided("without faults nothing succeeds by then either"));
+      return Optional.of(undecided("no operation succeeds by then in a fault-free run either"));
     }
     return faultFree()
         .busierThan(SATURATED)
@@ -111,6 +111,6 @@ final class FaultFreeBaseline {
   }
 
   static LivenessResult undecided(String why) {
-    return new LivenessResult(Verdict.UNDECIDED, "goodput is not back, but " + why);
+    return new LivenessResult(Verdict.UNDECIDED, "goodput has not recovered, but " + why);
   }
 }

@@ -11,7 +11,7 @@ public final class LogMeters {
     return system.capability(LogMeter.Provider.class).isPresent();
   }
 
-  /** Returns a new meter; empty if the system is no partitioned log. */
+  /** Returns a new meter; empty if the system is not a partitioned log. */
   public static Optional<LogMeter> of(Deployment<?> system, long warmUpNanos, long durationNanos) {
     return system
         .capability(LogMeter.Provider.class)

@@ -114,7 +114,8 @@ final class ProbeWriteRecoveryCheck {
       Workload workload, long bound, Recovery recovery, StallObserver last) {
     List<NodeId> stalled = workload.withoutProgress();
     if (!workload.hasProgressed() && stalled.isEmpty()) {
-      return new LivenessResult(Verdict.UNDECIDED, "no client is up to show progress");
+      return new LivenessResult(
+          Verdict.UNDECIDED, "no client is running, so progress cannot be checked");
     }
     if (!stalled.isEmpty()) {
       Standstill standstill = last.standstill();

@@ -35,7 +35,7 @@ public record TraitorSupport(int tolerated, SequencedMap<String, Forgery<?>> for
   private static SequencedMap<String, Forgery<?>> checkedForgeries(ByzantineFaults<?> system) {
     SequencedMap<String, Forgery<?>> forgeries = new LinkedHashMap<>(system.forgeries());
     if (forgeries.containsKey(Lie.NOTHING) || forgeries.containsKey(Lie.ORIGINAL)) {
-      throw new IllegalArgumentException("the names nothing and original are reserved");
+      throw new IllegalArgumentException("the lie names 'nothing' and 'original' are reserved");
     }
     return forgeries;
   }

@@ -131,7 +131,8 @@ public final class SessionPool<M>
 
   @Override
   public void invoke(Object operation, Consumer<Outcome<Object>> done) {
-    throw new UnsupportedOperationException("a pool needs the timeout to reuse a session");
+    throw new UnsupportedOperationException(
+        "an operation on a session pool must be invoked with a timeout");
   }
 
   /** Starts an operation on the first idle session, so a light load uses few, warm sessions. */

@@ -230,7 +230,7 @@ public final class Workload {
         .sorted(Comparator.comparing(Service.Kind::readsOnly))
         .findFirst()
         .map(kind -> service.draw(kind.name(), key, value, "none"))
-        .orElseThrow(() -> new IllegalStateException(service.name() + " has nothing to write"));
+        .orElseThrow(() -> new IllegalStateException(service.name() + " has no write operation"));
   }
 
   /** Returns the clients that are up and whose probe has not succeeded yet. */

@@ -95,11 +95,12 @@ public record WorkloadSettings(
   private static void requireOneLoop(
       Optional<Rate> rate, Optional<Arrivals> arrivals, Optional<Distribution> think) {
     if (arrivals.isPresent() && arrivals.get().needRate() && rate.isEmpty()) {
-      throw new IllegalArgumentException("arrivals: these also need a rate, such as rate: 200/s");
+      throw new IllegalArgumentException(
+          "arrivals: this arrival pattern also needs a rate, such as rate: 200/s");
     }
     if (think.isPresent() && (rate.isPresent() || arrivals.isPresent())) {
       throw new IllegalArgumentException(
-          "think: only clients of a closed loop think; leave it out, or rate and arrivals");
+          "think: a think time applies only to a closed loop; remove it, or remove rate and arrivals");
     }
   }
 

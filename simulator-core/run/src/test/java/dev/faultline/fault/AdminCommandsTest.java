@@ -310,7 +310,7 @@ class AdminCommandsTest {
     assertThatIllegalArgumentException()
         .isThrownBy(
             () -> stage.play(new Runs().fault(fault("u", 1, new Effect.Upgrade(named("n2"))))))
-        .withMessage("there is nothing that n1 can be upgraded to");
+        .withMessage("no upgrade is configured for n1 (system.upgrade)");
   }
 
   @Test

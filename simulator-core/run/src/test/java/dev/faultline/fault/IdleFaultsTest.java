@@ -66,7 +66,7 @@ class IdleFaultsTest {
     stage.say("n1", "n2", "lost");
     assertThat(simulation.run().idleFaults())
         .containsExactly(
-            new IdleFault("idle", "drop messages n2 → n1", "no such message was sent"));
+            new IdleFault("idle", "drop messages n2 → n1", "no matching message was sent"));
     assertThat(stage.log()).isEmpty();
   }
 
@@ -86,9 +86,9 @@ class IdleFaultsTest {
     stage.say("n1", "n3", "held");
     assertThat(simulation.run().idleFaults())
         .containsExactly(
-            new IdleFault("idle cut", "partition cut n2 → n1", "no message met it"),
-            new IdleFault("idle clog", "clog n1 → n2", "no message met it"),
-            new IdleFault("idle noise", "network all → all", "no message met it"));
+            new IdleFault("idle cut", "partition cut n2 → n1", "it hit no message"),
+            new IdleFault("idle clog", "clog n1 → n2", "it hit no message"),
+            new IdleFault("idle noise", "network all → all", "it hit no message"));
   }
 
   @Test

@@ -76,7 +76,10 @@ class PagingGatesTest {
   void aFaultWithoutADipMustPageOnlyIfTheGateNamesIt() {
     run.harmlessFault("a", 10, 20);
 
-    assertJudged(timeToPage("< 30s"), Verdict.UNDECIDED, "no fault caused a dip with losses");
+    assertJudged(
+        timeToPage("< 30s"),
+        Verdict.UNDECIDED,
+        "no fault caused a drop in availability with lost requests");
     assertThat(timeToPage("a", "< 30s").verdict()).isEqualTo(Verdict.VIOLATION);
     assertJudged(timeToPage("b", "< 30s"), Verdict.UNDECIDED, "the fault b had no effect");
   }

@@ -219,7 +219,7 @@ class ThresholdsTest {
   @DisplayName("thresholds over no operation are undecided")
   void nothing() {
     Histories late = new Histories().ok(1000, 1001);
-    assertUndecided(new AvailabilityThreshold(Share.ALL), late, "no operation was due");
+    assertUndecided(new AvailabilityThreshold(Share.ALL), late, "no operation was scheduled");
     Threshold duration = Threshold.parse("< 1s");
     Histories failed = new Histories().failed(0, 1);
     assertUndecided(new LatencyThreshold(Quantile.P99, duration), failed, "no operation succeeded");

@@ -355,7 +355,7 @@ class MachineTest {
             dead::disk)) {
       assertThatIllegalStateException()
           .isThrownBy(act::run)
-          .withMessage("an earlier life of n1 acts after its crash");
+          .withMessage("an earlier incarnation of n1 used its context after it crashed");
     }
   }
 

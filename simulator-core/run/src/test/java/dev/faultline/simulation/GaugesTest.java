@@ -153,14 +153,14 @@ class GaugesTest {
   }
 
   @Test
-  @DisplayName("a level without a name is the failure of the handler that reports it")
+  @DisplayName("a gauge without a name is the failure of the handler that reports it")
   void nameless() {
     stage.opening((id, context) -> at(context, 10, new Nameless(1)));
     RunResult result = stage.play(new Runs().lasting(Duration.ofMillis(100))).run();
 
     assertThat(result.violations().getFirst().message())
         .isEqualTo(
-            "n1 threw java.lang.NullPointerException: a level without a name while handling"
+            "n1 threw java.lang.NullPointerException: the name of a gauge must not be null while handling"
                 + " report");
   }
 

@@ -160,7 +160,7 @@ class GoodputRecoveryCheckTest {
 
     assertThat(result.end()).isLessThanOrEqualTo(2 * result.duration());
     assertThat(result.checks().getFirst().why())
-        .contains("goodput is not back, but the system is overloaded without faults too");
+        .contains("goodput has not recovered, but the system is overloaded without faults too");
   }
 
   @Test

@@ -198,7 +198,7 @@ class RestTest {
             "stage/all-done",
             Verdict.UNDECIDED,
             0,
-            Optional.of("the run has no recovery, or ended before it came to rest"));
+            Optional.of("the run has no recovery phase, or ended before quiescence"));
 
     assertThat(stage.play(runs().recovering(Healing.NONE)).run().checks()).contains(undecided);
     assertThat(stage.play(runs()).finish().checks()).contains(undecided);
@@ -239,7 +239,7 @@ class RestTest {
     assertThat(violation.check()).isEqualTo("exception");
     assertThat(violation.message())
         .startsWith("stage/fragile threw java.lang.IllegalStateException")
-        .endsWith("while judging the system at rest");
+        .endsWith("while checking the quiescent state");
     assertThat(violation.needsRecovery()).isTrue();
     assertThat(asked).containsExactly("stage/all-done");
   }

@@ -115,7 +115,8 @@ class WorkersTest {
     assertThat(load.requests().lost()).isEqualTo(2);
     assertThat(load.utilisation()).isEqualTo(0.15);
     assertThat(workers.busyNanos()).isZero();
-    assertThatThrownBy(() -> earlier.submit("late", MS)).hasMessageContaining("an earlier life");
+    assertThatThrownBy(() -> earlier.submit("late", MS))
+        .hasMessageContaining("an earlier incarnation");
   }
 
   @Test

@@ -91,7 +91,7 @@ final class HostPicker implements Pick {
             + policyName
             + " picked "
             + (picked == null ? "null" : picked.id())
-            + ", which is none of the hosts that it was offered");
+            + ", which is not one of the candidate hosts");
   }
 
   @Override

@@ -36,7 +36,8 @@ final class SlotLog {
   Command chosenAt(long slot) {
     Acceptance held = at(slot);
     if (held == null) {
-      throw new IllegalStateException("slot " + slot + " is chosen and not held");
+      throw new IllegalStateException(
+          "slot " + slot + " is chosen, but its value is not in the local log");
     }
     return held.value();
   }

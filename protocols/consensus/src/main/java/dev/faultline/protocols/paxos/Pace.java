@@ -66,14 +66,14 @@ public record Pace(Duration patience, DurationRange backOff) {
       throw new IllegalArgumentException(
           "patience must be at least "
               + Durations.format(LEAST)
-              + ", so that a ballot has time to end, got "
+              + ", so that a ballot can complete, got "
               + Durations.format(patience));
     }
     if (backOff.max().minus(backOff.min()).compareTo(LEAST) < 0) {
       throw new IllegalArgumentException(
-          "backOff must be a range of at least "
+          "backOff must span at least "
               + Durations.format(LEAST)
-              + " from end to end, so that one proposer gets through while others wait, got "
+              + ", so that competing proposers do not livelock, got "
               + backOff);
     }
   }

@@ -45,7 +45,8 @@ class RaftConfigTest {
   @Test
   void namesTheRuleOfTheClockError() {
     RaftConfig config = RaftConfig.DEFAULT;
-    String rule = "clockError must be at least 0% and below 100%, or no lease would last, got ";
+    String rule =
+        "clockError must be at least 0% and below 100%, or every lease would expire at once, got ";
     refuses(() -> config.withLeases(Drift.parse("-1%")), rule + "-1%");
     refuses(() -> config.withLeases(Drift.parse("100%")), rule + "100%");
   }

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.controller.ControllerFact.Obeyed;
 import dev.faultline.protocols.controller.ControllerFact.TookControl;
 import dev.faultline.trace.Fact;
@@ -43,10 +44,12 @@ final class EpochFencingInvariant extends NamedInvariant {
         && earlier.epoch() > obeyed.epoch()) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          "%s obeyed the controller of epoch %d after that of epoch %d",
-          node,
-          obeyed.epoch(),
-          earlier.epoch());
+          ViolationMessage.withSignature(
+              "%s obeyed the controller of epoch %d after that of epoch %d",
+              "%s accepted a command of controller epoch %d after one of the newer epoch %d",
+              node,
+              obeyed.epoch(),
+              earlier.epoch()));
     }
   }
 }

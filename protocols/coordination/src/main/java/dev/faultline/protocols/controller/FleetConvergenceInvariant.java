@@ -3,6 +3,7 @@ package dev.faultline.protocols.controller;
 import dev.faultline.check.Claim;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.controller.ControllerFact.Obeyed;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryChanged;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryCreated;
@@ -76,10 +77,12 @@ final class FleetConvergenceInvariant extends TreeRule {
       if (!runs.equals(Optional.of(release))) {
         verdicts.violated(
             last == null ? List.of(desired) : inOrder(desired, last),
-            "%s runs %s at rest, and %s is wanted",
-            worker,
-            runs.orElse("nothing"),
-            release);
+            ViolationMessage.withSignature(
+                "%s runs %s at rest, and %s is wanted",
+                "%s runs %s at quiescence, but the desired version is %s",
+                worker,
+                runs.orElse("nothing"),
+                release));
         return;
       }
     }

@@ -164,7 +164,7 @@ public final class Connection implements Node<CoordinationMessage> {
         queue.remove().then().accept(response);
       }
       case Expired ended -> expired = true;
-      default -> throw new IllegalStateException("no answer to a call: " + answer);
+      default -> throw new IllegalStateException("expected the reply to a call, got: " + answer);
     }
     deliverAndContinue();
   }

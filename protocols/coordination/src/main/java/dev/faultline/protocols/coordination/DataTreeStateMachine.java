@@ -137,7 +137,9 @@ final class DataTreeStateMachine implements StateMachine<TreeCommand, TreeAnswer
         }
         case Item.Piece(SessionTable.Saved session) -> sessions.add(session);
         case Item.Piece(DataTree.Saved entry) -> restore(entry);
-        default -> throw new IllegalArgumentException("no part of a tree: " + item);
+        default ->
+            throw new IllegalArgumentException(
+                "unexpected record in a snapshot of the data tree: " + item);
       }
     }
   }

@@ -72,7 +72,7 @@ public record EnsembleConfig(
       throw new IllegalArgumentException(
           "lease must be at least two heartbeats, "
               + Durations.format(minimum)
-              + ", or sessions end between them, got "
+              + ", or sessions expire between heartbeats, got "
               + Durations.format(lease));
     }
   }
@@ -90,7 +90,7 @@ public record EnsembleConfig(
   public void checkUpgrade(EnsembleConfig upgraded) {
     if (log != upgraded.log || !lease.equals(upgraded.lease)) {
       throw new IllegalArgumentException(
-          "an upgrade must keep log and lease: clients rely on both, whichever server is the leader");
+          "an upgrade cannot change log or lease: clients rely on both, whichever server is the leader");
     }
     logSettings().checkUpgrade(upgraded.logSettings());
   }

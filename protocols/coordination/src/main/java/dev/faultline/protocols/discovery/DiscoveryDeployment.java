@@ -45,7 +45,7 @@ record DiscoveryDeployment(
             new Misfit(
                 "ttl",
                 Durations.format(config.ttl())
-                    + " is over before the registry can answer; expected more than a lookup takes, "
+                    + " expires before the registry can answer; expected more than the time of a lookup, "
                     + Durations.format(lookup)
                     + ", or 0s for no cache",
                 /* refused= */ true));

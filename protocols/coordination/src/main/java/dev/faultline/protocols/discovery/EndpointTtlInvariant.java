@@ -3,6 +3,7 @@ package dev.faultline.protocols.discovery;
 import dev.faultline.check.Claim;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryCreated;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryDeleted;
 import dev.faultline.protocols.coordination.invariants.TreeRule;
@@ -75,14 +76,20 @@ final class EndpointTtlInvariant extends TreeRule {
     Sighting now = verdicts.sighting();
     Sighting removal = lastRemovals.get(instance.name());
     if (removal == null) {
-      verdicts.violated(List.of(now), "%s served %s, which never registered", client, instance);
+      verdicts.violated(
+          List.of(now),
+          ViolationMessage.withSignature(
+              "%s served %s, which never registered",
+              "%s resolved the instance %s, which never registered", client, instance));
     } else if (begun.getOrDefault(client, now.time()) - removal.time() > ttl.toNanos()) {
       verdicts.violated(
           List.of(removal, now),
-          "%s served %s later than the time to live of %s after it left the registry",
-          client,
-          instance,
-          Durations.format(ttl));
+          ViolationMessage.withSignature(
+              "%s served %s later than the time to live of %s after it left the registry",
+              "%s resolved the instance %s more than the TTL of %s after it was deregistered",
+              client,
+              instance,
+              Durations.format(ttl)));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.exclusion;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.exclusion.ExclusionFact.ValueRead;
 import dev.faultline.protocols.exclusion.ExclusionFact.ValueStored;
 import dev.faultline.protocols.exclusion.ResourceMessage.ReadValue;
@@ -55,11 +56,13 @@ public final class MonotonicFencingTokenInvariant extends RootCauseInvariant {
     } else {
       verdicts.violated(
           List.of(before.sighting(), verdicts.sighting()),
-          "%s served token %d for %s after token %d",
-          resource,
-          token,
-          lock,
-          before.token());
+          ViolationMessage.withSignature(
+              "%s served token %d for %s after token %d",
+              "%s accepted the fencing token %d for %s after the higher token %d",
+              resource,
+              token,
+              lock,
+              before.token()));
     }
   }
 }

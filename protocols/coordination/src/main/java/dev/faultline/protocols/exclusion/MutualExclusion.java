@@ -6,6 +6,7 @@ import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Sometimes;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.exclusion.ExclusionFact.Locked;
 import dev.faultline.protocols.exclusion.ExclusionFact.ValueRead;
 import dev.faultline.protocols.exclusion.ExclusionFact.ValueStored;
@@ -78,12 +79,14 @@ public final class MutualExclusion extends NamedInvariant {
         read != null && readBy(read, stored.tenure())
             ? inOrder(read, before, verdicts.sighting())
             : List.of(before, verdicts.sighting()),
-        "%s wrote %s = %d over the %d that %s had written since it read",
-        client,
-        stored.lock(),
-        stored.value(),
-        lost.value(),
-        lost.tenure().session().client());
+        ViolationMessage.withSignature(
+            "%s wrote %s = %d over the %d that %s had written since it read",
+            "%s wrote %s = %d, overwriting the value %d that %s had written since its read (lost update)",
+            client,
+            stored.lock(),
+            stored.value(),
+            lost.value(),
+            lost.tenure().session().client()));
   }
 
   private static boolean readBy(Sighting read, Tenure tenure) {

@@ -168,8 +168,8 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
             "lease",
             work
                 + (config.beginsLongWork()
-                    ? "; " + name + " relies on holders that finish within it"
-                    : ", and fail without beginning it; raise lease, or set longWork: begin to see two holders"),
+                    ? "; " + name + " assumes that holders finish within the lease"
+                    : ", and fail without starting their work; raise lease, or set longWork: begin to see two holders"),
             /* refused= */ false));
   }
 

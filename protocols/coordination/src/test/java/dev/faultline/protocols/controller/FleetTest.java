@@ -74,7 +74,10 @@ class FleetTest {
         .findsNothing();
     new InvariantHarness(new EpochFencingInvariant())
         .sees("w1", later, earlier)
-        .finds("w1 obeyed the controller of epoch 4 after that of epoch 7", later, earlier);
+        .finds(
+            "w1 accepted a command of controller epoch 4 after one of the newer epoch 7",
+            later,
+            earlier);
   }
 
   @Test
@@ -89,7 +92,11 @@ class FleetTest {
         .get()
         .sees("w1", new Obeyed(7, "v1"))
         .atRest()
-        .finds("w1 runs v1 at rest, and v2 is wanted", wanted, new Obeyed(7, "v1"));
-    court.get().atRest().finds("w1 runs nothing at rest, and v2 is wanted", wanted);
+        .finds(
+            "w1 runs v1 at quiescence, but the desired version is v2", wanted, new Obeyed(7, "v1"));
+    court
+        .get()
+        .atRest()
+        .finds("w1 runs nothing at quiescence, but the desired version is v2", wanted);
   }
 }

@@ -27,10 +27,10 @@ class DiscoveryTest {
         .sees("n1", JOINED, LEFT)
         .sees("c1", SERVED, SERVED)
         .finds(
-            "c1 served i1 later than the time to live of 1us after it left the registry",
+            "c1 resolved the instance i1 more than the TTL of 1us after it was deregistered",
             LEFT,
             SERVED);
-    court().sees("c1", SERVED).finds("c1 served i1, which never registered", SERVED);
+    court().sees("c1", SERVED).finds("c1 resolved the instance i1, which never registered", SERVED);
   }
 
   @Test

@@ -21,6 +21,6 @@ class MonotonicFencingTokenInvariantTest {
         .sees("r1", new ValueRead("k1", OLD, 0), new ValueRead("k1", NEW, 0))
         .findsNothing()
         .sees("r1", new ValueStored("k1", OLD, 1))
-        .finds("r1 served token 4 for k1 after token 6");
+        .finds("r1 accepted the fencing token 4 for k1 after the higher token 6");
   }
 }

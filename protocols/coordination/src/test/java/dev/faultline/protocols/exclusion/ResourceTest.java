@@ -97,6 +97,10 @@ class ResourceTest {
         .findsNothing();
     new InvariantHarness(new MutualExclusion("s"))
         .sees("r1", read, between, late)
-        .finds("c1 wrote k = 1 over the 1 that c2 had written since it read", read, between, late);
+        .finds(
+            "c1 wrote k = 1, overwriting the value 1 that c2 had written since its read (lost update)",
+            read,
+            between,
+            late);
   }
 }

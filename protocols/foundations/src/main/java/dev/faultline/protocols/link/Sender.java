@@ -70,7 +70,8 @@ public final class Sender extends LinkEndpoint implements Client<LinkMessage, Se
     switch (message) {
       case LinkMessage.Ack ack -> onAck(frame);
       case LinkMessage.Reset reset -> onReset(frame.session());
-      case LinkMessage.Data data -> throw new IllegalStateException("receivers send no data");
+      case LinkMessage.Data data ->
+          throw new IllegalStateException("unexpected data frame from the receiver");
     }
     transmitNext();
   }

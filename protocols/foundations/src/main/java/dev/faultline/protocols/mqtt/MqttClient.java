@@ -92,7 +92,8 @@ abstract class MqttClient
     switch (message) {
       case Segment segment -> receiveSegment(segment);
       case Reset reset -> refused(from, reset);
-      case Connect unexpected -> throw new IllegalStateException("the broker sent " + unexpected);
+      case Connect unexpected ->
+          throw new IllegalStateException("unexpected packet from the broker: " + unexpected);
     }
   }
 
@@ -117,8 +118,10 @@ abstract class MqttClient
       case ConnAck(boolean sessionPresent) -> open(sessionPresent);
       case SubAck() -> context.report(new Subscribed());
       case PingResp() -> {}
-      case Subscribe unexpected -> throw new IllegalStateException("the broker sent " + unexpected);
-      case PingReq unexpected -> throw new IllegalStateException("the broker sent " + unexpected);
+      case Subscribe unexpected ->
+          throw new IllegalStateException("unexpected packet from the broker: " + unexpected);
+      case PingReq unexpected ->
+          throw new IllegalStateException("unexpected packet from the broker: " + unexpected);
     }
   }
 

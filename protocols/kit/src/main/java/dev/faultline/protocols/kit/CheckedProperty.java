@@ -8,6 +8,7 @@ import dev.faultline.check.SharedChecker;
 import dev.faultline.check.SharedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = API.Status.STABLE)
 public final class CheckedProperty {
-  private record Finding(List<Sighting> evidence, String message) {}
+  private record Finding(List<Sighting> evidence, ViolationMessage message) {}
 
   private final PropertyChecker checker;
   private final Invariant invariant;
@@ -130,6 +131,16 @@ public final class CheckedProperty {
    * Reports a violation whose evidence is an earlier fact and the current one, where they exist.
    */
   public void violated(@Nullable Sighting earlier, String message) {
+    violated(earlier, ViolationMessage.of("%s", message));
+  }
+
+  /** Like {@link #violated(String)}, for a message that has details or states a signature. */
+  public void violated(ViolationMessage message) {
+    violated((Sighting) null, message);
+  }
+
+  /** Like {@link #violated(ViolationMessage)}, with an earlier fact as evidence. */
+  public void violated(@Nullable Sighting earlier, ViolationMessage message) {
     violated(
         Stream.concat(Stream.ofNullable(earlier), Stream.ofNullable(checker.currentFact()))
             .distinct()
@@ -139,6 +150,11 @@ public final class CheckedProperty {
 
   /** Reports a violation with exactly this evidence, which results show oldest first. */
   public void violated(List<Sighting> evidence, String message) {
+    violated(evidence, ViolationMessage.of("%s", message));
+  }
+
+  /** Like {@link #violated(ViolationMessage)}, with exactly this evidence. */
+  public void violated(List<Sighting> evidence, ViolationMessage message) {
     if (applies && finding == null) {
       finding =
           new Finding(
@@ -179,7 +195,7 @@ public final class CheckedProperty {
     @Override
     public void report(Verdicts verdicts) {
       if (finding != null) {
-        verdicts.violated(finding.evidence(), "%s", finding.message());
+        verdicts.violated(finding.evidence(), finding.message());
       }
     }
 

@@ -30,7 +30,7 @@ public sealed interface Quorum extends Varied {
   default void requireKept(Quorum upgraded) {
     if (!equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade must keep quorum: quorums of one kind need not meet those of another");
+          "an upgrade cannot change quorum, because old and new quorums might not intersect");
     }
   }
 
@@ -69,7 +69,7 @@ public sealed interface Quorum extends Varied {
       weights = Collections.unmodifiableSortedMap(new TreeMap<>(weights));
       weights.forEach(Weighted::requireNotNegative);
       if (weights.values().stream().allMatch(weight -> weight == 0)) {
-        throw new IllegalArgumentException("weighted quorums need a weight above 0");
+        throw new IllegalArgumentException("weighted quorums need at least one weight above 0");
       }
     }
 
@@ -134,7 +134,8 @@ public sealed interface Quorum extends Varied {
     public Groups {
       groups = groups.stream().map(List::copyOf).toList();
       if (groups.isEmpty() || groups.stream().anyMatch(List::isEmpty)) {
-        throw new IllegalArgumentException("groups must list at least one group, and no empty one");
+        throw new IllegalArgumentException(
+            "groups must list at least one group, and no group may be empty");
       }
     }
 

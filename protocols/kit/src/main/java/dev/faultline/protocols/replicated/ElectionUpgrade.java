@@ -25,8 +25,7 @@ public final class ElectionUpgrade {
   private static void requireSameReads(ReadMode before, ReadMode after) {
     if (before != after) {
       throw new IllegalArgumentException(
-          "an upgrade must keep reads: a voter that does not know of the lease elects another leader"
-              + " within it, got "
+          "an upgrade cannot change reads, because a voter without leases could elect a new leader during a lease, got "
               + lowerCase(before)
               + " and "
               + lowerCase(after));
@@ -61,8 +60,7 @@ public final class ElectionUpgrade {
   private static void requireTimelyHeartbeats(ElectionSettings leader, ElectionSettings follower) {
     if (leader.heartbeat().compareTo(follower.timeout().min()) >= 0) {
       throw new IllegalArgumentException(
-          "heartbeat must be below the shortest election timeout before an upgrade and after it, or"
-              + " servers time out on a leader of the other kind, got "
+          "heartbeat must be below the shortest election timeout before and after an upgrade, or followers time out on a leader of the other version, got "
               + Durations.format(leader.heartbeat())
               + " and "
               + follower.timeout());
@@ -78,8 +76,7 @@ public final class ElectionUpgrade {
   private static void requireQuorumCheck(ElectionSettings before, ElectionSettings after) {
     if (after.preVote() && !after.checkQuorum() && !before.heedsLeader()) {
       throw new IllegalArgumentException(
-          "preVote comes with checkQuorum, or after it: servers that do not ask first raise their"
-              + " terms as ever, and a leader that they left must step down by itself"
+          "preVote can be enabled in an upgrade only if checkQuorum is on: servers without pre-vote still raise their terms, and a leader that has lost them must step down"
               + " (etcd#8501)");
     }
   }

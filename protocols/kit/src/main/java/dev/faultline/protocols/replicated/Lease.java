@@ -91,7 +91,7 @@ public final class Lease {
   public static void requireLasting(Drift clockError) {
     if (clockError.partsPerBillion() < 0 || clockError.partsPerBillion() >= BILLION) {
       throw new IllegalArgumentException(
-          "clockError must be at least 0% and below 100%, or no lease would last, got "
+          "clockError must be at least 0% and below 100%, or every lease would expire at once, got "
               + clockError);
     }
   }

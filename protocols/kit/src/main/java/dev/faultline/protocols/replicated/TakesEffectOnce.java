@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.replicated.Command.Write;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
@@ -65,12 +66,14 @@ public abstract class TakesEffectOnce implements Invariant {
     if (first != null && first.sequence() == sequence && first.place() != place) {
       verdicts.violated(
           List.of(first.sighting(), verdicts.sighting()),
-          "%s executed %s's command %d again at %d, which had taken effect at %d",
-          node,
-          session.client(),
-          sequence,
-          place,
-          first.place());
+          ViolationMessage.withSignature(
+              "%s executed %s's command %d again at %d, which had taken effect at %d",
+              "%s executed %s's command %d again at index %d, although it had taken effect at index %d",
+              node,
+              session.client(),
+              sequence,
+              place,
+              first.place()));
     }
   }
 }

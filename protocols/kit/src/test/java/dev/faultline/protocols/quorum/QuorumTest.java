@@ -102,7 +102,7 @@ class QuorumTest {
         () -> weighted(1, 1, 1).over(servers(2)), "quorum weights must be among [n1, n2], got n3");
     refused(() -> weighted(1, 1).over(servers(3)), "quorum weights must include n3");
     refused(() -> weighted(1, -1), "n2 must have a weight of at least 0, got -1");
-    refused(() -> weighted(0, 0), "weighted quorums need a weight above 0");
+    refused(() -> weighted(0, 0), "weighted quorums need at least one weight above 0");
   }
 
   @Test
@@ -118,7 +118,7 @@ class QuorumTest {
         "quorum groups must be distinct, got n2 twice");
     refused(
         () -> new Quorum.Groups(List.of(all, List.of())),
-        "groups must list at least one group, and no empty one");
+        "groups must list at least one group, and no group may be empty");
   }
 
   private static void assertFigures(QuorumSystem system, int prepare, int accept, int survives) {

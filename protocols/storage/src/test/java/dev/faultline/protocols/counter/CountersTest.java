@@ -216,13 +216,13 @@ class CountersTest {
     restingAt
         .apply(-1L)
         .finds(
-            "at rest k is -1 at n1, and what clients did makes it at least 0",
+            "at quiescence the counter k is -1 on n1, but the clients' operations imply at least 0",
             confirmed,
             new CounterIs("k", -1));
     restingAt
         .apply(3L)
         .finds(
-            "at rest k is 3 at n1, and what clients did makes it at most 2",
+            "at quiescence the counter k is 3 on n1, but the clients' operations imply at most 2",
             confirmed,
             new CounterIs("k", 3));
   }
@@ -239,6 +239,6 @@ class CountersTest {
         .sees("n1", two)
         .sees("n2", two, new CountersEmpty())
         .atRest()
-        .finds("at rest k is 2 at n1 and 0 at n2", two);
+        .finds("at quiescence the counter k is 2 on n1, but 0 on n2", two);
   }
 }

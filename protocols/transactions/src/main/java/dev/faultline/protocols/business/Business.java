@@ -61,7 +61,7 @@ public record Business(List<String> services, List<Step> steps, long opening) {
                 + step.name()
                 + "' takes "
                 + taken
-                + ", so no order could ever be done with "
+                + ", so no order can complete with a balance of "
                 + opening);
       }
     }
@@ -81,7 +81,7 @@ public record Business(List<String> services, List<Step> steps, long opening) {
   private static void requireSame(String setting, Object before, Object after) {
     if (!before.equals(after)) {
       throw new IllegalArgumentException(
-          setting + ": orders go on while servers are upgraded, so this must stay as it is");
+          setting + ": an upgrade cannot change this, because orders are in progress during it");
     }
   }
 }

@@ -22,7 +22,7 @@ public record Places(List<String> services, List<NodeId> servers) {
    */
   static void requireNames(List<String> services, String other) {
     if (services.isEmpty()) {
-      throw new IllegalArgumentException("services: expected a service at least, got none");
+      throw new IllegalArgumentException("services: expected at least one service");
     }
     for (int i = 0; i < services.size(); i++) {
       String name = services.get(i);
@@ -30,7 +30,7 @@ public record Places(List<String> services, List<NodeId> servers) {
         throw new IllegalArgumentException(
             "services["
                 + i
-                + "]: expected a word in lower case that means nothing else, got '"
+                + "]: expected a unique lower-case name that is not reserved, got '"
                 + name
                 + "'");
       }

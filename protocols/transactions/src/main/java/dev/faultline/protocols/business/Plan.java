@@ -93,7 +93,7 @@ public final class Plan {
   private void add(List<Step> all, int index, List<String> services) {
     Step step = all.get(index);
     if (byName.putIfAbsent(step.name(), step) != null) {
-      throw invalid(index, "do", "there is a step '" + step.name() + "' already");
+      throw invalid(index, "do", "the step name '" + step.name() + "' is already used");
     }
     if (!services.contains(step.at())) {
       throw new UnknownWordException(path(index) + ".at", step.at(), services);
@@ -148,7 +148,7 @@ public final class Plan {
       throw invalid(
           all.lastIndexOf(marked.get(1)),
           "pivot",
-          "'" + marked.getFirst().name() + "' is the pivot already");
+          "'" + marked.getFirst().name() + "' is already the pivot, and there can be only one");
     }
     List<Step> last = all.stream().filter(step -> after(step.name()).isEmpty()).toList();
     return marked.isEmpty() && last.size() == 1 && last.getFirst().undo().isEmpty()
@@ -158,7 +158,8 @@ public final class Plan {
 
   private void validateStep(int index, Step step) {
     if (step.sticks().isPresent() && step.undo().isEmpty()) {
-      throw invalid(index, "sticks", "nothing undoes '" + step.name() + "'; leave it out");
+      throw invalid(
+          index, "sticks", "the step '" + step.name() + "' has no compensation; remove this key");
     }
     if (step.reconcileEvery().isPresent() && step.undo().isEmpty()) {
       throw invalid(
@@ -168,7 +169,7 @@ public final class Plan {
     }
     if (isPivot(step)) {
       if (step.undo().isPresent()) {
-        throw invalid(index, "undo", "nothing undoes the pivot; leave it out");
+        throw invalid(index, "undo", "the pivot step is never compensated; remove this key");
       }
     } else if (isBehindPivot(step)) {
       requireSuccess(index, step);
@@ -182,15 +183,17 @@ public final class Plan {
       throw invalid(
           index,
           "undo",
-          "nothing is undone behind the pivot '" + pivot.orElseThrow().name() + "'; leave it out");
+          "steps after the pivot '"
+              + pivot.orElseThrow().name()
+              + "' are never compensated; remove this key");
     }
     if (step.take().isPresent() || step.refuses().isPresent()) {
       throw invalid(
           index,
           step.take().isPresent() ? "take" : "refuses",
-          "what comes behind the pivot '"
+          "steps after the pivot '"
               + pivot.orElseThrow().name()
-              + "' has to succeed; put it before the pivot");
+              + "' must not fail; move this step before the pivot");
     }
   }
 
@@ -200,7 +203,7 @@ public final class Plan {
           path(index)
               + ": '"
               + step.name()
-              + "' needs an undo, for steps after it can fail; or make it the pivot");
+              + "' needs an undo, because later steps can fail; or make it the pivot");
     }
     if (pivot.isPresent() && !after(step.name()).contains(pivot.get().name())) {
       throw invalid(
@@ -208,9 +211,9 @@ public final class Plan {
           "after",
           "'"
               + step.name()
-              + "' can fail when the pivot '"
+              + "' can fail after the pivot '"
               + pivot.get().name()
-              + "' is done; let the pivot come after it");
+              + "' has completed; order the pivot after it");
     }
   }
 

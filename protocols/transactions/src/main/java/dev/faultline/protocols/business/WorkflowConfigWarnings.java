@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class WorkflowConfigWarnings {
   private static final String SAGA = "protocol: saga or saga-by-events";
-  private static final String TAKING = "a step with take";
+  private static final String TAKING = "a step with the key take";
 
   private WorkflowConfigWarnings() {}
 
@@ -104,7 +104,7 @@ public final class WorkflowConfigWarnings {
   private static Stream<InactiveSetting> inactiveAnywhere(Business business) {
     return Stream.concat(
         InactiveSetting.unless(takes(business), TAKING, "opening"),
-        eachStep(business, "of", "take in the same step", step -> step.take().isPresent()));
+        eachStep(business, "of", "the key take in the same step", step -> step.take().isPresent()));
   }
 
   private static boolean takes(Business business) {
@@ -133,7 +133,7 @@ public final class WorkflowConfigWarnings {
         String problem =
             "most orders time out, since '"
                 + step.name()
-                + "' is given up after "
+                + "' times out after "
                 + Durations.format(limit);
         String path = "steps[" + plan.steps().indexOf(step) + "].duration";
         misfits.add(new Misfit(path, problem + "; raise " + setting, /* refused= */ false));

@@ -65,7 +65,7 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends Sh
       String first = (role.matches("[aeiou].*") ? "an " : "a ") + role;
       String got = servers.isEmpty() ? "none" : "1 server";
       throw new IllegalArgumentException(
-          protocol + " needs " + first + " and a server for the services at least, got " + got);
+          protocol + " needs " + first + " and at least one server for the services, got " + got);
     }
     return servers;
   }

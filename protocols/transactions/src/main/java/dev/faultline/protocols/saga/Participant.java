@@ -159,7 +159,7 @@ final class Participant implements Role<SagaMessage> {
       case DONE, STUCK, SETTLED -> new Done(entry.id(), entry.step());
       case REFUSED, UNDONE -> new Refused(entry.id(), entry.step());
       case LATE, DUPLICATE, RECONCILED, UNRECONCILED ->
-          throw new IllegalStateException("no order waits for " + entry);
+          throw new IllegalStateException("no order is waiting for the entry " + entry);
     };
   }
 

@@ -175,7 +175,7 @@ final class Participant implements Role<TccMessage> {
       case SETTLED -> new Confirmed(entry.id(), entry.step());
       case UNDONE -> new Cancelled(entry.id(), entry.step());
       case LATE, DUPLICATE, RECONCILED, UNRECONCILED ->
-          throw new IllegalStateException("no order waits for " + entry);
+          throw new IllegalStateException("no order is waiting for the entry " + entry);
     };
   }
 

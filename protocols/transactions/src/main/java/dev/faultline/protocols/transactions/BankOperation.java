@@ -28,7 +28,7 @@ public sealed interface BankOperation {
     public Audit {
       accounts = List.copyOf(accounts);
       if (accounts.isEmpty()) {
-        throw new IllegalArgumentException("an audit must have at least one account");
+        throw new IllegalArgumentException("an audit must name at least one account");
       }
     }
   }

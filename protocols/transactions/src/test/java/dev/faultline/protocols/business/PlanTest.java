@@ -109,7 +109,7 @@ class PlanTest {
   @DisplayName("what does not fit together is refused, with its place")
   void complaints() {
     refuses("steps: expected 1 to 100 steps, got 0");
-    refuses("steps[1].do: there is a step 'a' already", step("a"), step("a"));
+    refuses("steps[1].do: the step name 'a' is already used", step("a"), step("a"));
     refuses(
         "steps[0].at: expected shop or bank, got 'bnak'",
         Step.plain("a", Optional.empty(), "bnak"));
@@ -121,25 +121,28 @@ class PlanTest {
         step("c", "b"));
     refuses("steps[0].after: a cycle: a waits for a", step("a", "a"));
     refuses(
-        "steps[1].pivot: 'a' is the pivot already", last("a").asPivot(), last("b", "a").asPivot());
-    refuses("steps[0].undo: nothing undoes the pivot; leave it out", step("a").asPivot());
+        "steps[1].pivot: 'a' is already the pivot, and there can be only one",
+        last("a").asPivot(),
+        last("b", "a").asPivot());
     refuses(
-        "steps[0].sticks: nothing undoes 'a'; leave it out",
+        "steps[0].undo: the pivot step is never compensated; remove this key", step("a").asPivot());
+    refuses(
+        "steps[0].sticks: the step 'a' has no compensation; remove this key",
         Settings.with(last("a"), "sticks", Optional.of(Share.ALL)));
     refuses(
-        "steps[1].undo: nothing is undone behind the pivot 'a'; leave it out",
+        "steps[1].undo: steps after the pivot 'a' are never compensated; remove this key",
         last("a").asPivot(),
         step("b", "a"));
     refuses(
-        "steps[1].take: what comes behind the pivot 'a' has to succeed; put it before the pivot",
+        "steps[1].take: steps after the pivot 'a' must not fail; move this step before the pivot",
         last("a").asPivot(),
         last("b", "a").taking(ONE, Owner.ITEM));
     refuses(
-        "steps[0]: 'a' needs an undo, for steps after it can fail; or make it the pivot",
+        "steps[0]: 'a' needs an undo, because later steps can fail; or make it the pivot",
         last("a").taking(ONE, Owner.ITEM),
         step("b", "a"));
     refuses(
-        "steps[1].after: 'b' can fail when the pivot 'a' is done; let the pivot come after it",
+        "steps[1].after: 'b' can fail after the pivot 'a' has completed; order the pivot after it",
         last("a").asPivot(),
         step("b"));
   }

@@ -14,6 +14,7 @@ class WorkflowDeploymentTest {
     assertThatIllegalArgumentException()
         .isThrownBy(
             () -> new SagaProtocol().deploy(SagaConfig.DEFAULT, List.of(), Optional.empty()))
-        .withMessage("saga needs an orchestrator and a server for the services at least, got none");
+        .withMessage(
+            "saga needs an orchestrator and at least one server for the services, got none");
   }
 }

@@ -67,7 +67,7 @@ public final class JUnitXml {
       document.write(suites);
       return document.text.toString();
     } catch (XMLStreamException e) {
-      throw new IllegalStateException("a text in memory could not be written", e);
+      throw new IllegalStateException("cannot write the JUnit XML to a string", e);
     }
   }
 
@@ -171,7 +171,7 @@ public final class JUnitXml {
           if (seeds == 0) {
             line(3);
             xml.writeEmptyElement("skipped");
-            attribute("message", "never had anything to check");
+            attribute("message", "was never evaluated");
           }
         });
   }

@@ -81,7 +81,12 @@ public final class BaseScenarioFinder {
     Scenario other = profiles.putIfAbsent(flaw, profile);
     if (other != null) {
       throw new ScenarioException(
-          flaw + ": both " + other.name() + " and " + profile.name() + " say what to draw");
+          flaw
+              + ": both "
+              + other.name()
+              + " and "
+              + profile.name()
+              + " are campaign scenarios for this flaw; keep only one");
     }
   }
 }

@@ -77,7 +77,7 @@ final class CampaignRunner {
       throw new CancellationException();
     }
     if (!result.endedNormally()) {
-      throw new IllegalStateException("a campaign was cut short: " + result.end());
+      throw new IllegalStateException("a campaign ended early: " + result.end());
     }
     return result;
   }

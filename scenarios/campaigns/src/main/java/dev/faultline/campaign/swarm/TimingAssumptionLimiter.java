@@ -134,7 +134,8 @@ final class TimingAssumptionLimiter {
   /** Shortens a recurring pause to less than the tolerated one, leaving time for disk syncs. */
   private static Fault shortened(Fault fault, Duration longest) {
     if (!(fault instanceof Fault.Repeated(FaultRule rule))) {
-      throw new IllegalArgumentException("pauses are drawn as rules, got " + fault);
+      throw new IllegalArgumentException(
+          "expected generated pauses to be fault rules, got " + fault);
     }
     Duration most = longest.dividedBy(SYNCS_PER_PAUSE).multipliedBy(SYNCS_PER_PAUSE - 2);
     Duration apart = rule.schedule() instanceof Every every ? every.period().dividedBy(2) : most;

@@ -241,7 +241,7 @@ class SwarmTest {
     assertThat(
             swarm.neverDrawn(SwarmProperties.load(FIVE + "fuzz: { faults: [crash, upgrade] }\n")))
         .containsExactly(
-            "no upgrade is drawn: system.upgrade does not say what servers are upgraded to");
+            "no upgrade is drawn: this fault needs system.upgrade, the configuration to upgrade to");
   }
 
   @Test

@@ -28,17 +28,23 @@ final class PartFile {
   /** Reads a part; throws {@link ScenarioException} if it is damaged or of another version. */
   static Part read(Path file, String version) throws IOException {
     if (Files.size(file) > (long) MAX_MEBIBYTES << 20) {
-      throw new ScenarioException(file + ": expected a part of at most " + MAX_MEBIBYTES + " MiB");
+      throw new ScenarioException(
+          file + ": expected a shard result file of at most " + MAX_MEBIBYTES + " MiB");
     }
     try {
       JsonNode tree = RangeJson.MAPPER.readTree(Files.readAllBytes(file));
       JsonNode written = tree.at("/plan/version");
       if (!written.isString()) {
-        throw new ScenarioException(file + ": expected a part that --shard wrote");
+        throw new ScenarioException(
+            file + ": expected a shard result file (part.json) written by --shard");
       }
       if (!written.asString().equals(version)) {
         throw new ScenarioException(
-            file + ": expected a part of Faultline " + version + ", got " + written.asString());
+            file
+                + ": expected a shard result from Faultline "
+                + version
+                + ", got "
+                + written.asString());
       }
       return RangeJson.MAPPER.treeToValue(tree, Part.class);
     } catch (JacksonException e) {
@@ -51,6 +57,6 @@ final class PartFile {
   }
 
   static ScenarioException damaged(Path file, String reason) {
-    return new ScenarioException(file + ": the part is damaged: " + reason);
+    return new ScenarioException(file + ": the shard result file is corrupt: " + reason);
   }
 }

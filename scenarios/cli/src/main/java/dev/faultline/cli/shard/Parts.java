@@ -95,9 +95,9 @@ public record Parts(List<Parts.Stored> all) {
     } else if (first.part.shard().count() != next.part.shard().count()) {
       difference = "it is shard " + next.part.shard() + ", and that is " + first.part.shard();
     } else if (!one.code().equals(other.code())) {
-      difference = "it ran other code, in Faultline or in --classpath";
+      difference = "it ran different code, in Faultline or in --classpath";
     } else if (!one.equals(other)) {
-      difference = "its scenario or data files had other contents";
+      difference = "its scenario or data files had different contents";
     } else {
       return;
     }
@@ -140,7 +140,7 @@ public record Parts(List<Parts.Stored> all) {
     if (!plan().code().equals(digest)) {
       throw new ScenarioException(
           all.getFirst().file
-              + ": the shards ran other code; use their build of Faultline and their --classpath");
+              + ": the shards ran different code; use their build of Faultline and their --classpath");
     }
   }
 
@@ -151,7 +151,7 @@ public record Parts(List<Parts.Stored> all) {
           all.getFirst().file
               + ": a scenario or data file of `"
               + text(plan())
-              + "` has other contents here");
+              + "` has different contents here");
     }
   }
 

@@ -34,8 +34,8 @@ public final class ShardOption {
     if (text == null) {
       return Optional.empty();
     }
-    refuse("--json", "a shard has no verdict; give it to merge");
-    refuse("--junit-xml", "a shard has no verdict; give it to merge");
+    refuse("--json", "a single shard has no verdict; pass this option to merge");
+    refuse("--junit-xml", "a single shard has no verdict; pass this option to merge");
     refuse("--no-files", "a shard's only result is a file");
     refuse("--stop-after", "a shard does not know the failures of the others");
     try {

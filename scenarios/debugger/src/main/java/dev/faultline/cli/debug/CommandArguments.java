@@ -34,7 +34,7 @@ final class CommandArguments {
   /** Throws if any word is left. */
   void end() {
     if (!isEmpty()) {
-      throw new CommandException("'" + words.get(next) + "' is one word too many");
+      throw new CommandException("'" + words.get(next) + "' is an unexpected extra argument");
     }
   }
 

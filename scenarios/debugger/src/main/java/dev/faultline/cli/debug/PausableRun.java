@@ -158,7 +158,7 @@ final class PausableRun implements AutoCloseable {
   }
 
   private Simulation simulation() {
-    return Objects.requireNonNull(simulation, "the run is set up before it first pauses");
+    return Objects.requireNonNull(simulation, "the run must be set up before it first pauses");
   }
 
   private <T> T await(CompletableFuture<T> response) {

@@ -87,7 +87,7 @@ final class RunCursor implements AutoCloseable {
   /** Moves back by a number of events, at most to the beginning. */
   void back(long count) {
     if (here.events() == beginning) {
-      throw new CommandException("this is the beginning: the nodes have just started");
+      throw new CommandException("cannot go back: this is the start of the run");
     }
     long first = here.steps().getLast().events().getFirst().id();
     goTo(Math.max(beginning, Math.min(here.events() - count, first - 1)));

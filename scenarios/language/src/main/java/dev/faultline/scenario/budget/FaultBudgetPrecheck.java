@@ -104,7 +104,7 @@ public final class FaultBudgetPrecheck {
     if (!budget.diskDamage()) {
       first(Effect.CorruptDisk.class::isInstance)
           .ifPresent(
-              window -> warn("damage what disks hold" + at(window) + " does not tolerate that"));
+              window -> warn("corrupt data on disks" + at(window) + " does not tolerate that"));
     } else {
       for (BudgetScope scope : BudgetScope.of(budgets, servers, spares)) {
         first(effect -> !scope.budget().diskDamage() && scope.mayCorrupt(effect))
@@ -125,7 +125,7 @@ public final class FaultBudgetPrecheck {
     }
     first(effect ->
             effect instanceof Effect.ClockDrift changed && !budget.clocks().allows(changed.drift()))
-        .ifPresent(window -> warn("change the speed of clocks" + at(window) + relies(most)));
+        .ifPresent(window -> warn("change the rate of clocks" + at(window) + relies(most)));
   }
 
   private String relies(Drift most) {

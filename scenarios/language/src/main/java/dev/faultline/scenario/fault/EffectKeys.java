@@ -39,7 +39,8 @@ final class EffectKeys {
       @About("The extra time added to each handler.") Duration by) {
     Slow {
       if (factor == 1 && by.isZero()) {
-        throw new IllegalArgumentException("expected a factor above 1x or a time by, got neither");
+        throw new IllegalArgumentException(
+            "expected the key factor (above 1x) or the key by (an added delay), got neither");
       }
     }
 
@@ -71,7 +72,7 @@ final class EffectKeys {
         case CorruptDisk(Target target, Share share) ->
             new Disk(
                 target, Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(share));
-        default -> throw new IllegalArgumentException("no disk fault: " + effect);
+        default -> throw new IllegalArgumentException("expected a disk fault, got " + effect);
       };
     }
 
@@ -101,7 +102,7 @@ final class EffectKeys {
             new Clock(target, Optional.of(drift), Optional.empty());
         case ClockJump(Target target, Duration by) ->
             new Clock(target, Optional.empty(), Optional.of(by));
-        default -> throw new IllegalArgumentException("no clock fault: " + effect);
+        default -> throw new IllegalArgumentException("expected a clock fault, got " + effect);
       };
     }
 

@@ -34,7 +34,7 @@ record UpgradeDescriptor() implements FaultDescriptor<Upgrade> {
 
   @Override
   public String whyNever(String protocol) {
-    return "system.upgrade does not say what servers are upgraded to";
+    return "this fault needs system.upgrade, the configuration to upgrade to";
   }
 
   @Override

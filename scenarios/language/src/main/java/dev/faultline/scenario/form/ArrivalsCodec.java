@@ -92,7 +92,7 @@ record ArrivalsCodec(Path folder, Codec<Arrivals> variants) implements Codec<Arr
 
     @Override
     public Tree write(Arrivals value) {
-      throw new IllegalStateException("times are written as a list");
+      throw new IllegalStateException("arrival times must be written as a list");
     }
 
     @Override

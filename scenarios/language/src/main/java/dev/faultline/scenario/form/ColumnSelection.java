@@ -70,7 +70,7 @@ record ColumnSelection(
       throw new IllegalArgumentException(
           "expected one column, or a heading with "
               + kind.examples()
-              + " in it; put column beside file, with "
+              + " in it; set column next to file, with "
               + columns.all());
     }
     return candidates;

@@ -34,7 +34,7 @@ public record EnumCodec<T>(SequencedMap<String, T> words) implements Codec<T> {
           ? spelled.value()
           : constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     } catch (NoSuchFieldException impossible) {
-      throw new IllegalStateException("an enum constant is a field", impossible);
+      throw new IllegalStateException("cannot find the field of an enum constant", impossible);
     }
   }
 

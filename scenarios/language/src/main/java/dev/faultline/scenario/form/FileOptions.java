@@ -84,7 +84,7 @@ record FileOptions(Path folder, Value value) {
     try {
       Path path = folder.resolve(name);
       if (!Files.isRegularFile(path)) {
-        throw file().error("there is no file '" + name + "' beside the scenario");
+        throw file().error("there is no file '" + name + "' relative to the scenario file");
       }
       if (Files.size(path) > (long) mebibytes << 20) {
         throw file().error("'" + name + "' is larger than " + mebibytes + " MiB");

@@ -93,7 +93,7 @@ public final class OneOfCodec<T> implements Codec<T> {
         return Tree.entry(alternative.key(), alternative.codec().write(value));
       }
     }
-    throw new IllegalStateException("no form for " + value);
+    throw new IllegalStateException("no codec can write the value " + value);
   }
 
   @Override

@@ -36,7 +36,7 @@ final class PropertiesFile {
     try {
       Path path = folder.resolve(name);
       if (!Files.isRegularFile(path)) {
-        throw file.error("there is no file '" + name + "' beside the scenario");
+        throw file.error("there is no file '" + name + "' relative to the scenario file");
       }
       if (Files.size(path) > MAX_BYTES) {
         throw file.error("'" + name + "' is larger than 1 MiB");

@@ -13,7 +13,7 @@ record ServerGroupCodec(Roster roster) implements Codec<String> {
   public String what() {
     String names = Words.either(known());
     return roster.groups().isEmpty()
-        ? (names.isEmpty() ? "no group" : names) + ", for the system has no groups of servers"
+        ? (names.isEmpty() ? "no group" : names) + ", because the system has no groups of servers"
         : names;
   }
 

@@ -133,7 +133,7 @@ final class TimeColumnReader {
     }
     aggregates.requireOneRequest(row.cells());
     if (count == MAX_TIMES) {
-      throw new IllegalArgumentException("expected at most a million times, got more");
+      throw new IllegalArgumentException("expected at most one million values, got more");
     }
     String cell = selection.cell(row);
     long time = cells.nanos(cell);
@@ -201,7 +201,7 @@ final class TimeColumnReader {
               + " is read, not "
               + Words.either(
                   selection.alternatives().stream().map(selection.columns()::name).toList())
-              + "; to choose, put column beside file");
+              + "; to choose, set column next to file");
     }
     if (options.unit().isPresent() && !cells.hadPlainNumbers()) {
       warnings.add("unit has no effect, because the column has no plain numbers");

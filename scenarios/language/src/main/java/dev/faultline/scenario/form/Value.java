@@ -134,7 +134,7 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
     if (scalar.kind() != Kind.TEXT) {
       String taken = scalar.kind() == Kind.NUMBER ? "a number" : "a truth value";
       return wanted.contains(Kind.TEXT)
-          ? ", which YAML takes for " + taken + "; put it in quotes"
+          ? ", which YAML parses as " + taken + "; put it in quotes"
           : "";
     }
     if (wanted.contains(Kind.NUMBER) && NUMBER.matcher(scalar.text()).matches()) {

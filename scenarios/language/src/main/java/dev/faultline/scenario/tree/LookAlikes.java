@@ -28,7 +28,7 @@ public final class LookAlikes {
         if (isLookAlike(written.charAt(i))) {
           return String.format(
               Locale.ROOT,
-              "; line %d has a %s (U+%04X) in column %d, where YAML knows the plain one only",
+              "; line %d has a %s (U+%04X) in column %d, where YAML accepts only the ASCII character",
               line,
               Character.getName(written.charAt(i)).toLowerCase(Locale.ROOT),
               (int) written.charAt(i),

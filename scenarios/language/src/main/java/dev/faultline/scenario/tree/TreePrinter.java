@@ -65,7 +65,7 @@ public final class TreePrinter {
     switch (value) {
       case Mapping mapping -> mapping.entries().forEach(entry -> entry(entry, indent + 2));
       case Sequence sequence -> sequence.items().forEach(item -> item(item, indent + 2));
-      case Scalar scalar -> throw new AssertionError("a scalar stands on its line");
+      case Scalar scalar -> throw new AssertionError("a scalar cannot be printed as a block");
     }
   }
 

@@ -266,7 +266,7 @@ public final class TreeReader {
     return new InputException(
         place,
         problem.startsWith("Expected a property name")
-            ? "expected a word as key, got a list, a mapping or an alias"
+            ? "expected a scalar key, got a list, a mapping or an alias"
             : "not YAML: " + problem);
   }
 
@@ -274,10 +274,10 @@ public final class TreeReader {
   private static String problem(MarkedYamlEngineException marked) {
     String problem = marked.getProblem();
     if (problem.startsWith("found character '\\t(TAB)'")) {
-      return "a tab begins nothing; indent with spaces";
+      return "tabs are not allowed for indentation; use spaces";
     }
     if (problem.matches("expected <block end>, but found '<block \\w+ start>'")) {
-      return "indented like no line above it";
+      return "the indentation matches no enclosing block";
     }
     return problem + context(marked);
   }

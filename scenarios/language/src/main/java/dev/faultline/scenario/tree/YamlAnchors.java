@@ -35,7 +35,7 @@ final class YamlAnchors {
    */
   Tree expand(String name, Place place, int levels) {
     if (unfinished.contains(name)) {
-      throw new InputException(place, "the alias *" + name + " stands inside its own anchor");
+      throw new InputException(place, "the alias *" + name + " refers to its own enclosing anchor");
     }
     Tree value = defined.get(name);
     if (value == null) {

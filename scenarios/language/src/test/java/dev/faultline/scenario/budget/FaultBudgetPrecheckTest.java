@@ -357,9 +357,9 @@ class FaultBudgetPrecheckTest {
             warnings(
                 new FaultBudget(2, 0, new ClockAssumption.Rates(Drift.parse("200ppm")), false)))
         .containsExactly(
-            "the faults can change the speed of clocks at 3 s; raft relies on a drift of at most"
+            "the faults can change the rate of clocks at 3 s; raft relies on a drift of at most"
                 + " 200ppm",
-            "the faults can damage what disks hold at 4 s; raft does not tolerate that");
+            "the faults can corrupt data on disks at 4 s; raft does not tolerate that");
   }
 
   @Test

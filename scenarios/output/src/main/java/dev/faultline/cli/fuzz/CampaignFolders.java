@@ -33,7 +33,7 @@ public final class CampaignFolders implements AutoCloseable {
   public CampaignFolder of(String scenario) {
     CampaignFolder folder = folders.get(scenario);
     if (folder == null) {
-      throw new IllegalArgumentException("no folder was taken for " + scenario);
+      throw new IllegalArgumentException("no output folder was reserved for " + scenario);
     }
     return folder;
   }

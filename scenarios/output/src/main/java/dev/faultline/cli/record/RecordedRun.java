@@ -35,7 +35,7 @@ public final class RecordedRun {
     try {
       return Files.readAllLines(file, StandardCharsets.US_ASCII);
     } catch (CharacterCodingException e) {
-      throw new IOException(file + " is not the text that a run wrote", e);
+      throw new IOException(file + " is not ASCII text, so no run wrote it", e);
     }
   }
 

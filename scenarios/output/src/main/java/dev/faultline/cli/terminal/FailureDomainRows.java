@@ -21,7 +21,7 @@ final class FailureDomainRows {
   static List<String> of(CompletedRun run) {
     Set<String> domains =
         run.result().faults().stream()
-            .flatMap(fault -> fault.scope().domains().stream())
+            .flatMap(fault -> fault.extent().domains().stream())
             .collect(Collectors.toSet());
     List<Placement.Site> named =
         sites(run.scenario()).stream().filter(site -> domains.contains(site.name())).toList();

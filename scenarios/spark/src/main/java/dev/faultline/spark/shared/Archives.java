@@ -35,7 +35,11 @@ public final class Archives {
         if (entry.getName().startsWith(prefix) && !entry.isDirectory()) {
           Path target = root.resolve(entry.getName().substring(prefix.length())).normalize();
           if (!target.startsWith(root)) {
-            throw new IOException(file + ": the entry " + entry.getName() + " leaves its folder");
+            throw new IOException(
+                file
+                    + ": the entry "
+                    + entry.getName()
+                    + " would be extracted outside the target folder");
           }
           Files.createDirectories(target.getParent());
           try (InputStream bytes = zip.getInputStream(entry)) {

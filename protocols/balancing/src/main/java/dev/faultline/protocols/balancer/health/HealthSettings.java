@@ -41,11 +41,11 @@ public record HealthSettings(
     }
     if (drain.isPresent() && check.isEmpty()) {
       throw new IllegalArgumentException(
-          "drain: balancers learn of it by their probes; expected check beside it");
+          "drain: balancers detect draining through health checks, so check must be set too");
     }
     if (slowStart.isPresent() && check.isEmpty() && outliers.isEmpty() && passive.isEmpty()) {
       throw new IllegalArgumentException(
-          "slowStart: nothing detects that a server has recovered; expected check, outliers or passive beside it");
+          "slowStart: nothing detects that a server has recovered; check, outliers or passive must be set too");
     }
   }
 

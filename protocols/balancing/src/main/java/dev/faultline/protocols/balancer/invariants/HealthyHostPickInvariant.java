@@ -3,6 +3,7 @@ package dev.faultline.protocols.balancer.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.balancer.health.HealthFact.Panic;
 import dev.faultline.protocols.balancer.health.HealthFact.PickedWhileOut;
 import dev.faultline.protocols.balancer.health.HealthFact.Watching;
@@ -54,9 +55,11 @@ final class HealthyHostPickInvariant extends NamedInvariant {
     } else if (fact instanceof PickedWhileOut(NodeId host, int level) && !levels.get(level)) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s picked %s, which is out, and is not in panic",
-          node,
-          host);
+          ViolationMessage.withSignature(
+              "%s picked %s, which is out, and is not in panic",
+              "%s picked the unhealthy or ejected host %s, although it is not in panic mode",
+              node,
+              host));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.balancer.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.balancer.BalancerFact.CountedRequests;
 import dev.faultline.protocols.balancer.BalancerFact.Executed;
 import dev.faultline.trace.Fact;
@@ -55,7 +56,10 @@ final class RequestConservationInvariant extends NamedInvariant {
   private static void checkSum(CountedRequests counted, NodeId node, Verdicts verdicts) {
     if (counted.sent() != counted.succeeded() + counted.failed() + counted.inFlight()) {
       verdicts.violated(
-          List.of(verdicts.sighting()), "%s %s, which does not add up", node, counted.inWords());
+          List.of(verdicts.sighting()),
+          ViolationMessage.withSignature(
+              "%s %s, which does not add up",
+              "%s %s; these request counts are inconsistent", node, counted.inWords()));
     }
   }
 

@@ -128,7 +128,7 @@ public final class BalancerProtocol extends DeclaredProtocol<BalancerConfig>
       throw new IllegalArgumentException(
           "reportPeriod is 0s, so no server reports, but "
               + policy.word()
-              + " goes by reports; expected a period such as 1s");
+              + " needs load reports; expected a period such as 1s");
     }
     return policy;
   }

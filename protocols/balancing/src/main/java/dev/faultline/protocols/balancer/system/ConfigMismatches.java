@@ -181,7 +181,7 @@ record ConfigMismatches(Route route, RunSettings run) {
         .map(any ->
             warning(
                 callers + ".hedging",
-                "cannot shorten long work, because workload.work is drawn once for all attempts of a request; put the part that varies between attempts into attemptWork"));
+                "cannot reduce tail latency, because workload.work is sampled once for all attempts of a request; put the part that varies between attempts into attemptWork"));
   }
 
   private static boolean varies(Distribution work) {

@@ -33,7 +33,7 @@ public final class PolicyRegistry {
           called + "; expected up to 63 lower-case letters, digits and hyphens, a letter first");
     }
     if (byName.putIfAbsent(word, () -> policy) != null) {
-      throw new IllegalArgumentException(called + ", as another is already");
+      throw new IllegalArgumentException(called + ", but that name is already taken");
     }
   }
 

@@ -88,7 +88,7 @@ final class UnusedHealthSettingsFinder {
   private Stream<InactiveSetting> checkLevels() {
     long levels = distinct(route.hosts(), server -> routing.priorities().getOrDefault(server, 0));
     return Stream.of(
-            unless(levels > 1, "servers of two levels", "routing.priorities"),
+            unless(levels > 1, "servers of two priority levels", "routing.priorities"),
             unless(
                 health.detectsFailures(),
                 "health.check, health.outliers or health.passive",

@@ -41,6 +41,7 @@ class HealthInvariantsTest {
     court.findsNothing();
     court
         .sees("b1", new Panic(0, false), new Panic(1, true), picked)
-        .finds("b1 picked s1, which is out, and is not in panic", picked);
+        .finds(
+            "b1 picked the unhealthy or ejected host s1, although it is not in panic mode", picked);
   }
 }

@@ -221,7 +221,7 @@ class HealthStoriesTest {
         "health.check.timeout=0s | would eject every server",
         "health.check={ timeout: 2s, fixedRate: true } | at most the interval of 1s",
         "health.outliers.maxEjectionTime=1s | at least the baseEjectionTime of 4s",
-        "health.drain={} | expected check beside it",
+        "health.drain={} | so check must be set too",
         "routing.priorities.b1=1 | expected a server",
         "probeErrors.b1=1% | expected a server",
         "balancers.retries.maxConcurrent=0 | at least 1",

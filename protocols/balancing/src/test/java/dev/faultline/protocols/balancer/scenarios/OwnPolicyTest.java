@@ -95,7 +95,7 @@ public class OwnPolicyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Namesake, as another is already", "Missing, not found"})
+  @CsvSource({"Namesake, but that name is already taken", "Missing, not found"})
   void oneThatCannotBeUsedIsRefused(String provider, String why) {
     assertThatThrownBy(() -> runWith(provider))
         .isInstanceOf(ScenarioException.class)

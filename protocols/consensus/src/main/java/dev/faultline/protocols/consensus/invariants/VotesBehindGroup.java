@@ -2,6 +2,7 @@ package dev.faultline.protocols.consensus.invariants;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.ConsensusFact.GroupAccepted;
 import dev.faultline.protocols.consensus.ConsensusFact.GroupPromised;
 import dev.faultline.protocols.consensus.Group;
@@ -85,10 +86,12 @@ public final class VotesBehindGroup extends ConsensusInvariant {
     if (!quorums.isQuorum(phase, quorums.members().bits(backers))) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s spoke for group %d with the votes of %s alone",
-          leader,
-          number,
-          backers);
+          ViolationMessage.withSignature(
+              "%s spoke for group %d with the votes of %s alone",
+              "%s answered for group %d without a quorum of it, with votes only from %s",
+              leader,
+              number,
+              backers));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Accepted;
@@ -56,10 +57,12 @@ public final class AcceptedIsKept extends ConsensusInvariant.RootCause {
     if (before != null && slot(before) > recovered.lastSlot()) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          "%s had accepted a value for slot %d and came back with slots up to %d",
-          acceptor,
-          slot(before),
-          recovered.lastSlot());
+          ViolationMessage.withSignature(
+              "%s had accepted a value for slot %d and came back with slots up to %d",
+              "%s had accepted a value for slot %d, but recovered only the slots up to %d after a restart",
+              acceptor,
+              slot(before),
+              recovered.lastSlot()));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Chosen;
@@ -47,10 +48,9 @@ public final class Agreement extends ConsensusInvariant {
     } else if (!before.value().equals(value)) {
       verdicts.violated(
           List.of(before.seen(), verdicts.sighting()),
-          "%s and %s know different values as chosen in slot %d",
-          before.seen().node(),
-          node,
-          slot);
+          ViolationMessage.withSignature(
+              "%s and %s know different values as chosen in slot %d",
+              "%s and %s learned different values for slot %d", before.seen().node(), node, slot));
     }
   }
 }

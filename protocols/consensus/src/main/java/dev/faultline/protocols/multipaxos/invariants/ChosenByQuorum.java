@@ -1,6 +1,7 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.Configurations;
@@ -66,11 +67,13 @@ public final class ChosenByQuorum extends ConsensusInvariant {
     if (!tally.isQuorum()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s takes slot %d for chosen under ballot %s, which only %s accepted",
-          node,
-          chosen.slot(),
-          chosen.ballot(),
-          members);
+          ViolationMessage.withSignature(
+              "%s takes slot %d for chosen under ballot %s, which only %s accepted",
+              "%s considers slot %d chosen in ballot %s, although only %s accepted it",
+              node,
+              chosen.slot(),
+              chosen.ballot(),
+              members));
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Executed;
@@ -52,10 +53,12 @@ public final class DecidersAreKnown extends ConsensusInvariant.RootCause {
     if (proposed.slot() > known + window) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s proposed for slot %d, and knows who decides up to slot %d",
-          node,
-          proposed.slot(),
-          known + window);
+          ViolationMessage.withSignature(
+              "%s proposed for slot %d, and knows who decides up to slot %d",
+              "%s proposed for slot %d, although it knows the membership only up to slot %d",
+              node,
+              proposed.slot(),
+              known + window));
     }
   }
 }

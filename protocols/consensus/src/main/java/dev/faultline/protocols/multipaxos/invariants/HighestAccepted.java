@@ -1,6 +1,7 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.Configurations;
@@ -96,10 +97,12 @@ public final class HighestAccepted extends ConsensusInvariant.RootCause {
     } else if (!isQuorum(compatibleAcceptors(proposed, slot, acceptors), electorate)) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s proposed for slot %d under ballot %s, not what is highest of what a quorum accepted",
-          node,
-          proposed.slot(),
-          proposed.ballot());
+          ViolationMessage.withSignature(
+              "%s proposed for slot %d under ballot %s, not what is highest of what a quorum accepted",
+              "%s proposed a value for slot %d in ballot %s that is not the highest-ballot value accepted in its quorum",
+              node,
+              proposed.slot(),
+              proposed.ballot()));
     }
   }
 

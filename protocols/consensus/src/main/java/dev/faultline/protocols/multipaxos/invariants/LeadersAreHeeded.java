@@ -1,6 +1,7 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosConduct.HeededRival;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameLeader;
@@ -29,10 +30,12 @@ public final class LeadersAreHeeded extends ConsensusInvariant.RootCause {
     if (fact instanceof HeededRival rival) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s helps %s to replace the leader with ballot %s, which it hears",
-          node,
-          rival.candidate(),
-          rival.ballot());
+          ViolationMessage.withSignature(
+              "%s helps %s to replace the leader with ballot %s, which it hears",
+              "%s supports the candidate %s, although it still hears from the leader of ballot %s",
+              node,
+              rival.candidate(),
+              rival.ballot()));
     }
   }
 }

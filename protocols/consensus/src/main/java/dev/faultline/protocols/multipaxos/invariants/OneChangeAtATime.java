@@ -2,6 +2,7 @@ package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
@@ -71,10 +72,12 @@ public final class OneChangeAtATime extends ConsensusInvariant.RootCause {
     if (before != null && slot < slot(before) + window) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          "%s changes the members in slot %d, before those of slot %d govern",
-          node,
-          slot,
-          slot(before));
+          ViolationMessage.withSignature(
+              "%s changes the members in slot %d, before those of slot %d govern",
+              "%s changes the membership in slot %d, before the change in slot %d has taken effect",
+              node,
+              slot,
+              slot(before)));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
@@ -69,10 +70,9 @@ public final class QuorumsIntersect extends ConsensusInvariant {
     if (disjoint != null) {
       verdicts.violated(
           List.of(disjoint, now),
-          "%s and %s went by quorums for slot %d that have no member in common",
-          disjoint.node(),
-          now.node(),
-          slot);
+          ViolationMessage.withSignature(
+              "%s and %s went by quorums for slot %d that have no member in common",
+              "%s and %s used disjoint quorums for slot %d", disjoint.node(), now.node(), slot));
     }
   }
 }

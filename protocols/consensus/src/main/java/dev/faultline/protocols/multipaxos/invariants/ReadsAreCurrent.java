@@ -2,6 +2,7 @@ package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.consensus.common.CurrentReads;
 import dev.faultline.protocols.multipaxos.Ballot;
@@ -113,11 +114,13 @@ public final class ReadsAreCurrent extends ConsensusInvariant.RootCause {
     if (last != null && reads.ballot().equals(newest) && slot(last) > reads.executed()) {
       verdicts.violated(
           List.of(last, verdicts.sighting()),
-          "%s, leader with ballot %s, answers reads as of slot %d, and slot %d was acknowledged",
-          node,
-          reads.ballot(),
-          reads.executed(),
-          slot(last));
+          ViolationMessage.withSignature(
+              "%s, leader with ballot %s, answers reads as of slot %d, and slot %d was acknowledged",
+              "%s, leader with ballot %s, answers reads as of slot %d, although slot %d was already acknowledged",
+              node,
+              reads.ballot(),
+              reads.executed(),
+              slot(last)));
     } else if (reads.alone() && !isQuorumAlone(node, reads.executed() + 1)) {
       reportViolation(reads.ballot(), node, "and nobody confirmed that it still leads", verdicts);
     }

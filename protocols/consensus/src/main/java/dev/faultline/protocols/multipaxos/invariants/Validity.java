@@ -1,6 +1,7 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Accepted;
@@ -39,10 +40,12 @@ public final class Validity extends ConsensusInvariant {
     if (!proposals.contains(new Proposed(accepted.slot(), accepted.ballot(), accepted.value()))) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s accepted for slot %d under ballot %s what nobody proposed",
-          node,
-          accepted.slot(),
-          accepted.ballot());
+          ViolationMessage.withSignature(
+              "%s accepted for slot %d under ballot %s what nobody proposed",
+              "%s accepted a value for slot %d in ballot %s that was never proposed",
+              node,
+              accepted.slot(),
+              accepted.ballot()));
     }
   }
 }

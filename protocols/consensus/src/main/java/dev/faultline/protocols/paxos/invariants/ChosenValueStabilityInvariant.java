@@ -2,6 +2,7 @@ package dev.faultline.protocols.paxos.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.PaxosFact;
@@ -77,10 +78,12 @@ final class ChosenValueStabilityInvariant extends ConsensusInvariant {
         && !other.value().equals(chosen.proposal().value())) {
       verdicts.violated(
           evidence,
-          "%s = %s was chosen, and yet %s was issued",
-          issued.key(),
-          chosen.proposal(),
-          other);
+          ViolationMessage.withSignature(
+              "%s = %s was chosen, and yet %s was issued",
+              "%s = %s was chosen, but %s was proposed in a later ballot",
+              issued.key(),
+              chosen.proposal(),
+              other));
     }
   }
 }

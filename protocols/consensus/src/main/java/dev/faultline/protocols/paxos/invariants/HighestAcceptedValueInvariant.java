@@ -1,6 +1,7 @@
 package dev.faultline.protocols.paxos.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.PaxosFact;
@@ -64,10 +65,12 @@ final class HighestAcceptedValueInvariant extends ConsensusInvariant.RootCause {
     if (!isQuorumOfNone(promises) && !isHighestOfQuorum(proposal.value(), promises)) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s issued %s = %s, which is not the highest that a quorum told of",
-          node,
-          issued.key(),
-          proposal);
+          ViolationMessage.withSignature(
+              "%s issued %s = %s, which is not the highest that a quorum told of",
+              "%s proposed %s = %s, which is not the highest-ballot value in the promises of its quorum",
+              node,
+              issued.key(),
+              proposal));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.faultline.protocols.paxos.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.PaxosFact;
@@ -69,10 +70,9 @@ final class MonotonicPromiseInvariant extends ConsensusInvariant {
         && ballot.compareTo(history.answered) < 0) {
       verdicts.violated(
           List.of(history.answeredSeen, verdicts.sighting()),
-          "%s answered ballot %s after ballot %s",
-          node,
-          ballot,
-          history.answered);
+          ViolationMessage.withSignature(
+              "%s answered ballot %s after ballot %s",
+              "%s answered ballot %s after the higher ballot %s", node, ballot, history.answered));
     }
     history.answered = ballot;
     history.answeredSeen = verdicts.sighting();
@@ -92,10 +92,12 @@ final class MonotonicPromiseInvariant extends ConsensusInvariant {
     if (!told) {
       verdicts.violated(
           List.of(history.acceptedSeen, verdicts.sighting()),
-          "%s promised ballot %s and did not tell that it had accepted %s",
-          node,
-          promised.ballot(),
-          history.accepted);
+          ViolationMessage.withSignature(
+              "%s promised ballot %s and did not tell that it had accepted %s",
+              "%s promised ballot %s without reporting that it had accepted %s",
+              node,
+              promised.ballot(),
+              history.accepted));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.paxos.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.PaxosFact;
@@ -63,10 +64,9 @@ final class QuorumIntersectionInvariant extends ConsensusInvariant {
     if (disjoint != null) {
       verdicts.violated(
           List.of(disjoint, now),
-          "%s and %s went by quorums for %s that have no acceptor in common",
-          disjoint.node(),
-          node,
-          vote.key());
+          ViolationMessage.withSignature(
+              "%s and %s went by quorums for %s that have no acceptor in common",
+              "%s and %s used disjoint quorums for %s", disjoint.node(), node, vote.key()));
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.paxos.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.PaxosFact;
 import dev.faultline.protocols.paxos.PaxosFact.Issued;
@@ -39,10 +40,9 @@ final class ValidityInvariant extends ConsensusInvariant {
     if (!proposed.contains(new Proposed(key, value))) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s took %s for %s, which nobody had proposed",
-          node,
-          value,
-          key);
+          ViolationMessage.withSignature(
+              "%s took %s for %s, which nobody had proposed",
+              "%s used the value %s for %s, which no client had proposed", node, value, key));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Acknowledged;
@@ -47,23 +48,27 @@ public final class AcknowledgedIsCommitted extends ConsensusInvariant {
     if (index > highestCommitted || index > applied.size()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s acknowledged %s's command %d at %d, and commits reach only to %d",
-          node,
-          acknowledged.session().client(),
-          acknowledged.sequence(),
-          index,
-          Math.min(highestCommitted, applied.size()));
+          ViolationMessage.withSignature(
+              "%s acknowledged %s's command %d at %d, and commits reach only to %d",
+              "%s acknowledged %s's command %d at index %d, but the commit index is only %d",
+              node,
+              acknowledged.session().client(),
+              acknowledged.sequence(),
+              index,
+              Math.min(highestCommitted, applied.size())));
       return;
     }
     Sighting entry = applied.get((int) index - 1);
     if (!isCommandOf(entry, acknowledged)) {
       verdicts.violated(
           List.of(entry, verdicts.sighting()),
-          "%s acknowledged %s's command %d at %d, where another was applied",
-          node,
-          acknowledged.session().client(),
-          acknowledged.sequence(),
-          index);
+          ViolationMessage.withSignature(
+              "%s acknowledged %s's command %d at %d, where another was applied",
+              "%s acknowledged %s's command %d at index %d, where another command was applied",
+              node,
+              acknowledged.session().client(),
+              acknowledged.sequence(),
+              index));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Appended;
@@ -118,10 +119,12 @@ public final class CommitFollowsMajority extends ConsensusInvariant {
         && (!members.isJoint() || leader.isOnMajority(nextToCommit, members.outgoing()))) {
       verdicts.violated(
           leader.matches.values().stream().filter(match -> index(match) >= nextToCommit).toList(),
-          "%s, leader of term %d, knows entry %d on a majority and does not commit it",
-          node,
-          leader.term,
-          nextToCommit);
+          ViolationMessage.withSignature(
+              "%s, leader of term %d, knows entry %d on a majority and does not commit it",
+              "%s, leader of term %d, does not commit entry %d, although a majority has acknowledged it",
+              node,
+              leader.term,
+              nextToCommit));
     }
   }
 

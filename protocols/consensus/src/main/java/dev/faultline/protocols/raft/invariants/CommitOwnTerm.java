@@ -1,6 +1,7 @@
 package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact.Committed;
 import dev.faultline.trace.Fact;
@@ -29,11 +30,13 @@ public final class CommitOwnTerm extends ConsensusInvariant {
         && committed.entryTerm() != committed.term()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s, leader of term %d, committed entry %d of term %d by counting",
-          node,
-          committed.term(),
-          committed.index(),
-          committed.entryTerm());
+          ViolationMessage.withSignature(
+              "%s, leader of term %d, committed entry %d of term %d by counting",
+              "%s, leader of term %d, committed entry %d of term %d by counting replicas",
+              node,
+              committed.term(),
+              committed.index(),
+              committed.entryTerm()));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftConduct.KeptOwnEntry;
 import dev.faultline.protocols.raft.RaftConduct.LeftBehind;
@@ -47,28 +48,33 @@ public class FollowerCatchUpInvariant extends ConsensusInvariant.RootCause {
     if (fact instanceof LeftBehind left) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s, leader of term %d, sends %s no snapshot, which needs entry %d",
-          node,
-          left.term(),
-          left.follower(),
-          left.nextIndex());
+          ViolationMessage.withSignature(
+              "%s, leader of term %d, sends %s no snapshot, which needs entry %d",
+              "%s, leader of term %d, sends no snapshot to %s, which needs the compacted entry %d",
+              node,
+              left.term(),
+              left.follower(),
+              left.nextIndex()));
     } else if (fact instanceof LeftUnanswered left) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s does not tell %s, which is in term %d, of term %d",
-          node,
-          left.asking(),
-          left.requestTerm(),
-          left.term());
+          ViolationMessage.withSignature(
+              "%s does not tell %s, which is in term %d, of term %d",
+              "%s does not inform %s, which is still in term %d, of the current term %d",
+              node,
+              left.asking(),
+              left.requestTerm(),
+              left.term()));
     } else if (fact instanceof KeptOwnEntry kept) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s keeps its entry %d of term %d though the leader's snapshot ends with one of term %d:"
-              + " the entries that follow do not fit",
-          node,
-          kept.index(),
-          kept.term(),
-          kept.snapshotTerm());
+          ViolationMessage.withSignature(
+              "%s keeps its entry %d of term %d though the leader's snapshot ends with one of term %d: the entries that follow do not fit",
+              "%s keeps its entry %d of term %d, although the leader's snapshot has term %d at that index, so later entries cannot be appended",
+              node,
+              kept.index(),
+              kept.term(),
+              kept.snapshotTerm()));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.raft.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Appended;
@@ -101,10 +102,12 @@ public final class LeaderCompleteness extends ConsensusInvariant {
         && position.isOnPathFrom(end)) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s gave up its entries from %d to %d for a snapshot that its log agrees with",
-          node,
-          position.index() + 1,
-          end.index());
+          ViolationMessage.withSignature(
+              "%s gave up its entries from %d to %d for a snapshot that its log agrees with",
+              "%s discarded its entries %d to %d when it installed a snapshot that matches its log",
+              node,
+              position.index() + 1,
+              end.index()));
     }
     moveEnd(node, position);
   }

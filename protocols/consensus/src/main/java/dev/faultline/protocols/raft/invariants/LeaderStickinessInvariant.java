@@ -1,6 +1,7 @@
 package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftConduct.HeededRival;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
@@ -29,10 +30,12 @@ public class LeaderStickinessInvariant extends ConsensusInvariant.RootCause {
     if (fact instanceof HeededRival rival && !rival.transfer()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s helps %s to replace the leader of term %d, which it hears",
-          node,
-          rival.candidate(),
-          rival.term());
+          ViolationMessage.withSignature(
+              "%s helps %s to replace the leader of term %d, which it hears",
+              "%s supports the candidate %s, although it still hears from the leader of term %d",
+              node,
+              rival.candidate(),
+              rival.term()));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Configured;
@@ -47,10 +48,12 @@ public final class MembersFromLog extends ConsensusInvariant {
         && members.index() > installed.index()) {
       verdicts.violated(
           List.of(last, verdicts.sighting()),
-          "%s goes by the members of entry %d, which the snapshot of entry %d replaced",
-          node,
-          members.index(),
-          installed.index());
+          ViolationMessage.withSignature(
+              "%s goes by the members of entry %d, which the snapshot of entry %d replaced",
+              "%s still uses the membership of entry %d, which the snapshot at index %d replaced",
+              node,
+              members.index(),
+              installed.index()));
     }
   }
 }

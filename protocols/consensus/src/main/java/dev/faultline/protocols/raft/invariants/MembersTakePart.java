@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.FoundBlankDisk;
@@ -51,8 +52,10 @@ public final class MembersTakePart extends ConsensusInvariant.RootCause {
     if (newcomer != null && !named.contains(newcomer.member())) {
       verdicts.violated(
           List.of(newcomer.blank(), verdicts.sighting()),
-          "%s takes part with a blank disk that no configuration names",
-          node);
+          ViolationMessage.withSignature(
+              "%s takes part with a blank disk that no configuration names",
+              "%s votes or accepts entries after losing its disk, although no configuration contains its new disk ID",
+              node));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Appended;
@@ -84,7 +85,13 @@ public final class OneChangeAtATime extends ConsensusInvariant {
     if (leader.changedAt > 0) {
       Configured last = configured.get(node);
       if (last == null || last.index() < leader.changedAt) {
-        reportViolation(leader, node, "commits by other members than those in its log", verdicts);
+        reportViolation(
+            leader,
+            node,
+            ViolationMessage.withSignature(
+                "commits by other members than those in its log",
+                "commits with a membership other than the latest one in its log"),
+            verdicts);
       }
     }
   }
@@ -94,25 +101,29 @@ public final class OneChangeAtATime extends ConsensusInvariant {
     if (last != null
         && last.index() <= leader.commitIndex
         && !last.configuration().hasVoter(node)) {
-      reportViolation(leader, node, "goes on although it has no vote any more", verdicts);
+      reportViolation(
+          leader,
+          node,
+          ViolationMessage.withSignature(
+              "goes on although it has no vote any more",
+              "still appends entries after its removal from the voters was committed"),
+          verdicts);
     }
     if (appended.command() instanceof Configuration next) {
       leader.changedAt = appended.index();
       String violation = violation(leader, last, next);
       if (violation != null) {
-        reportViolation(leader, node, "changes the members " + violation, verdicts);
+        reportViolation(
+            leader, node, ViolationMessage.of("changes the members %s", violation), verdicts);
       }
     }
   }
 
   private static void reportViolation(
-      Leader leader, NodeId node, String violation, Verdicts verdicts) {
+      Leader leader, NodeId node, ViolationMessage violation, Verdicts verdicts) {
     verdicts.violated(
         List.of(leader.elected, verdicts.sighting()),
-        "%s, leader of term %d, %s",
-        node,
-        leader.term,
-        violation);
+        violation.withPrefix(node + ", leader of term " + leader.term + ", "));
   }
 
   private @Nullable String violation(Leader leader, @Nullable Configured last, Configuration next) {

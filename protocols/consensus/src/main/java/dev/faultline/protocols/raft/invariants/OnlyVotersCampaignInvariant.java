@@ -1,6 +1,7 @@
 package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.BecameCandidate;
@@ -105,9 +106,9 @@ public class OnlyVotersCampaignInvariant extends ConsensusInvariant {
     if (!viewOf(node).mayCampaign()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s stands for election in term %d and has no vote",
-          node,
-          term);
+          ViolationMessage.withSignature(
+              "%s stands for election in term %d and has no vote",
+              "%s campaigns in term %d, although it is not a voter", node, term));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact.OfSnapshot;
 import dev.faultline.protocols.raft.RaftFact.SnapshotInstalled;
@@ -33,10 +34,12 @@ public final class SnapshotsAgree extends ConsensusInvariant {
       if (first != null && first.fact() instanceof OfSnapshot other && !agree(snapshot, other)) {
         verdicts.violated(
             List.of(first, verdicts.sighting()),
-            "the snapshots of entries 1 to %d that %s and %s have differ",
-            snapshot.index(),
-            first.node(),
-            node);
+            ViolationMessage.withSignature(
+                "the snapshots of entries 1 to %d that %s and %s have differ",
+                "the snapshots at index %d differ between %s and %s",
+                snapshot.index(),
+                first.node(),
+                node));
       }
     }
   }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Applied;
@@ -104,10 +105,12 @@ public final class StateMachineSafety extends ConsensusInvariant {
       Sighting before = first.get(position);
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          "%s and %s applied different entries at %d",
-          before.node(),
-          node,
-          applied.index());
+          ViolationMessage.withSignature(
+              "%s and %s applied different entries at %d",
+              "%s and %s applied different entries at index %d",
+              before.node(),
+              node,
+              applied.index()));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Appended;
@@ -155,14 +156,15 @@ public final class StoredByMajority extends ConsensusInvariant.RootCause {
     if (follower.term < matched.term() || follower.lastIndex < matched.index()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s, leader of term %d, counts %s for entry %d, which is in term %d with entries up to"
-              + " %d",
-          node,
-          matched.term(),
-          matched.follower(),
-          matched.index(),
-          follower.term,
-          follower.lastIndex);
+          ViolationMessage.withSignature(
+              "%s, leader of term %d, counts %s for entry %d, which is in term %d with entries up to %d",
+              "%s, leader of term %d, counts %s as a replica of entry %d, but that follower is in term %d with last index %d",
+              node,
+              matched.term(),
+              matched.follower(),
+              matched.index(),
+              follower.term,
+              follower.lastIndex));
     }
   }
 
@@ -196,10 +198,12 @@ public final class StoredByMajority extends ConsensusInvariant.RootCause {
     if (recovered.lastIndex() < server.counted && server.evidence != null) {
       verdicts.violated(
           List.of(server.evidence, verdicts.sighting()),
-          "%s was counted for entry %d and came back with entries up to %d",
-          node,
-          server.counted,
-          recovered.lastIndex());
+          ViolationMessage.withSignature(
+              "%s was counted for entry %d and came back with entries up to %d",
+              "%s was counted as a replica of entry %d, but its last index after a restart is %d",
+              node,
+              server.counted,
+              recovered.lastIndex()));
     }
     server.endAt(recovered.lastIndex());
     if (recovered.term() > 0) {

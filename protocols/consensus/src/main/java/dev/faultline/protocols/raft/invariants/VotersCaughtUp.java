@@ -1,6 +1,7 @@
 package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
@@ -66,11 +67,13 @@ public final class VotersCaughtUp extends ConsensusInvariant.RootCause {
     if (match < leader.configured.index()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s gives %s a vote, which has entries up to %d of %d",
-          node,
-          voter.learner(),
-          match,
-          leader.configured.index());
+          ViolationMessage.withSignature(
+              "%s gives %s a vote, which has entries up to %d of %d",
+              "%s promotes the learner %s to voter, although its match index is only %d of %d",
+              node,
+              voter.learner(),
+              match,
+              leader.configured.index()));
     }
   }
 }

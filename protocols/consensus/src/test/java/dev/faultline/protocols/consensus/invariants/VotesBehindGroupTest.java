@@ -46,7 +46,8 @@ class VotesBehindGroupTest {
   void tooFew() {
     GroupPromised alone = new GroupPromised(2, "k", ONE, members("n4"));
     harness.sees("n4", PROMISED).sees("n4", alone);
-    harness.finds("n4 spoke for group 2 with the votes of [n4] alone", alone);
+    harness.finds(
+        "n4 answered for group 2 without a quorum of it, with votes only from [n4]", alone);
   }
 
   @Test
@@ -54,7 +55,7 @@ class VotesBehindGroupTest {
   void otherBallot() {
     GroupPromised other = new GroupPromised(2, "k", TWO, members("n4", "n6"));
     harness.sees("n4", PROMISED).sees("n6", PROMISED).sees("n5", other);
-    harness.finds("n5 spoke for group 2 with the votes of [] alone", other);
+    harness.finds("n5 answered for group 2 without a quorum of it, with votes only from []", other);
   }
 
   @Test
@@ -62,7 +63,8 @@ class VotesBehindGroupTest {
   void otherGroup() {
     GroupPromised other = new GroupPromised(1, "k", ONE, members("n4", "n6"));
     harness.sees("n4", PROMISED).sees("n6", PROMISED).sees("n1", other);
-    harness.finds("n1 spoke for group 1 with the votes of [n4, n6] alone", other);
+    harness.finds(
+        "n1 answered for group 1 without a quorum of it, with votes only from [n4, n6]", other);
   }
 
   @Test
@@ -72,7 +74,8 @@ class VotesBehindGroupTest {
     ProposalAccepted wrong = new ProposalAccepted("k", new Proposal(ONE, "b"));
     GroupAccepted group = new GroupAccepted(1, "k", right.proposal(), members("n1", "n2"));
     harness.sees("n1", right).sees("n2", wrong).sees("n1", group);
-    harness.finds("n1 spoke for group 1 with the votes of [n1] alone", group);
+    harness.finds(
+        "n1 answered for group 1 without a quorum of it, with votes only from [n1]", group);
   }
 
   private static List<NodeId> members(String... names) {

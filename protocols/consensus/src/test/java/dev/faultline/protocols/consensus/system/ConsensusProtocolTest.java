@@ -51,7 +51,7 @@ class ConsensusProtocolTest {
     refused(groups("n1 n2"), "quorum groups must include n3");
     refused(groups("n1 n2, n3 n4"), "quorum groups must be among [n1, n2, n3], got n4");
     assertThatThrownBy(() -> new Quorum.Groups(List.of(members("n1"), List.of())))
-        .hasMessage("groups must list at least one group, and no empty one");
+        .hasMessage("groups must list at least one group, and no group may be empty");
   }
 
   @Test
@@ -72,7 +72,7 @@ class ConsensusProtocolTest {
                 USUAL.patience(),
                 DurationRange.parse("5ms..6ms"),
                 USUAL.clientRetry()))
-        .hasMessageStartingWith("backOff must be a range of at least 5ms from end to end");
+        .hasMessageStartingWith("backOff must span at least 5ms");
     assertThatThrownBy(() ->
             new ConsensusConfig(
                 USUAL.quorum(),

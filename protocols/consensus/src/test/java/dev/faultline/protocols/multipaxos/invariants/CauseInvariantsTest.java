@@ -87,7 +87,7 @@ class CauseInvariantsTest {
       harness.sees("n3", new Accepted(DISK, 1, ONE, A), promise);
       harness.sees("n2", promise, new Proposed(1, TWO, new NoOp()));
       harness.finds(
-          "n2 proposed for slot 1 under ballot 2.n2, not what is highest of what a quorum accepted",
+          "n2 proposed a value for slot 1 in ballot 2.n2 that is not the highest-ballot value accepted in its quorum",
           new Proposed(1, TWO, new NoOp()));
     }
 
@@ -120,7 +120,7 @@ class CauseInvariantsTest {
     harness.findsNothing();
     harness.sees("n1", recovered(3));
     harness.finds(
-        "n1 had accepted a value for slot 4 and came back with slots up to 3",
+        "n1 had accepted a value for slot 4, but recovered only the slots up to 3 after a restart",
         accepted,
         recovered(3));
   }
@@ -144,7 +144,7 @@ class CauseInvariantsTest {
       harness.sees("n1", acknowledged).sees("n2", new BecameLeader(TWO, 3));
       harness.sees("n2", new ReadsBegan(TWO, 4, false));
       harness.finds(
-          "n2, leader with ballot 2.n2, answers reads as of slot 4, and slot 5 was acknowledged",
+          "n2, leader with ballot 2.n2, answers reads as of slot 4, although slot 5 was already acknowledged",
           acknowledged,
           new ReadsBegan(TWO, 4, false));
     }
@@ -201,7 +201,7 @@ class CauseInvariantsTest {
     harness.findsNothing();
     harness.sees("n1", new Acknowledged(SESSION, 1, 4));
     harness.finds(
-        "n1 executed c1's command 1 again at 4, which had taken effect at 3",
+        "n1 executed c1's command 1 again at index 4, although it had taken effect at index 3",
         new Executed(3, A),
         new Acknowledged(SESSION, 1, 4));
   }
@@ -222,7 +222,7 @@ class CauseInvariantsTest {
     void lastOnesAreChosen() {
       harness.sees("n1", new Executed(3, MEMBERS), new Proposed(10, ONE, MEMBERS));
       harness.finds(
-          "n1 changes the members in slot 10, before those of slot 3 govern",
+          "n1 changes the membership in slot 10, before the change in slot 3 has taken effect",
           new Executed(3, MEMBERS),
           new Proposed(10, ONE, MEMBERS));
     }
@@ -231,7 +231,7 @@ class CauseInvariantsTest {
     void lastOnesAreProposed() {
       harness.sees("n1", new Proposed(3, ONE, MEMBERS), new Proposed(4, ONE, MEMBERS));
       harness.finds(
-          "n1 changes the members in slot 4, before those of slot 3 govern",
+          "n1 changes the membership in slot 4, before the change in slot 3 has taken effect",
           new Proposed(3, ONE, MEMBERS),
           new Proposed(4, ONE, MEMBERS));
     }
@@ -255,7 +255,8 @@ class CauseInvariantsTest {
     harness.findsNothing();
     harness.sees("n1", new Proposed(12, ONE, A));
     harness.finds(
-        "n1 proposed for slot 12, and knows who decides up to slot 11", new Proposed(12, ONE, A));
+        "n1 proposed for slot 12, although it knows the membership only up to slot 11",
+        new Proposed(12, ONE, A));
   }
 
   @Test
@@ -279,6 +280,8 @@ class CauseInvariantsTest {
     harness.sees("n2", new BecameLeader(TWO, 1));
     harness.findsNothing();
     harness.sees("n3", rival);
-    harness.finds("n3 helps n2 to replace the leader with ballot 1.n1, which it hears", rival);
+    harness.finds(
+        "n3 supports the candidate n2, although it still hears from the leader of ballot 1.n1",
+        rival);
   }
 }

@@ -47,9 +47,7 @@ class InvariantsTest {
     harness.findsNothing();
     harness.sees("n3", new Executed(1, B));
     harness.finds(
-        "n1 and n3 know different values as chosen in slot 1",
-        new Chosen(1, ONE, A),
-        new Executed(1, B));
+        "n1 and n3 learned different values for slot 1", new Chosen(1, ONE, A), new Executed(1, B));
   }
 
   @Test
@@ -60,7 +58,7 @@ class InvariantsTest {
     harness.findsNothing();
     Accepted other = new Accepted(FIRST, 2, ONE, A);
     harness.sees("n2", other);
-    harness.finds("n2 accepted for slot 2 under ballot 1.n1 what nobody proposed", other);
+    harness.finds("n2 accepted a value for slot 2 in ballot 1.n1 that was never proposed", other);
   }
 
   @Test
@@ -100,7 +98,7 @@ class InvariantsTest {
     harness.sees("n1", new Accepted(FIRST, 2, ONE, B)).sees("n2", new Accepted(7, 2, ONE, B));
     harness.sees("n1", new Chosen(2, ONE, B));
     harness.finds(
-        "n1 takes slot 2 for chosen under ballot 1.n1, which only [n1, n2 with disk 7] accepted",
+        "n1 considers slot 2 chosen in ballot 1.n1, although only [n1, n2 with disk 7] accepted it",
         new Chosen(2, ONE, B));
   }
 
@@ -124,7 +122,7 @@ class InvariantsTest {
     harness.findsNothing();
     harness.sees("n3", new Proposed(1, three, B));
     harness.finds(
-        "n1 and n3 went by quorums for slot 1 that have no member in common",
+        "n1 and n3 used disjoint quorums for slot 1",
         new Chosen(1, ONE, A),
         new Proposed(1, three, B));
   }
@@ -138,7 +136,7 @@ class InvariantsTest {
     harness.findsNothing();
     harness.sees("n1", new Chosen(1, ONE, A));
     harness.finds(
-        "n2 and n1 went by quorums for slot 1 that have no member in common",
+        "n2 and n1 used disjoint quorums for slot 1",
         new Proposed(1, TWO, B),
         new Chosen(1, ONE, A));
   }

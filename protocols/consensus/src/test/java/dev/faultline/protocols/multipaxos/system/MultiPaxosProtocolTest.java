@@ -58,6 +58,6 @@ class MultiPaxosProtocolTest {
   void upgrade() {
     assertThatThrownBy(() -> new MultiPaxosProtocol().checkUpgrade(USUAL, LEASES))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("an upgrade must keep reads: ");
+        .hasMessageStartingWith("an upgrade cannot change reads, ");
   }
 }

@@ -50,7 +50,8 @@ class InvariantsTest {
     harness.sees("n1", new Proposed("k", "a"), new Issued("k", A1)).sees("n2", learned("k", A1));
     harness.findsNothing();
     harness.sees("n2", learned("other", A1));
-    harness.finds("n2 took a for other, which nobody had proposed", learned("other", A1));
+    harness.finds(
+        "n2 used the value a for other, which no client had proposed", learned("other", A1));
   }
 
   @Test
@@ -74,7 +75,7 @@ class InvariantsTest {
     harness.sees("n1", two, two).sees("n2", one);
     harness.findsNothing();
     harness.sees("n1", one);
-    harness.finds("n1 answered ballot 1.n1 after ballot 2.n2", two, one);
+    harness.finds("n1 answered ballot 1.n1 after the higher ballot 2.n2", two, one);
   }
 
   @Test
@@ -87,7 +88,7 @@ class InvariantsTest {
     harness.findsNothing();
     harness.sees("n1", silent);
     harness.finds(
-        "n1 promised ballot 2.n2 and did not tell that it had accepted a in ballot 1.n1",
+        "n1 promised ballot 2.n2 without reporting that it had accepted a in ballot 1.n1",
         accepted,
         silent);
   }
@@ -127,7 +128,7 @@ class InvariantsTest {
     harness.findsNothing();
     harness.sees("n2", new Issued("k", B2));
     harness.finds(
-        "k = a in ballot 1.n1 was chosen, and yet b in ballot 2.n2 was issued",
+        "k = a in ballot 1.n1 was chosen, but b in ballot 2.n2 was proposed in a later ballot",
         accepted,
         new Issued("k", B2));
   }
@@ -140,7 +141,7 @@ class InvariantsTest {
     ProposalAccepted accepted = new ProposalAccepted("k", A1);
     harness.sees("n2", new Issued("k", B2)).sees("n1", accepted).sees("n2", accepted);
     harness.finds(
-        "k = a in ballot 1.n1 was chosen, and yet b in ballot 2.n2 was issued",
+        "k = a in ballot 1.n1 was chosen, but b in ballot 2.n2 was proposed in a later ballot",
         new Issued("k", B2),
         accepted);
   }
@@ -164,7 +165,7 @@ class InvariantsTest {
     harness.sees("n1", new Promised("k", TWO, Optional.of(A1)));
     harness.sees("n2", new Promised("k", TWO, Optional.empty()), new Issued("k", B2));
     harness.finds(
-        "n2 issued k = b in ballot 2.n2, which is not the highest that a quorum told of",
+        "n2 proposed k = b in ballot 2.n2, which is not the highest-ballot value in the promises of its quorum",
         new Issued("k", B2));
   }
 
@@ -181,9 +182,6 @@ class InvariantsTest {
     Ballot three = new Ballot(3, NodeId.of("n3"), 1);
     Issued issued = new Issued("k", new Proposal(three, "c"));
     harness.sees("n3", new Promised("k", three, Optional.empty()), issued);
-    harness.finds(
-        "n1 and n3 went by quorums for k that have no acceptor in common",
-        learned("k", A1),
-        issued);
+    harness.finds("n1 and n3 used disjoint quorums for k", learned("k", A1), issued);
   }
 }

@@ -64,9 +64,9 @@ class PaxosProtocolTest {
   void waits() {
     DurationRange usual = PaxosConfig.DEFAULT.backOff();
     assertThatThrownBy(() -> new Pace(Duration.ofMillis(4), usual))
-        .hasMessage("patience must be at least 5ms, so that a ballot has time to end, got 4ms");
+        .hasMessage("patience must be at least 5ms, so that a ballot can complete, got 4ms");
     assertThatThrownBy(() -> new Pace(Duration.ofMillis(5), DurationRange.parse("50ms..54ms")))
-        .hasMessageStartingWith("backOff must be a range of at least 5ms from end to end");
+        .hasMessageStartingWith("backOff must span at least 5ms");
   }
 
   @Test

@@ -140,7 +140,7 @@ class CauseInvariantsTest {
     void votesForWhatItWas() {
       harness.sees("n3", new Voted(1, N1), new FoundBlankDisk(7), new Voted(2, N1));
       harness.finds(
-          "n3 takes part with a blank disk that no configuration names",
+          "n3 votes or accepts entries after losing its disk, although no configuration contains its new disk ID",
           new FoundBlankDisk(7),
           new Voted(2, N1));
     }
@@ -173,7 +173,7 @@ class CauseInvariantsTest {
     void comesBackWithLess() {
       harness.sees("n1", new Matched(1, N2, 5)).sees("n2", recovered(1, 4));
       harness.finds(
-          "n2 was counted for entry 5 and came back with entries up to 4",
+          "n2 was counted as a replica of entry 5, but its last index after a restart is 4",
           new Matched(1, N2, 5),
           recovered(1, 4));
     }
@@ -197,7 +197,7 @@ class CauseInvariantsTest {
     void leaderCountedItself() {
       harness.sees("n1", new Matched(1, N2, 5), new Committed(5, 1, 1, true), recovered(1, 3));
       harness.finds(
-          "n1 was counted for entry 5 and came back with entries up to 3",
+          "n1 was counted as a replica of entry 5, but its last index after a restart is 3",
           new Committed(5, 1, 1, true),
           recovered(1, 3));
     }
@@ -315,7 +315,7 @@ class CauseInvariantsTest {
       harness.sees("n1", new Applied(1, 1, write), new Applied(2, 1, write));
       harness.sees("n1", new Acknowledged(session, 5, 2));
       harness.finds(
-          "n1 executed c1's command 5 again at 2, which had taken effect at 1",
+          "n1 executed c1's command 5 again at index 2, although it had taken effect at index 1",
           new Applied(1, 1, write),
           new Acknowledged(session, 5, 2));
     }
@@ -341,7 +341,9 @@ class CauseInvariantsTest {
     @Test
     void lacksWhatMadeItLearn() {
       harness.sees("n1", new Matched(2, N3, 6), new CaughtUp(2, N3));
-      harness.finds("n1 gives n3 a vote, which has entries up to 6 of 7", new CaughtUp(2, N3));
+      harness.finds(
+          "n1 promotes the learner n3 to voter, although its match index is only 6 of 7",
+          new CaughtUp(2, N3));
     }
   }
 
@@ -366,7 +368,7 @@ class CauseInvariantsTest {
       harness.findsNothing();
       harness.sees("n1", new HeededRival(2, N3, false));
       harness.finds(
-          "n1 helps n3 to replace the leader of term 2, which it hears",
+          "n1 supports the candidate n3, although it still hears from the leader of term 2",
           new HeededRival(2, N3, false));
     }
 
@@ -375,19 +377,19 @@ class CauseInvariantsTest {
       InvariantHarness behind =
           new InvariantHarness(new FollowerCatchUpInvariant()).sees("n1", new LeftBehind(2, N3, 4));
       behind.finds(
-          "n1, leader of term 2, sends n3 no snapshot, which needs entry 4",
+          "n1, leader of term 2, sends no snapshot to n3, which needs the compacted entry 4",
           new LeftBehind(2, N3, 4));
       InvariantHarness unanswered =
           new InvariantHarness(new FollowerCatchUpInvariant())
               .sees("n1", new LeftUnanswered(2, N3, 1));
       unanswered.finds(
-          "n1 does not tell n3, which is in term 1, of term 2", new LeftUnanswered(2, N3, 1));
+          "n1 does not inform n3, which is still in term 1, of the current term 2",
+          new LeftUnanswered(2, N3, 1));
       InvariantHarness stuck =
           new InvariantHarness(new FollowerCatchUpInvariant())
               .sees("n1", new KeptOwnEntry(4, 1, 2));
       stuck.finds(
-          "n1 keeps its entry 4 of term 1 though the leader's snapshot ends with one of term 2: the"
-              + " entries that follow do not fit",
+          "n1 keeps its entry 4 of term 1, although the leader's snapshot has term 2 at that index, so later entries cannot be appended",
           new KeptOwnEntry(4, 1, 2));
     }
   }

@@ -220,7 +220,7 @@ class InvariantsTest {
     void differentEntries() {
       harness.sees("n1", new Applied(1, 1, NO_OP)).sees("n2", new Applied(1, 2, NO_OP));
       harness.finds(
-          "n1 and n2 applied different entries at 1",
+          "n1 and n2 applied different entries at index 1",
           new Applied(1, 1, NO_OP),
           new Applied(1, 2, NO_OP));
     }
@@ -229,7 +229,7 @@ class InvariantsTest {
     void differentCommandsOfOneTerm() {
       harness.sees("n1", new Applied(1, 1, NO_OP)).sees("n2", new Applied(1, 1, WRITE));
       harness.finds(
-          "n1 and n2 applied different entries at 1",
+          "n1 and n2 applied different entries at index 1",
           new Applied(1, 1, NO_OP),
           new Applied(1, 1, WRITE));
     }
@@ -343,7 +343,7 @@ class InvariantsTest {
     void countsAnOlderEntry() {
       harness.sees("n1", new Committed(3, 2, 4, true));
       harness.finds(
-          "n1, leader of term 4, committed entry 3 of term 2 by counting",
+          "n1, leader of term 4, committed entry 3 of term 2 by counting replicas",
           new Committed(3, 2, 4, true));
     }
   }
@@ -429,20 +429,20 @@ class InvariantsTest {
     @Test
     void oneWhoseRemovalIsCommitted() {
       harness.sees("n3", without, new Committed(4, 4, 4, false), candidate);
-      harness.finds("n3 stands for election in term 5 and has no vote", candidate);
+      harness.finds("n3 campaigns in term 5, although it is not a voter", candidate);
     }
 
     @Test
     void oneWhoseSnapshotKnowsOfItsRemoval() {
       harness.sees("n3", recovered(4, 5, 4), without, new SnapshotLoaded(5, 4, 0), candidate);
-      harness.finds("n3 stands for election in term 5 and has no vote", candidate);
+      harness.finds("n3 campaigns in term 5, although it is not a voter", candidate);
     }
 
     @Test
     void oneThatLostItsDisk() {
       harness.sees("n3", new FoundBlankDisk(7), recovered(0, 0, 0));
       harness.sees("n3", new Configured(3, Configuration.initial(servers)), candidate);
-      harness.finds("n3 stands for election in term 5 and has no vote", candidate);
+      harness.finds("n3 campaigns in term 5, although it is not a voter", candidate);
     }
   }
 
@@ -486,7 +486,7 @@ class InvariantsTest {
     void tooLate() {
       harness.sees("n1", elected, second, third, next);
       harness.finds(
-          "n1, leader of term 4, knows entry 3 on a majority and does not commit it",
+          "n1, leader of term 4, does not commit entry 3, although a majority has acknowledged it",
           second,
           third);
     }
@@ -498,7 +498,7 @@ class InvariantsTest {
       harness.findsNothing();
       harness.sees("n1", next);
       harness.finds(
-          "n1, leader of term 4, knows entry 4 on a majority and does not commit it",
+          "n1, leader of term 4, does not commit entry 4, although a majority has acknowledged it",
           further,
           third);
     }
@@ -521,7 +521,8 @@ class InvariantsTest {
     void before() {
       harness.sees("n1", acknowledged);
       harness.finds(
-          "n1 acknowledged c1's command 5 at 1, and commits reach only to 0", acknowledged);
+          "n1 acknowledged c1's command 5 at index 1, but the commit index is only 0",
+          acknowledged);
     }
 
     @Test
@@ -529,14 +530,16 @@ class InvariantsTest {
       Acknowledged other = new Acknowledged(new Session(NodeId.of("c1"), 2), 5, 1);
       harness.sees("n1", committed, applied, other);
       harness.finds(
-          "n1 acknowledged c1's command 5 at 1, where another was applied", applied, other);
+          "n1 acknowledged c1's command 5 at index 1, where another command was applied",
+          applied,
+          other);
     }
 
     @Test
     void notThatCommand() {
       harness.sees("n1", committed, applied, new Acknowledged(SESSION, 4, 1));
       harness.finds(
-          "n1 acknowledged c1's command 4 at 1, where another was applied",
+          "n1 acknowledged c1's command 4 at index 1, where another command was applied",
           applied,
           new Acknowledged(SESSION, 4, 1));
     }

@@ -34,7 +34,7 @@ class SnapshotInvariantsTest {
     void anotherState() {
       harness.sees("n1", new SnapshotTaken(3, 1, 7)).sees("n2", new SnapshotLoaded(3, 1, 9));
       harness.finds(
-          "the snapshots of entries 1 to 3 that n1 and n2 have differ",
+          "the snapshots at index 3 differ between n1 and n2",
           new SnapshotTaken(3, 1, 7),
           new SnapshotLoaded(3, 1, 9));
     }
@@ -43,7 +43,7 @@ class SnapshotInvariantsTest {
     void anotherTerm() {
       harness.sees("n1", new SnapshotTaken(3, 1, 7)).sees("n2", new SnapshotInstalled(3, 2, 7));
       harness.finds(
-          "the snapshots of entries 1 to 3 that n1 and n2 have differ",
+          "the snapshots at index 3 differ between n1 and n2",
           new SnapshotTaken(3, 1, 7),
           new SnapshotInstalled(3, 2, 7));
     }
@@ -80,7 +80,7 @@ class SnapshotInvariantsTest {
     void snapshotTakesNewer() {
       harness.sees("n1", first, second).sees("n1", new SnapshotInstalled(1, 1, 7));
       harness.finds(
-          "n1 gave up its entries from 2 to 2 for a snapshot that its log agrees with",
+          "n1 discarded its entries 2 to 2 when it installed a snapshot that matches its log",
           new SnapshotInstalled(1, 1, 7));
     }
   }

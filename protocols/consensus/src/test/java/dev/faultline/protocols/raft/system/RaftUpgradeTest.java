@@ -21,13 +21,11 @@ class RaftUpgradeTest {
     refuses(
         USUAL,
         LEASES,
-        "an upgrade must keep reads: a voter that does not know of the lease elects another leader"
-            + " within it, got index and lease");
+        "an upgrade cannot change reads, because a voter without leases could elect a new leader during a lease, got index and lease");
     refuses(
         LEASES,
         USUAL,
-        "an upgrade must keep reads: a voter that does not know of the lease elects another leader"
-            + " within it, got lease and index");
+        "an upgrade cannot change reads, because a voter without leases could elect a new leader during a lease, got lease and index");
   }
 
   @Test
@@ -52,8 +50,7 @@ class RaftUpgradeTest {
   @DisplayName("leaders of both kinds are heard in time by servers of both kinds")
   void heartbeats() {
     String rule =
-        "heartbeat must be below the shortest election timeout before an upgrade and after it, or"
-            + " servers time out on a leader of the other kind, got 150ms and 150ms..300ms";
+        "heartbeat must be below the shortest election timeout before and after an upgrade, or followers time out on a leader of the other version, got 150ms and 150ms..300ms";
     refuses(USUAL, timeouts("1s..2s", 150), rule);
     refuses(timeouts("1s..2s", 150), USUAL, rule);
     accepts(USUAL, timeouts("1s..2s", 149));
@@ -65,8 +62,7 @@ class RaftUpgradeTest {
     refuses(
         USUAL,
         USUAL.withPreVote(true),
-        "preVote comes with checkQuorum, or after it: servers that do not ask first raise their"
-            + " terms as ever, and a leader that they left must step down by itself (etcd#8501)");
+        "preVote can be enabled in an upgrade only if checkQuorum is on: servers without pre-vote still raise their terms, and a leader that has lost them must step down (etcd#8501)");
     accepts(USUAL, USUAL.withPreVote(true).withCheckQuorum(true));
     accepts(USUAL.withCheckQuorum(true), USUAL.withPreVote(true));
     accepts(USUAL.withPreVote(true), USUAL.withPreVote(true));

@@ -2,6 +2,7 @@ package dev.faultline.protocols.coordination.invariants;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryCreated;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryDeleted;
 import dev.faultline.protocols.coordination.CoordinationFact.PassedBarrier;
@@ -47,10 +48,12 @@ final class BarrierSafetyInvariant extends TreeRule {
         if (arrived < parties) {
           verdicts.violated(
               List.of(verdicts.sighting()),
-              "%s passed %s, where no more than %d had waited at once",
-              node,
-              barrier,
-              arrived);
+              ViolationMessage.withSignature(
+                  "%s passed %s, where no more than %d had waited at once",
+                  "%s passed the barrier %s, although the number of clients waiting at once was at most %d",
+                  node,
+                  barrier,
+                  arrived));
         }
       }
       default -> {}

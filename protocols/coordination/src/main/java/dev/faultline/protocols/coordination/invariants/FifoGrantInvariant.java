@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.faultline.check.Claim;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coordination.CoordinationFact.CameFirst;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryCreated;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryDeleted;
@@ -68,12 +69,17 @@ final class FifoGrantInvariant extends TreeRule {
         if (why != null) {
           verdicts.violated(
               List.of(why, verdicts.sighting()),
-              "%s took its turn at %s, though its entry %s",
-              node,
-              first.line(),
               why.fact() instanceof EntryDeleted
-                  ? "was gone before it came first"
-                  : "was not first");
+                  ? ViolationMessage.withSignature(
+                      "%s took its turn at %s, though its entry was gone before it came first",
+                      "%s acquired %s, although its queue entry was deleted before it reached the head",
+                      node,
+                      first.line())
+                  : ViolationMessage.withSignature(
+                      "%s took its turn at %s, though its entry was not first",
+                      "%s acquired %s, although its entry was not at the head of the queue",
+                      node,
+                      first.line()));
         }
       }
       default -> {}

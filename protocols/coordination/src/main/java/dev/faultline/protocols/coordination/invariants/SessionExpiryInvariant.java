@@ -3,6 +3,7 @@ package dev.faultline.protocols.coordination.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coordination.CoordinationFact.SessionBegan;
 import dev.faultline.protocols.coordination.CoordinationFact.SessionEnded;
 import dev.faultline.trace.Fact;
@@ -57,7 +58,11 @@ final class SessionExpiryInvariant extends TreeRule {
       NodeId client = ((SessionBegan) each.fact()).client();
       Sighting other = first.putIfAbsent(client, each);
       if (other != null) {
-        verdicts.violated(List.of(other, each), "%s still has two sessions at rest", client);
+        verdicts.violated(
+            List.of(other, each),
+            ViolationMessage.withSignature(
+                "%s still has two sessions at rest",
+                "%s still has two sessions at quiescence", client));
         return;
       }
     }

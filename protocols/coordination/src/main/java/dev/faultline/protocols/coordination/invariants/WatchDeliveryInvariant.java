@@ -1,6 +1,7 @@
 package dev.faultline.protocols.coordination.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coordination.CoordinationFact.SawRevision;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -24,10 +25,12 @@ final class WatchDeliveryInvariant extends WatchInvariant {
         .ifPresent(due ->
             verdicts.violated(
                 List.of(due.change(), verdicts.sighting()),
-                "%s saw revision %d and had not heard of the change of %s at %d",
-                client,
-                saw.revision(),
-                due.watch(),
-                due.revision()));
+                ViolationMessage.withSignature(
+                    "%s saw revision %d and had not heard of the change of %s at %d",
+                    "%s saw revision %d before its watch on %s was notified of revision %d",
+                    client,
+                    saw.revision(),
+                    due.watch(),
+                    due.revision())));
   }
 }

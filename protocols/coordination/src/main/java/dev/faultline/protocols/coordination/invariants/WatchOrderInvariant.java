@@ -1,6 +1,7 @@
 package dev.faultline.protocols.coordination.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coordination.CoordinationFact.Notified;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -19,18 +20,22 @@ final class WatchOrderInvariant extends WatchInvariant {
     if (first.isEmpty()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s heard of a change of %s that fired none of its watches",
-          client,
-          heard.watch());
+          ViolationMessage.withSignature(
+              "%s heard of a change of %s that fired none of its watches",
+              "%s was notified of a change of %s that matches none of its watches",
+              client,
+              heard.watch()));
     } else if (!first.get().matches(heard)) {
       verdicts.violated(
           List.of(first.get().change(), verdicts.sighting()),
-          "%s heard of the change of %s at revision %d before that of %s at %d",
-          client,
-          heard.watch(),
-          heard.revision(),
-          first.get().watch(),
-          first.get().revision());
+          ViolationMessage.withSignature(
+              "%s heard of the change of %s at revision %d before that of %s at %d",
+              "%s was notified of %s (revision %d) before %s (revision %d)",
+              client,
+              heard.watch(),
+              heard.revision(),
+              first.get().watch(),
+              first.get().revision()));
     }
   }
 }

@@ -137,7 +137,7 @@ public sealed interface TreeOperation {
       throw new IllegalArgumentException(
           "path: the root, "
               + EntryPath.RECIPES
-              + " and what is below that can only be read and watched, got "
+              + " and its descendants are read-only, got "
               + path);
     }
   }

@@ -45,11 +45,11 @@ class CoordinationInvariantsTest {
     new InvariantHarness(new WatchOrderInvariant("s"))
         .sees("n1", bothChanged)
         .sees("c1", ofB)
-        .finds("c1 heard of the change of /b at revision 5 before that of /a at 4", changeOfA, ofB);
+        .finds("c1 was notified of /b (revision 5) before /a (revision 4)", changeOfA, ofB);
     new InvariantHarness(new WatchOrderInvariant("s"))
         .sees("n1", bothChanged)
         .sees("c1", ofA, ofB, ofB)
-        .finds("c1 heard of a change of /b that fired none of its watches", ofB);
+        .finds("c1 was notified of a change of /b that matches none of its watches", ofB);
   }
 
   @Test
@@ -62,7 +62,7 @@ class CoordinationInvariantsTest {
         .sees("n1", bothChanged)
         .sees("c1", new SawRevision(1, 4))
         .finds(
-            "c1 saw revision 4 and had not heard of the change of /a at 4",
+            "c1 saw revision 4 before its watch on /a was notified of revision 4",
             changeOfA,
             new SawRevision(1, 4));
   }
@@ -90,7 +90,7 @@ class CoordinationInvariantsTest {
     new InvariantHarness(new SessionExpiryInvariant("s"))
         .sees("n1", both)
         .atRest()
-        .finds("c1 still has two sessions at rest", both);
+        .finds("c1 still has two sessions at quiescence", both);
   }
 
   @Test
@@ -105,12 +105,15 @@ class CoordinationInvariantsTest {
     new InvariantHarness(new FifoGrantInvariant("s"))
         .sees("n1", holder, waiter)
         .sees("c2", claim)
-        .finds("c2 took its turn at /recipes/line, though its entry was not first", waiter, claim);
+        .finds(
+            "c2 acquired /recipes/line, although its entry was not at the head of the queue",
+            waiter,
+            claim);
     new InvariantHarness(new FifoGrantInvariant("s"))
         .sees("n1", holder, waiter, gone(waiter, 5), gone(holder, 6))
         .sees("c2", claim)
         .finds(
-            "c2 took its turn at /recipes/line, though its entry was gone before it came first",
+            "c2 acquired /recipes/line, although its queue entry was deleted before it reached the head",
             gone(waiter, 5),
             claim);
   }
@@ -148,6 +151,8 @@ class CoordinationInvariantsTest {
     new InvariantHarness(new BarrierSafetyInvariant("s"))
         .sees("n1", one, again, gone(one, 5), gone(again, 6), other)
         .sees("c2", passed)
-        .finds("c2 passed /recipes/barriers/b, where no more than 1 had waited at once", passed);
+        .finds(
+            "c2 passed the barrier /recipes/barriers/b, although the number of clients waiting at once was at most 1",
+            passed);
   }
 }

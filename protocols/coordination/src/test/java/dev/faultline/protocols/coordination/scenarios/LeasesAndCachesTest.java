@@ -52,7 +52,7 @@ class LeasesAndCachesTest {
   void aTimeToLiveThatNoAnswerCanMeetIsRefused() {
     assertThatThrownBy(() -> REGISTRY.load("system.config.ttl=3ms"))
         .hasMessageContaining(
-            "3ms is over before the registry can answer; expected more than a lookup takes, 4ms, or 0s for no cache");
+            "3ms expires before the registry can answer; expected more than the time of a lookup, 4ms, or 0s for no cache");
     assertThat(REGISTRY.run("system.config.ttl=5ms").verdict()).isEqualTo(Verdict.PASS);
   }
 

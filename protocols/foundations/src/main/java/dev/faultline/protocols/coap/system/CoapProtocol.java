@@ -68,7 +68,7 @@ public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
   public void checkUpgrade(CoapConfig config, CoapConfig upgraded) {
     if (!config.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade must keep all settings of coap: clients and servers share them");
+          "an upgrade cannot change the settings of coap: clients and servers share them");
     }
   }
 

@@ -66,7 +66,7 @@ public final class GeneralsProtocol extends DeclaredProtocol<GeneralsConfig> {
   public void checkUpgrade(GeneralsConfig config, GeneralsConfig upgraded) {
     if (!config.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade must keep all settings: the generals must run the same rounds");
+          "an upgrade cannot change any setting: the generals must run the same rounds");
     }
   }
 

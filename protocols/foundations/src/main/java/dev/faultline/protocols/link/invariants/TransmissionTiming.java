@@ -3,6 +3,7 @@ package dev.faultline.protocols.link.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.link.LinkConfig;
 import dev.faultline.protocols.link.LinkFact.FrameTimedOut;
 import dev.faultline.protocols.link.LinkFact.FrameTransmitted;
@@ -70,9 +71,9 @@ public final class TransmissionTiming extends RootCauseInvariant {
       if (oldest != null && waitNanos > nanosUntilTimeout(oldest, now)) {
         verdicts.violated(
             List.of(verdicts.sighting()),
-            "%s stays idle beyond the timeout of message %d",
-            node,
-            oldest.position());
+            ViolationMessage.withSignature(
+                "%s stays idle beyond the timeout of message %d",
+                "%s did not retransmit message %d after its timeout", node, oldest.position()));
       }
     } else if (fact instanceof MessageConfirmed confirmed) {
       state.outstanding.remove(confirmed.position());

@@ -115,7 +115,7 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
   public void checkUpgrade(LinkConfig config, LinkConfig upgraded) {
     if (!config.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade must keep all settings: both ends of a link need the same");
+          "an upgrade cannot change any setting, because both ends of a link must agree");
     }
   }
 

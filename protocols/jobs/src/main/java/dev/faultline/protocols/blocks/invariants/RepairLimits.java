@@ -3,6 +3,7 @@ package dev.faultline.protocols.blocks.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.BlockFact.CopyEnded;
 import dev.faultline.protocols.blocks.BlockFact.CopyStarted;
 import dev.faultline.protocols.blocks.BlockFact.ReplicationScheduled;
@@ -45,7 +46,11 @@ final class RepairLimits extends NamedInvariant {
     switch (fact) {
       case ReplicationScheduled copy -> checkSchedule(copy, node, verdicts);
       case ReplicationTimedOut(int block, long age) when age < hdfs.pendingTimeout().toNanos() ->
-          violated(verdicts, "%s gave up a copy of block %d before its timeout", node, block);
+          violated(
+              verdicts,
+              ViolationMessage.withSignature(
+                  "%s gave up a copy of block %d before its timeout",
+                  "%s abandoned the re-replication of block %d before its timeout", node, block));
       case CopyStarted copy -> {
         List<Sighting> copies = running.computeIfAbsent(node, first -> new ArrayList<>());
         copies.add(verdicts.sighting());

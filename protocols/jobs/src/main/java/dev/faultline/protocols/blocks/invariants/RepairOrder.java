@@ -2,6 +2,7 @@ package dev.faultline.protocols.blocks.invariants;
 
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.BlockFact.BecameActive;
 import dev.faultline.protocols.blocks.BlockFact.ReplicationDeferred;
 import dev.faultline.protocols.blocks.BlockFact.ReplicationNeeded;
@@ -59,9 +60,11 @@ final class RepairOrder extends NamedInvariant {
         if (queue.remaining > 0 && config.maxCopies().isEmpty()) {
           violated(
               verdicts,
-              "%s ended its previous round %d blocks short of its quota",
-              node,
-              queue.remaining);
+              ViolationMessage.withSignature(
+                  "%s ended its previous round %d blocks short of its quota",
+                  "%s ended its previous re-replication round with %d blocks fewer than its quota",
+                  node,
+                  queue.remaining));
         }
         queue.waiting = queue.blocksByLive.clone();
         queue.remaining =

@@ -18,7 +18,7 @@ record GuardedJob(MapReduceJob job) implements MapReduceJob {
     try {
       return Objects.requireNonNull(job.generate(random), "the record is null");
     } catch (RuntimeException e) {
-      throw new JobFunctionException("generate of the job " + name(), e);
+      throw new JobFunctionException("the function generate of the job " + name(), e);
     }
   }
 

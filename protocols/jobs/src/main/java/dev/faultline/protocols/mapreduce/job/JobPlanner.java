@@ -119,7 +119,7 @@ final class JobPlanner {
       throw invalid(
           stage,
           "tasks",
-          "expected only after a shuffle; this stage has a task for each block or partition that it reads");
+          "can be set only for a stage that reads a shuffle; this stage has a task for each block or partition that it reads");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.stream.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.LateRecord;
 import dev.faultline.protocols.stream.StreamFact.RecordEmitted;
@@ -52,10 +53,11 @@ final class DataflowChecker {
   private void checkIsNextInLog(Event event, long next) {
     if (event.offset() != next) {
       invariants.recordsInOrder.violated(
-          "a source emitted "
-              + StreamClaims.describe(event)
-              + " instead of that at offset "
-              + next);
+          ViolationMessage.withSignature(
+              "a source emitted %s instead of that at offset %s",
+              "a source emitted %s instead of the record at offset %s",
+              StreamClaims.describe(event),
+              next));
     } else if (next >= topics.endOffset(event.partition())
         || !event.equals(topics.event(event.partition(), next))) {
       invariants.recordsInOrder.violated(
@@ -115,11 +117,12 @@ final class DataflowChecker {
       invariants.windowResults.violated(window + " fired, but no such window was open");
     } else if (!expected.equals(result.events())) {
       invariants.windowResults.violated(
-          window
-              + " has the wrong records: it got "
-              + expected.size()
-              + " and fired with "
-              + result.events().size());
+          ViolationMessage.withSignature(
+              "%s has the wrong records: it got %d and fired with %d",
+              "%s fired with the wrong records: it received %d, and its result has %d",
+              window,
+              expected.size(),
+              result.events().size()));
     }
   }
 

@@ -128,7 +128,8 @@ final class JobChecker implements TopicHistory.Listener {
   }
 
   private AttemptModel attempt(long number) {
-    return Objects.requireNonNull(attempts.get(number), "an attempt that never started");
+    return Objects.requireNonNull(
+        attempts.get(number), "a fact refers to an execution attempt that never started");
   }
 
   @Override

@@ -112,8 +112,11 @@ public final class JobManagerNode
       case DisconnectTaskManager(long instance) -> registry.onDisconnect(from, instance);
       case TasksStopped stopped -> onTasksStopped(from, stopped);
       case ForTaskManager other ->
-          throw new IllegalStateException("the job manager received " + other);
-      case KafkaFrame other -> throw new IllegalStateException("the job manager received " + other);
+          throw new IllegalStateException(
+              "the job manager received an unexpected message: " + other);
+      case KafkaFrame other ->
+          throw new IllegalStateException(
+              "the job manager received an unexpected message: " + other);
     }
     deployIfPossible();
   }

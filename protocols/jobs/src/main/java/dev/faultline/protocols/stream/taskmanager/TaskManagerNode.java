@@ -64,7 +64,8 @@ public final class TaskManagerNode
         context.send(from, ended);
       }
       case ForJobManager other ->
-          throw new IllegalStateException("a task manager received " + other);
+          throw new IllegalStateException(
+              "a task manager received an unexpected message: " + other);
     }
   }
 

@@ -160,7 +160,7 @@ class BlockInvariantsTest {
     finds("m1", new ReplicationDeferred(2), "exceeds the quota");
     accepts("m1", new ReplicationRound(1));
     finds("m1", scheduled(2, 1, 1), "before a block with 1");
-    finds("m1", new ReplicationRound(1), "short of its quota");
+    finds("m1", new ReplicationRound(1), "fewer than its quota");
   }
 
   @Test

@@ -144,7 +144,7 @@ class StreamInvariantsTest {
   @Test
   void aSourceRepeatsARecord() {
     insertAfter(first(RecordEmitted.class), RUN.all(RecordEmitted.class).getFirst());
-    assertCaught("records-in-order", "instead of that at offset 1");
+    assertCaught("records-in-order", "instead of the record at offset 1");
   }
 
   @Test
@@ -244,7 +244,7 @@ class StreamInvariantsTest {
             "source", RUN.all(Acknowledged.class).getFirst().partition(), 1_000_000, 0));
     facts.remove(indexOf(RecordEmitted.class, fact -> fact.attempt() > 1));
     facts.removeIf(seen -> seen.fact() instanceof RecordProcessed fact && fact.attempt() > 1);
-    assertCaught("records-in-order", "instead of that at offset");
+    assertCaught("records-in-order", "instead of the record at offset");
   }
 
   @Test

@@ -89,7 +89,7 @@ public final class KafkaWarnings {
             warnIf(
                 producer.enableIdempotence().isEmpty(),
                 "producer.enable.idempotence",
-                conflict + " turns idempotence off, as in Kafka; state false to confirm"));
+                conflict + " turns idempotence off, as in Kafka; set it to false to confirm"));
   }
 
   private static Stream<Misfit> cappedMinimum(KafkaConfig config, TopicPlan topic) {

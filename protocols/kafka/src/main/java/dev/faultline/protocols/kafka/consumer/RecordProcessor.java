@@ -75,7 +75,8 @@ final class RecordProcessor implements Jobs<RecordProcessor.Chunk> {
 
   @Override
   public void shed(Chunk chunk, Shed why) {
-    throw new IllegalStateException("a chunk never waits");
+    throw new IllegalStateException(
+        "a chunk of records was shed, although the processor has no queue");
   }
 
   @Override

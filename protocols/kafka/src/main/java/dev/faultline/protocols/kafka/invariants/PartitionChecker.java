@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.Acks;
@@ -87,10 +88,11 @@ final class PartitionChecker {
         && !(isCommitted(ack.end())
             && replication.tree.entryBefore(ack.end()).batch().equals(ack.batch()))) {
       invariants.acknowledgedIsCommitted.violated(
-          "the batch that was acknowledged is not committed before offset "
-              + ack.end().offset()
-              + " of "
-              + partition);
+          ViolationMessage.withSignature(
+              "the batch that was acknowledged is not committed before offset %d of %s",
+              "the acknowledged batch that ends before offset %d of %s is not committed",
+              ack.end().offset(),
+              partition));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.kafka.invariants;
 
 import dev.faultline.check.Sighting;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.kafka.KafkaFact.Appended;
 import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
 import dev.faultline.protocols.kafka.KafkaFact.Committed;
@@ -189,7 +190,10 @@ final class ReplicationChecker {
     Sighting other = leaders.put(epoch, sighting);
     if (other != null) {
       invariants.oneLeaderPerEpoch.violated(
-          other, partition + " got a leader twice in epoch " + epoch);
+          other,
+          ViolationMessage.withSignature(
+              "%s got a leader twice in epoch %s",
+              "%s had two leader elections in epoch %s", partition, epoch));
     }
     if (!isCommittedProtected() && epoch >= uncleanEpoch && !tree.contains(leader.end, committed)) {
       hasLostCommitted = true;

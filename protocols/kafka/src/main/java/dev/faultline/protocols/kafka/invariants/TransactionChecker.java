@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.kafka.config.BrokerConfig;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import java.util.HashMap;
@@ -52,11 +53,11 @@ final class TransactionChecker {
           where + " committed a transaction that its producer did not ask to commit");
     } else if (promised && earlier != null && earlier != commit) {
       invariants.atomicTransactions.violated(
-          "a transaction "
-              + (commit ? "committed" : "aborted")
-              + " at "
-              + where
-              + ", and not elsewhere");
+          ViolationMessage.withSignature(
+              "a transaction %s at %s, and not elsewhere",
+              "a transaction was %s at %s, but had the opposite outcome elsewhere",
+              commit ? "committed" : "aborted",
+              where));
     }
   }
 }

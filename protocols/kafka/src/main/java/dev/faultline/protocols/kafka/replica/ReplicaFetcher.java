@@ -122,7 +122,9 @@ final class ReplicaFetcher {
       case Fetched fetched -> append(followed.replica, fetched);
       case Diverged diverged -> truncate(followed.replica, diverged.epochEnd());
       case FetchFailed failed -> delay(followed);
-      case OutOfRange outOfRange -> throw new IllegalStateException("followers read the whole log");
+      case OutOfRange outOfRange ->
+          throw new IllegalStateException(
+              "unexpected OFFSET_OUT_OF_RANGE in a fetch by a follower");
     }
   }
 

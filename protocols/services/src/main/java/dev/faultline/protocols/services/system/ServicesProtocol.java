@@ -45,7 +45,8 @@ public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig> {
 
   @Override
   public void checkUpgrade(ServicesConfig config, ServicesConfig upgraded) {
-    throw new IllegalArgumentException("services has no upgrade; use the fault rollout");
+    throw new IllegalArgumentException(
+        "the protocol services does not support system.upgrade; use the fault rollout");
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.counter.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +23,14 @@ public final class Convergence extends QuiescentValueInvariant {
     other.ifPresent(second ->
         verdicts.violated(
             mergeEvidence(first.evidence(), second.evidence()),
-            "at rest %s is %d at %s and %d at %s",
-            counter,
-            first.value(),
-            first.server(),
-            second.value(),
-            second.server()));
+            ViolationMessage.withSignature(
+                "at rest %s is %d at %s and %d at %s",
+                "at quiescence the counter %s is %d on %s, but %d on %s",
+                counter,
+                first.value(),
+                first.server(),
+                second.value(),
+                second.server())));
     return other.isPresent();
   }
 }

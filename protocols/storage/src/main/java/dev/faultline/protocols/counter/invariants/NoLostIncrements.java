@@ -2,6 +2,7 @@ package dev.faultline.protocols.counter.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.counter.CounterFact.ChangeAsked;
 import dev.faultline.protocols.counter.CounterFact.ChangeConfirmed;
 import dev.faultline.trace.Fact;
@@ -61,12 +62,14 @@ public final class NoLostIncrements extends QuiescentValueInvariant {
     wrong.ifPresent(copy ->
         verdicts.violated(
             mergeEvidence(range.lastConfirmed, copy.evidence()),
-            "at rest %s is %d at %s, and what clients did makes it %s %d",
-            counter,
-            copy.value(),
-            copy.server(),
-            copy.value() < range.min ? "at least" : "at most",
-            copy.value() < range.min ? range.min : range.max));
+            ViolationMessage.withSignature(
+                "at rest %s is %d at %s, and what clients did makes it %s %d",
+                "at quiescence the counter %s is %d on %s, but the clients' operations imply %s %d",
+                counter,
+                copy.value(),
+                copy.server(),
+                copy.value() < range.min ? "at least" : "at most",
+                copy.value() < range.min ? range.min : range.max)));
     return wrong.isPresent();
   }
 }

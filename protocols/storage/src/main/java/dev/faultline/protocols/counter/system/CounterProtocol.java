@@ -83,7 +83,7 @@ public final class CounterProtocol extends DeclaredProtocol<CounterConfig>
         || config.log() != upgraded.log()
         || config.detector() != upgraded.detector()) {
       throw new IllegalArgumentException(
-          "an upgrade must keep kind, log and detector: servers would not understand each other");
+          "an upgrade cannot change kind, log or detector, because old and new servers would be incompatible");
     }
     if (config.kind() == Kind.REPLICATED) {
       config.logSettings().checkUpgrade(upgraded.logSettings());
@@ -103,9 +103,9 @@ public final class CounterProtocol extends DeclaredProtocol<CounterConfig>
     }
     if (config.kind().gossips() && servers < 2) {
       throw new IllegalArgumentException(
-          "kind: a counter by gossip needs two servers or more, got "
+          "kind: a gossip-based counter needs at least two servers, got "
               + servers
-              + "; for one there is kind: single");
+              + "; for one server, use kind: single");
     }
     if (config.kind().gossips() && servers > config.detector().mostMembers()) {
       throw new IllegalArgumentException(

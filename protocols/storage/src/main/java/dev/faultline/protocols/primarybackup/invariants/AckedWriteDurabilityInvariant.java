@@ -3,6 +3,7 @@ package dev.faultline.protocols.primarybackup.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Promoted;
 import dev.faultline.trace.Fact;
@@ -54,11 +55,13 @@ final class AckedWriteDurabilityInvariant extends NamedInvariant {
         Sighting promotion = Objects.requireNonNull(promotions.get(loss.by()));
         verdicts.violated(
             inOrder(loss.evidence(), promotion),
-            "%s acknowledged %s, which %s does not have as primary of epoch %d",
-            loss.evidence().node(),
-            loss.write().write(),
-            promotion.node(),
-            loss.by().epoch());
+            ViolationMessage.withSignature(
+                "%s acknowledged %s, which %s does not have as primary of epoch %d",
+                "%s acknowledged %s, but it is missing on %s, the primary of epoch %d",
+                loss.evidence().node(),
+                loss.write().write(),
+                promotion.node(),
+                loss.by().epoch()));
         return;
       }
     }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.primarybackup.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Lag;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Promoted;
@@ -58,11 +59,13 @@ final class BoundedWriteLossInvariant extends NamedInvariant {
       if (count == allowed.lag() + 1) {
         verdicts.violated(
             inOrder(loss.evidence(), allowed.promotion()),
-            "%s took over at a lag of %d, and lacks %d of the writes that %s acknowledged",
-            allowed.promotion().node(),
-            allowed.lag(),
-            count,
-            loss.evidence().node());
+            ViolationMessage.withSignature(
+                "%s took over at a lag of %d, and lacks %d of the writes that %s acknowledged",
+                "%s was promoted with a replication lag of %d, but lacks %d of the writes that %s acknowledged",
+                allowed.promotion().node(),
+                allowed.lag(),
+                count,
+                loss.evidence().node()));
       }
     }
   }

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Hinted;
 import dev.faultline.protocols.primarybackup.WriteId;
@@ -58,9 +59,11 @@ final class HintedHandoffInvariant extends NamedInvariant {
     if (left != null) {
       verdicts.violated(
           List.of(left.getValue()),
-          "%s stood in for %s, which never reached its group",
-          left.getValue().node(),
-          left.getKey());
+          ViolationMessage.withSignature(
+              "%s stood in for %s, which never reached its group",
+              "%s stored a hint for %s, but never handed it off to its replica group",
+              left.getValue().node(),
+              left.getKey()));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.primarybackup.invariants;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.primarybackup.Position;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Holds;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Confirm;
@@ -77,10 +78,12 @@ final class MonotonicEpochAndAckInvariant extends RootCauseInvariant {
         && before.end().filter(was -> was.compareTo(end.get()) > 0).isPresent()) {
       verdicts.violated(
           List.of(before.sighting(), verdicts.sighting()),
-          "the log of %s ends at %s after it had confirmed %s",
-          responder.node(),
-          end.get(),
-          before.end().orElseThrow());
+          ViolationMessage.withSignature(
+              "the log of %s ends at %s after it had confirmed %s",
+              "the log of %s ends at %s, although it had acknowledged %s",
+              responder.node(),
+              end.get(),
+              before.end().orElseThrow()));
     }
   }
 }

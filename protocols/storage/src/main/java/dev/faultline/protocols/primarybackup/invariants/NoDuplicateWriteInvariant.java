@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.primarybackup.Position;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Executed;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Promoted;
@@ -45,9 +46,9 @@ final class NoDuplicateWriteInvariant extends NamedInvariant {
           && history(write.group()).includes(position, ((Executed) before.fact()).position())) {
         verdicts.violated(
             List.of(before, verdicts.sighting()),
-            "%s executed %s, which its log had already",
-            node,
-            write);
+            ViolationMessage.withSignature(
+                "%s executed %s, which its log had already",
+                "%s executed %s again, although it was already in its log", node, write));
       }
     }
   }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.primarybackup.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Promoted;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -32,10 +33,12 @@ final class OnePrimaryPerEpochInvariant extends NamedInvariant {
     if (first != null) {
       verdicts.violated(
           List.of(first, verdicts.sighting()),
-          "%s began epoch %d, as %s had",
-          node,
-          promoted.epoch(),
-          first.node());
+          ViolationMessage.withSignature(
+              "%s began epoch %d, as %s had",
+              "%s became primary of epoch %d, which already had the primary %s",
+              node,
+              promoted.epoch(),
+              first.node()));
     }
   }
 }

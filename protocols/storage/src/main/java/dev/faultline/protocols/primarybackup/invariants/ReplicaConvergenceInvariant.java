@@ -5,6 +5,7 @@ import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.ReplicationLag;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.FoundDamage;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Holds;
 import dev.faultline.trace.Fact;
@@ -68,9 +69,9 @@ final class ReplicaConvergenceInvariant extends NamedInvariant implements Replic
       if (first != null && ((Holds) first.fact()).digest() != holds.digest()) {
         verdicts.violated(
             inOrder(first, seen),
-            "%s and %s hold different data at rest",
-            first.node(),
-            seen.node());
+            ViolationMessage.withSignature(
+                "%s and %s hold different data at rest",
+                "%s and %s hold different data at quiescence", first.node(), seen.node()));
         return;
       }
     }

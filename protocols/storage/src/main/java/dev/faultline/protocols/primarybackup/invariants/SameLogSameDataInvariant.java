@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.primarybackup.Position;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Holds;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Promoted;
@@ -45,10 +46,12 @@ final class SameLogSameDataInvariant extends RootCauseInvariant {
     if (before != null && ((Holds) before.fact()).digest() != holds.digest()) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          "%s has other data than %s had with the same log, up to %s",
-          node,
-          before.node(),
-          holds.end());
+          ViolationMessage.withSignature(
+              "%s has other data than %s had with the same log, up to %s",
+              "%s and %s have different data after applying the same log up to %s",
+              node,
+              before.node(),
+              holds.end()));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.sharded.invariants;
 
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.sharded.ShardAudit.RoutesUpdated;
 import dev.faultline.protocols.sharded.ShardAudit.ServerStarted;
@@ -49,11 +50,13 @@ final class RangesCoverKeys extends NamedInvariant {
       } else if (!first.equals(shards)) {
         verdicts.violated(
             List.of(verdicts.sighting()),
-            "%s routes to %s after change %d, which made %s",
-            node,
-            shards,
-            change,
-            first);
+            ViolationMessage.withSignature(
+                "%s routes to %s after change %d, which made %s",
+                "%s routes to the shards %s after change %d, although that change created %s",
+                node,
+                shards,
+                change,
+                first));
       }
     }
   }
@@ -78,13 +81,22 @@ final class RangesCoverKeys extends NamedInvariant {
     for (Shard shard : shards) {
       if (!shard.interval().from().equals(next) || !next.isBefore(shard.interval().to())) {
         verdicts.violated(
-            List.of(verdicts.sighting()), "%s should hold the keys from %s on", shard, next);
+            List.of(verdicts.sighting()),
+            ViolationMessage.withSignature(
+                "%s should hold the keys from %s on",
+                "the key ranges have a gap or overlap: %s should start at the key %s",
+                shard,
+                next));
         return;
       }
       next = shard.interval().to();
     }
     if (!next.equals(whole.to())) {
-      verdicts.violated(List.of(verdicts.sighting()), "the shards of %s end at %s", whole, next);
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          ViolationMessage.withSignature(
+              "the shards of %s end at %s",
+              "the shards of %s do not cover it: they end at the key %s", whole, next));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.sharded.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.sharded.ShardAudit.ReadExecuted;
 import dev.faultline.protocols.sharded.ShardAudit.ServerStarted;
 import dev.faultline.protocols.sharded.ShardAudit.WriteApplied;
@@ -91,7 +92,10 @@ final class SingleOwner extends NamedInvariant {
       tenure.end = verdicts.sighting();
     } else if (!tenure.end.fact().equals(verdicts.sighting().fact())) {
       verdicts.violated(
-          List.of(tenure.end, verdicts.sighting()), "shard %d was given up twice", shard.id());
+          List.of(tenure.end, verdicts.sighting()),
+          ViolationMessage.withSignature(
+              "shard %d was given up twice",
+              "the ownership of shard %d was released twice", shard.id()));
     }
     endedOnNode.computeIfAbsent(node, any -> new HashSet<>()).add(tenure);
   }
@@ -118,9 +122,11 @@ final class SingleOwner extends NamedInvariant {
     } else if (tenure.end != null) {
       verdicts.violated(
           List.of(tenure.end, verdicts.sighting()),
-          "%s applied a write to shard %d after giving it up",
-          node,
-          write.shard().id());
+          ViolationMessage.withSignature(
+              "%s applied a write to shard %d after giving it up",
+              "%s applied a write to shard %d after releasing its ownership",
+              node,
+              write.shard().id()));
     } else {
       tenure.writes = write.count();
     }
@@ -133,9 +139,11 @@ final class SingleOwner extends NamedInvariant {
     } else if (tenure.end != null && endedOnNode.getOrDefault(node, Set.of()).contains(tenure)) {
       verdicts.violated(
           List.of(tenure.end, verdicts.sighting()),
-          "%s served a read from shard %d after giving it up",
-          node,
-          read.shard().id());
+          ViolationMessage.withSignature(
+              "%s served a read from shard %d after giving it up",
+              "%s served a read from shard %d after releasing its ownership",
+              node,
+              read.shard().id()));
     }
   }
 

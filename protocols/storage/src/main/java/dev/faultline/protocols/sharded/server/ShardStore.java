@@ -246,7 +246,9 @@ final class ShardStore implements StateMachine<ToReplica, Optional<Response>> {
         case ShardReplica.Header header ->
             replicas.put(header.shard().id(), new ShardReplica(cluster, header));
         case StoredCell cell -> replicas.sequencedValues().getLast().cells().put(cell);
-        default -> throw new IllegalArgumentException("not a piece of a shard: " + item);
+        default ->
+            throw new IllegalArgumentException(
+                "unexpected record in a snapshot of a shard: " + item);
       }
     }
     replicas.values().stream()

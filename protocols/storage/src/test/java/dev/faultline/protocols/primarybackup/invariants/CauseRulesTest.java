@@ -50,7 +50,7 @@ class CauseRulesTest {
         .sends("n2", new Confirm(2, 1, END), "n1")
         .sends("n2", new Confirm(2, 2, new Position(2, 8)), "n1")
         .finds(
-            "the log of n2 ends at entry 8 of epoch 2 after it had confirmed entry 9 of epoch 2");
+            "the log of n2 ends at entry 8 of epoch 2, although it had acknowledged entry 9 of epoch 2");
   }
 
   @Test
@@ -60,6 +60,7 @@ class CauseRulesTest {
         .sees("n4", new Holds(2, END, 12))
         .findsNothing()
         .sees("n2", new Holds(1, END, 12))
-        .finds("n2 has other data than n1 had with the same log, up to entry 9 of epoch 2");
+        .finds(
+            "n2 and n1 have different data after applying the same log up to entry 9 of epoch 2");
   }
 }

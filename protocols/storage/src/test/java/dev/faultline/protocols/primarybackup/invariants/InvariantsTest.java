@@ -41,7 +41,7 @@ class InvariantsTest {
     court
         .sees("n1", new Lag(1, 2), acknowledged(3))
         .finds(
-            "n2 took over at a lag of 1, and lacks 2 of the writes that n1 acknowledged",
+            "n2 was promoted with a replication lag of 1, but lacks 2 of the writes that n1 acknowledged",
             promoted(2, 1, 1),
             acknowledged(3));
   }
@@ -76,7 +76,7 @@ class InvariantsTest {
         .sees("n1", write)
         .sees("n2", informed)
         .finds(
-            "n1 acknowledged write 1 of c1, which n2 does not have as primary of epoch 2",
+            "n1 acknowledged write 1 of c1, but it is missing on n2, the primary of epoch 2",
             write,
             informed);
   }
@@ -87,7 +87,7 @@ class InvariantsTest {
     new InvariantHarness(new OnePrimaryPerEpochInvariant())
         .sees("n1", twice)
         .sees("n2", twice)
-        .finds("n2 began epoch 1, as n1 had", twice, twice);
+        .finds("n2 became primary of epoch 1, which already had the primary n1", twice, twice);
   }
 
   @Test
@@ -101,7 +101,7 @@ class InvariantsTest {
             .sees("n3", new Holds(1, end, 9));
     rule.atRest(court);
     court.finds(
-        "n1 and n3 hold different data at rest", new Holds(1, end, 7), new Holds(1, end, 9));
+        "n1 and n3 hold different data at quiescence", new Holds(1, end, 7), new Holds(1, end, 9));
   }
 
   @Test
@@ -117,6 +117,8 @@ class InvariantsTest {
                 acknowledged(2),
                 new Hinted(id(3)));
     rule.atRest(court);
-    court.finds("n2 stood in for write 3 of c1, which never reached its group", new Hinted(id(3)));
+    court.finds(
+        "n2 stored a hint for write 3 of c1, but never handed it off to its replica group",
+        new Hinted(id(3)));
   }
 }

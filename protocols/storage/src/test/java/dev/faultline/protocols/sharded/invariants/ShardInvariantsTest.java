@@ -57,7 +57,7 @@ class ShardInvariantsTest {
   void routesLeaveNoGapAndRaiseTheVersion() {
     Shard half =
         new Shard(1, 2, 0, new Interval(Position.MIN, new Position(0, "k5")), first.replicas());
-    assertThat(violations(new RoutesUpdated(1, List.of(half)))).contains("end at k5");
+    assertThat(violations(new RoutesUpdated(1, List.of(half)))).contains("end at the key k5");
     assertThat(violations(new RoutesUpdated(1, List.of(first))))
         .contains("without a higher version");
   }

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
@@ -99,11 +100,13 @@ final class BalanceConservationInvariant extends NamedInvariant {
         Sighting last = balance.wrong().getLast();
         verdicts.violated(
             balance.wrong(),
-            "%s has %d left for %s, where all orders together leave %d",
-            last.node(),
-            SagaClaimExtractor.shift(last.fact()).orElseThrow().left(),
-            name,
-            balance.expected());
+            ViolationMessage.withSignature(
+                "%s has %d left for %s, where all orders together leave %d",
+                "%s has a balance of %d for %s, but the orders imply a balance of %d",
+                last.node(),
+                SagaClaimExtractor.shift(last.fact()).orElseThrow().left(),
+                name,
+                balance.expected()));
       }
     });
   }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
@@ -46,10 +47,12 @@ public final class BusinessInvariants {
           if (!recorded.contains(done.id())) {
             verdicts.violated(
                 List.of(verdicts.sighting()),
-                "%s did %s for %s, of which nobody had a record yet",
-                node,
-                done.step(),
-                done.id());
+                ViolationMessage.withSignature(
+                    "%s did %s for %s, of which nobody had a record yet",
+                    "%s executed the step %s for %s before that order was durably recorded",
+                    node,
+                    done.step(),
+                    done.id()));
           }
         });
   }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.business.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Declined;
@@ -50,12 +51,14 @@ final class CompensationOrderInvariant extends NamedInvariant {
           .ifPresent(later ->
               verdicts.violated(
                   List.of(later, verdicts.sighting()),
-                  "%s undid %s for %s before %s undid %s",
-                  node,
-                  report.step(),
-                  report.id(),
-                  later.node(),
-                  ((OfService) later.fact()).step()));
+                  ViolationMessage.withSignature(
+                      "%s undid %s for %s before %s undid %s",
+                      "%s compensated %s for %s out of order, before %s compensated %s",
+                      node,
+                      report.step(),
+                      report.id(),
+                      later.node(),
+                      ((OfService) later.fact()).step())));
     }
   }
 }

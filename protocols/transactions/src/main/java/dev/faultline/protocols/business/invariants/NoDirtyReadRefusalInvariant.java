@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.Amount;
 import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.BusinessFact;
@@ -134,11 +135,13 @@ final class NoDirtyReadRefusalInvariant extends NamedInvariant {
               refusal.evidence().stream()
                   .sorted(Comparator.comparingLong(Sighting::event))
                   .toList(),
-              "%s refused to %s for %s for want of %s, which others had taken and gave back",
-              verdicts.sighting().node(),
-              refusal.fact().step(),
-              refusal.fact().id(),
-              refusal.wanted());
+              ViolationMessage.withSignature(
+                  "%s refused to %s for %s for want of %s, which others had taken and gave back",
+                  "%s refused the step %s for %s because it lacked %s, which other orders had taken and later returned (dirty read)",
+                  verdicts.sighting().node(),
+                  refusal.fact().step(),
+                  refusal.fact().id(),
+                  refusal.wanted()));
         }
       }
     }

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
@@ -80,10 +81,12 @@ final class NoLeakedResourcesInvariant extends NamedInvariant {
       if (count > needed) {
         verdicts.violated(
             List.of(last),
-            "%s still holds %d, which is %d more than orders need that are set aside",
-            node,
-            count,
-            count - needed);
+            ViolationMessage.withSignature(
+                "%s still holds %d, which is %d more than orders need that are set aside",
+                "%s still holds %d resources, %d more than the orders with a failed compensation account for",
+                node,
+                count,
+                count - needed));
       }
     });
   }

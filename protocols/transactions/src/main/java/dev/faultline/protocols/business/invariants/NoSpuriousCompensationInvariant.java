@@ -3,6 +3,7 @@ package dev.faultline.protocols.business.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.Asked;
 import dev.faultline.protocols.business.BusinessFact.AskedToUndo;
@@ -44,10 +45,12 @@ final class NoSpuriousCompensationInvariant extends NamedInvariant {
           when !asked.getOrDefault(id, Set.of()).contains(step) ->
           verdicts.violated(
               List.of(verdicts.sighting()),
-              "%s asked to undo %s for %s, which nobody had asked for",
-              node,
-              step,
-              id);
+              ViolationMessage.withSignature(
+                  "%s asked to undo %s for %s, which nobody had asked for",
+                  "%s requested the compensation of %s for %s, although that step was never requested",
+                  node,
+                  step,
+                  id));
       default -> {}
     }
   }

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.BusinessFact.About;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
@@ -67,6 +68,9 @@ final class OrderTerminationInvariant extends NamedInvariant {
         .findFirst()
         .ifPresent(seen ->
             verdicts.violated(
-                List.of(seen), "%s %s, which never ended", seen.node(), seen.fact().inWords()));
+                List.of(seen),
+                ViolationMessage.withSignature(
+                    "%s %s, which never ended",
+                    "%s %s, but that order never finished", seen.node(), seen.fact().inWords())));
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.business.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Declined;
@@ -88,11 +89,13 @@ public final class ReplyMatchesLedgerInvariant<R> extends RootCauseInvariant {
         .ifPresent(line ->
             verdicts.violated(
                 List.of(verdicts.sighting()),
-                "%s replied that %s is %s for %s, which its disk does not say",
-                node,
-                line.step(),
-                line.state().words,
-                line.id()));
+                ViolationMessage.withSignature(
+                    "%s replied that %s is %s for %s, which its disk does not say",
+                    "%s replied that %s is %s for %s, but its durable state does not record that",
+                    node,
+                    line.step(),
+                    line.state().words,
+                    line.id())));
   }
 
   private Optional<Line> claimedLine(Fact fact) {

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Declined;
@@ -61,9 +62,11 @@ public class DurableBeforePublishInvariant extends NamedInvariant implements Inv
       case Heard(Event.OfService event) when !durable.contains(event) ->
           verdicts.violated(
               List.of(verdicts.sighting()),
-              "%s %s before that service had it on its disk",
-              node,
-              fact.inWords());
+              ViolationMessage.withSignature(
+                  "%s %s before that service had it on its disk",
+                  "%s %s before the publishing service had made that event durable",
+                  node,
+                  fact.inWords()));
       default -> {}
     }
   }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.tcc.invariants;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.BusinessFact.OfService;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.Plan;
@@ -64,10 +65,12 @@ public final class TccInvariants {
           if (!recorded.contains(done.id())) {
             verdicts.violated(
                 List.of(verdicts.sighting()),
-                "%s confirmed %s for %s before the decision was safe",
-                node,
-                done.step(),
-                done.id());
+                ViolationMessage.withSignature(
+                    "%s confirmed %s for %s before the decision was safe",
+                    "%s confirmed %s for %s before the decision was durable",
+                    node,
+                    done.step(),
+                    done.id()));
           }
         });
   }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.threephase.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.threephase.ThreePhaseFact.Missed;
 import dev.faultline.protocols.threephase.ThreePhaseFact.PreCommitted;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
@@ -62,10 +63,12 @@ final class NonBlockingCommitInvariant extends NamedInvariant {
               .ifPresent(participant ->
                   verdicts.violated(
                       List.of(verdicts.sighting()),
-                      "%s decided to commit %s while %s was uncertain",
-                      node,
-                      id,
-                      participant));
+                      ViolationMessage.withSignature(
+                          "%s decided to commit %s while %s was uncertain",
+                          "%s decided to commit %s while %s had not yet pre-committed",
+                          node,
+                          id,
+                          participant)));
       default -> {}
     }
   }

@@ -81,7 +81,7 @@ public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
       ThreePhaseConfig config, List<NodeId> nodes, ThreePhaseRules rules) {
     if (nodes.size() < 2) {
       throw new IllegalArgumentException(
-          NAME + " needs a coordinator and at least one participant, so two servers or more");
+          NAME + " needs a coordinator and at least one participant, so at least two servers");
     }
     return ThreePhaseDeployment.of(config, nodes, rules);
   }

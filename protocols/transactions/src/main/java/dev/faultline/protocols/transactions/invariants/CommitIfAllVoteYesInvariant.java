@@ -3,6 +3,7 @@ package dev.faultline.protocols.transactions.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -35,9 +36,11 @@ final class CommitIfAllVoteYesInvariant extends NamedInvariant {
         && decision.votes().containsAll(decision.participants())) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s aborted %s, although it knew that all had voted for it",
-          node,
-          decision.id());
+          ViolationMessage.withSignature(
+              "%s aborted %s, although it knew that all had voted for it",
+              "%s aborted %s, although it knew that all participants had voted to commit",
+              node,
+              decision.id()));
     }
   }
 }

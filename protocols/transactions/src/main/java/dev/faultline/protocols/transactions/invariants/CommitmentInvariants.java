@@ -1,6 +1,7 @@
 package dev.faultline.protocols.transactions.invariants;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Recorded;
@@ -29,9 +30,11 @@ public final class CommitmentInvariants {
           if (decision.commit() && !recorded.remove(decision.id())) {
             verdicts.violated(
                 List.of(verdicts.sighting()),
-                "%s told that %s is committed before its record was safe",
-                node,
-                decision.id());
+                ViolationMessage.withSignature(
+                    "%s told that %s is committed before its record was safe",
+                    "%s announced the commit of %s before its decision record was durable",
+                    node,
+                    decision.id()));
           }
         });
   }

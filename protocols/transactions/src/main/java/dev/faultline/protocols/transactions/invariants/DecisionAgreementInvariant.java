@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.Stance;
@@ -49,12 +50,14 @@ final class DecisionAgreementInvariant extends NamedInvariant {
         && split.add(outcome.id())) {
       verdicts.violated(
           List.of(first, verdicts.sighting()),
-          "%s was %s at %s and %s at %s",
-          outcome.id(),
-          words(!outcome.commit()),
-          first.node(),
-          words(outcome.commit()),
-          node);
+          ViolationMessage.withSignature(
+              "%s was %s at %s and %s at %s",
+              "the transaction %s was %s on %s, but %s on %s",
+              outcome.id(),
+              words(!outcome.commit()),
+              first.node(),
+              words(outcome.commit()),
+              node));
     }
   }
 

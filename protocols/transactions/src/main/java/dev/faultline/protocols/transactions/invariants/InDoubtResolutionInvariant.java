@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
@@ -81,9 +82,11 @@ final class InDoubtResolutionInvariant extends NamedInvariant {
       Vote first = open.firstKey();
       verdicts.violated(
           List.of(open.get(first)),
-          "%s voted for %s, was never told how it ended, and holds its keys",
-          first.node(),
-          first.id());
+          ViolationMessage.withSignature(
+              "%s voted for %s, was never told how it ended, and holds its keys",
+              "%s prepared %s, never learned its outcome, and still holds its locks",
+              first.node(),
+              first.id()));
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
@@ -58,9 +59,9 @@ final class MoneyConservationInvariant extends NamedInvariant {
       if (change != 0) {
         verdicts.violated(
             each.values().stream().map(Part::sighting).toList(),
-            "%s changed what all accounts hold together by %d",
-            id,
-            change);
+            ViolationMessage.withSignature(
+                "%s changed what all accounts hold together by %d",
+                "%s changed the total balance of all accounts by %d", id, change));
       }
     });
   }

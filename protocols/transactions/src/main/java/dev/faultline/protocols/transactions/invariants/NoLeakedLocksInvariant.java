@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.LockLevel;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -50,8 +51,10 @@ final class NoLeakedLocksInvariant extends NamedInvariant {
         .ifPresent(left ->
             verdicts.violated(
                 List.of(left.getValue()),
-                "%s still %s, and nobody wants them",
-                left.getKey(),
-                left.getValue().fact().inWords()));
+                ViolationMessage.withSignature(
+                    "%s still %s, and nobody wants them",
+                    "%s still %s at quiescence, when no transaction should be open",
+                    left.getKey(),
+                    left.getValue().fact().inWords())));
   }
 }

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.RequestFact;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Answered;
@@ -118,10 +119,9 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
     } else if (!request.id.equals(now.id())) {
       verdicts.violated(
           List.of(request.begun, verdicts.sighting()),
-          "%s was carried out twice, as %s and as %s",
-          request.key,
-          request.id,
-          now.id());
+          ViolationMessage.withSignature(
+              "%s was carried out twice, as %s and as %s",
+              "%s was executed twice, as %s and as %s", request.key, request.id, now.id()));
       return;
     }
     if (now.stage() != Stage.BEGUN && request.ended == null) {

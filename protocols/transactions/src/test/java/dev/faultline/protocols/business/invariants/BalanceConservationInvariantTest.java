@@ -26,7 +26,8 @@ class BalanceConservationInvariantTest {
     court.sees("n3", took(1, BILL, 5, 95), took(2, EVE, 5, 90), writesBack);
     invariant.atRest(court);
     court.finds(
-        "n3 has 100 left for payment/money/k1, where all orders together leave 95", writesBack);
+        "n3 has a balance of 100 for payment/money/k1, but the orders imply a balance of 95",
+        writesBack);
   }
 
   @Test
@@ -36,7 +37,7 @@ class BalanceConservationInvariantTest {
     court.sees("n3", took(3, EVE, 5, 85), gaveBack(4, EVE, 5, 90));
     invariant.atRest(court);
     court.finds(
-        "n3 has 90 left for payment/money/k1, where all orders together leave 95",
+        "n3 has a balance of 90 for payment/money/k1, but the orders imply a balance of 95",
         took(2, BILL, 5, 90),
         gaveBack(4, EVE, 5, 90));
   }

@@ -21,7 +21,7 @@ class CompensationOrderInvariantTest {
     court.sees("n2", did(1, BILL, "open")).sees("n4", did(1, BILL, "reserve"));
     court.sees("n2", undid(2, BILL, "open"));
     court.finds(
-        "n2 undid open for T1.1 before n4 undid reserve",
+        "n2 compensated open for T1.1 out of order, before n4 compensated reserve",
         did(1, BILL, "reserve"),
         undid(2, BILL, "open"));
   }

@@ -23,7 +23,7 @@ class NoDirtyReadRefusalInvariantTest {
   void refusedInVain() {
     court.sees("n3", took(1, BILL, 5, 2), lacked(2, EVE, 2), gaveBack(3, BILL, 5, 7));
     court.finds(
-        "n3 refused to charge for T1.2 for want of 5 money, which others had taken and gave back",
+        "n3 refused the step charge for T1.2 because it lacked 5 money, which other orders had taken and later returned (dirty read)",
         took(1, BILL, 5, 2),
         lacked(2, EVE, 2),
         gaveBack(3, BILL, 5, 7));
@@ -38,7 +38,7 @@ class NoDirtyReadRefusalInvariantTest {
     court.findsNothing();
     court.sees("n3", gaveBack(5, third, 3, 6));
     court.finds(
-        "n3 refused to charge for T1.2 for want of 5 money, which others had taken and gave back",
+        "n3 refused the step charge for T1.2 because it lacked 5 money, which other orders had taken and later returned (dirty read)",
         took(1, BILL, 3, 3),
         took(2, third, 3, 0),
         lacked(3, EVE, 0),

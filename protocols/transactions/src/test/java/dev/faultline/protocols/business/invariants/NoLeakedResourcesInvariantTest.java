@@ -27,7 +27,9 @@ class NoLeakedResourcesInvariantTest {
   void left() {
     court.sees("n3", took(1, BILL, 5, 95), held(5));
     invariant.atRest(court);
-    court.finds("n3 still holds 5, which is 5 more than orders need that are set aside", held(5));
+    court.finds(
+        "n3 still holds 5 resources, 5 more than the orders with a failed compensation account for",
+        held(5));
   }
 
   @Test
@@ -36,7 +38,9 @@ class NoLeakedResourcesInvariantTest {
     court.sees("n3", took(1, BILL, 5, 95), stuck(2, BILL, 5, 95), took(3, EVE, 5, 90), held(10));
     court.sees("n1", new SetAside(BILL, "charge"));
     invariant.atRest(court);
-    court.finds("n3 still holds 10, which is 5 more than orders need that are set aside", held(10));
+    court.finds(
+        "n3 still holds 10 resources, 5 more than the orders with a failed compensation account for",
+        held(10));
   }
 
   @Test
@@ -45,7 +49,9 @@ class NoLeakedResourcesInvariantTest {
     court.sees("n3", took(1, BILL, 5, 95), held(5));
     court.sees("n1", new SetAside(BILL, "charge"), new Resumed(BILL));
     invariant.atRest(court);
-    court.finds("n3 still holds 5, which is 5 more than orders need that are set aside", held(5));
+    court.finds(
+        "n3 still holds 5 resources, 5 more than the orders with a failed compensation account for",
+        held(5));
   }
 
   @Test

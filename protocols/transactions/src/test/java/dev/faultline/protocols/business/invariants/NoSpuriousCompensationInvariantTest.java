@@ -19,7 +19,7 @@ class NoSpuriousCompensationInvariantTest {
     court.sees("n1", new Asked(BILL, "open"), new Asked(EVE, "charge"));
     court.sees("n1", new AskedToUndo(BILL, "charge"));
     court.finds(
-        "n1 asked to undo charge for T1.1, which nobody had asked for",
+        "n1 requested the compensation of charge for T1.1, although that step was never requested",
         new AskedToUndo(BILL, "charge"));
   }
 

@@ -20,7 +20,7 @@ class OrderTerminationInvariantTest {
   void forgotten() {
     court.sees("n1", new Recorded(EVE), new Ended(EVE, true), new Recorded(BILL));
     invariant.atRest(court);
-    court.finds("n1 recorded order T1.1, which never ended", new Recorded(BILL));
+    court.finds("n1 recorded order T1.1, but that order never finished", new Recorded(BILL));
   }
 
   @Test
@@ -28,7 +28,7 @@ class OrderTerminationInvariantTest {
   void resumed() {
     court.sees("n1", new Recorded(BILL), new SetAside(BILL, "charge"), new Resumed(BILL));
     invariant.atRest(court);
-    court.finds("n1 resumed T1.1, which never ended", new Resumed(BILL));
+    court.finds("n1 resumed T1.1, but that order never finished", new Resumed(BILL));
   }
 
   @Test

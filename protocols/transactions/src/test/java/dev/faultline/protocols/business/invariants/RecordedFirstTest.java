@@ -17,7 +17,9 @@ class RecordedFirstTest {
   @DisplayName("what is done for an order that nobody has a record of breaks the rule")
   void tooEarly() {
     court.sees("n1", new Recorded(EVE)).sees("n2", did(1, BILL, "open"));
-    court.finds("n2 did open for T1.1, of which nobody had a record yet", did(1, BILL, "open"));
+    court.finds(
+        "n2 executed the step open for T1.1 before that order was durably recorded",
+        did(1, BILL, "open"));
   }
 
   @Test

@@ -22,7 +22,8 @@ class DurableBeforePublishInvariantTest {
     Heard heard = new Heard(new Undone(ID, "charge"));
     court.sees("n3", new CarriedOut(1, ID, "charge", Optional.empty())).sees("n1", heard);
     court.finds(
-        "n1 heard that charge is undone for T1.1 before that service had it on its disk", heard);
+        "n1 heard that charge is undone for T1.1 before the publishing service had made that event durable",
+        heard);
   }
 
   @Test

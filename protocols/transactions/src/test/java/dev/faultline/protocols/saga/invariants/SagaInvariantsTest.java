@@ -34,7 +34,7 @@ class SagaInvariantsTest {
         .sees("n1", new Attempted(C1, 3, SECOND))
         .findsNothing()
         .sees("n1", new Recorded(SECOND))
-        .finds("request 3 of c1 was carried out twice, as T1.1 and as T2.1");
+        .finds("request 3 of c1 was executed twice, as T1.1 and as T2.1");
   }
 
   @Test
@@ -90,6 +90,7 @@ class SagaInvariantsTest {
         .sends("n3", new SagaMessage.Done(FIRST, "charge"), "n1")
         .findsNothing()
         .sends("n3", new SagaMessage.Refused(FIRST, "charge"), "n1")
-        .finds("n3 replied that charge is refused or undone for T1.1, which its disk does not say");
+        .finds(
+            "n3 replied that charge is refused or undone for T1.1, but its durable state does not record that");
   }
 }

@@ -21,7 +21,7 @@ class ConfirmsWhatWasRecordedTest {
         .sees("n1", new Recorded(new Txid(1, 2)))
         .sees("n3", CONFIRMED)
         .sees("n1", new Recorded(ID));
-    court.finds("n3 confirmed charge for T1.1 before the decision was safe", CONFIRMED);
+    court.finds("n3 confirmed charge for T1.1 before the decision was durable", CONFIRMED);
   }
 
   @Test

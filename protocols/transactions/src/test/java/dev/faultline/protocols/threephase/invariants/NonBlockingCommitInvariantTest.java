@@ -24,7 +24,7 @@ class NonBlockingCommitInvariantTest {
   void tooSoon() {
     court.sees("n2", new PreCommitted(ID));
     court.sees("n1", COMMIT);
-    court.finds("n1 decided to commit T1.1 while n3 was uncertain", COMMIT);
+    court.finds("n1 decided to commit T1.1 while n3 had not yet pre-committed", COMMIT);
   }
 
   @Test

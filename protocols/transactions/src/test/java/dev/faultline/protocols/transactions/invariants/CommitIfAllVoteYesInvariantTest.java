@@ -21,7 +21,8 @@ class CommitIfAllVoteYesInvariantTest {
   void withoutReason() {
     Decided abort = new Decided(ID, false, List.of(ONE, OTHER), List.of(ONE, OTHER));
     court.sees("n1", abort);
-    court.finds("n1 aborted T1.1, although it knew that all had voted for it", abort);
+    court.finds(
+        "n1 aborted T1.1, although it knew that all participants had voted to commit", abort);
   }
 
   @Test

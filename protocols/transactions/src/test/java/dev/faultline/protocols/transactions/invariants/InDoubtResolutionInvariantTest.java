@@ -21,7 +21,7 @@ class InDoubtResolutionInvariantTest {
     InDoubt back = new InDoubt(ID);
     court.sees("n2", new VotedYes(ID), new Finished(ID, false, 0), back);
     invariant.atRest(court);
-    court.finds("n2 voted for T1.1, was never told how it ended, and holds its keys", back);
+    court.finds("n2 prepared T1.1, never learned its outcome, and still holds its locks", back);
   }
 
   @Test

@@ -15,7 +15,8 @@ class NoLeakedLocksInvariantTest {
     LockLevel left = new LockLevel(2);
     court.sees("n2", new LockLevel(1), left);
     invariant.atRest(court);
-    court.finds("n2 still has 2 keys locked, and nobody wants them", left);
+    court.finds(
+        "n2 still has 2 keys locked at quiescence, when no transaction should be open", left);
   }
 
   @Test

@@ -19,7 +19,7 @@ class WriteAheadInvariantTest {
   @DisplayName("a commit that is told before its record is safe breaks the rule")
   void toldEarly() {
     court.sees("n1", COMMIT, new Recorded(ID));
-    court.finds("n1 told that T1.1 is committed before its record was safe", COMMIT);
+    court.finds("n1 announced the commit of T1.1 before its decision record was durable", COMMIT);
   }
 
   @Test

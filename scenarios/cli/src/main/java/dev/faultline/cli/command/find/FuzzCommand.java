@@ -236,7 +236,8 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
       Scenario scenario = loader.load(file, options.overrides);
       if (scenario.recorded().isPresent()) {
         throw new ScenarioException(
-            argument + ": expected a scenario, got a recorded run, which is always the same");
+            argument
+                + ": expected a scenario, got a recorded run, which is fixed and cannot be fuzzed");
       }
       String other = argumentOfName.putIfAbsent(scenario.name(), argument);
       if (other != null) {

@@ -91,7 +91,8 @@ public final class MergeCommand implements Callable<Integer> {
         };
     if (junitXml != null && command instanceof SweepCommand) {
       throw new ParameterException(
-          spec.commandLine(), "--junit-xml: expected the parts of fuzz, got those of a sweep");
+          spec.commandLine(),
+          "--junit-xml: expected the shard results of fuzz, got those of a sweep");
     }
     parse(command, parts);
     try {

@@ -96,7 +96,7 @@ public final class DebugCommand implements Callable<Integer> {
     try {
       AtomicFileWriter.tryOut(file);
       if (Files.exists(file) && !saved.contains(file)) {
-        throw new FileSystemException(name, null, "it is already there");
+        throw new FileSystemException(name, null, "the file already exists");
       }
       AtomicFileWriter.write(file, text);
     } catch (IOException e) {

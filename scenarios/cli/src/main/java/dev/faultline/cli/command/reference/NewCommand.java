@@ -106,7 +106,7 @@ public final class NewCommand implements Callable<Integer> {
               + name.length());
     }
     if (YAML_LITERALS.contains(name)) {
-      throw new ScenarioException("'" + name + "' is a value in YAML; choose another name");
+      throw new ScenarioException("'" + name + "' is a reserved word in YAML; choose another name");
     }
     if (kind != Kind.SCENARIO && protocol != null) {
       throw new ScenarioException("--protocol: only 'new scenario' has this option");
@@ -143,7 +143,7 @@ public final class NewCommand implements Callable<Integer> {
   private void protocol(Path folder, String name) throws IOException {
     if (Protocols.installed().find(name).isPresent()) {
       throw new ScenarioException(
-          "there is a protocol '" + name + "' already; choose another name");
+          "the protocol '" + name + "' already exists; choose another name");
     }
     requireNew(folder);
     String template = template("Protocol.java.txt");
@@ -207,7 +207,7 @@ public final class NewCommand implements Callable<Integer> {
 
   private static void requireNew(Path path) {
     if (Files.exists(path)) {
-      throw new ScenarioException(path + " is already there; nothing was written");
+      throw new ScenarioException(path + " already exists; nothing was written");
     }
   }
 

@@ -128,7 +128,7 @@ public final class ImportCommand implements FamilyCommand, Callable<Integer> {
     int write(CliEnvironment environment, List<String> manifests, Optional<Path> traces)
         throws IOException {
       if (file != null && Files.exists(file)) {
-        throw new ScenarioException(file + " is already there; nothing was written");
+        throw new ScenarioException(file + " already exists; nothing was written");
       }
       ScenarioImporter.Imported imported;
       try {

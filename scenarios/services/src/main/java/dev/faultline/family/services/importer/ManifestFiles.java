@@ -30,7 +30,7 @@ final class ManifestFiles {
    */
   private static final Pattern QUOTES_NO_INPUT =
       Pattern.compile(
-          ": (a tab begins|indented like|nested more than|the aliases up to|the value of this alias)");
+          ": (tabs are not|the indentation|nested more than|the aliases up to|the value of this alias)");
 
   private final Map<String, Manifest> objects = new LinkedHashMap<>();
   private final List<String> ignored;

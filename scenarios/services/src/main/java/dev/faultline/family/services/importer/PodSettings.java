@@ -56,7 +56,7 @@ final class PodSettings {
             .orElse(containers.getFirst());
     if (containers.size() > 1) {
       service.guess(
-          "the containers are one, with the sum of their resources and the probes of "
+          "the containers are merged into one, with the sum of their resources and the probes of "
               + main.get("name").text());
     }
     KnownImages.guessRole(main.get("image").text(), service);

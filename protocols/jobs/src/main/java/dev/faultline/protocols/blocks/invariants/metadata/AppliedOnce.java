@@ -2,6 +2,7 @@ package dev.faultline.protocols.blocks.invariants.metadata;
 
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.Call;
 import dev.faultline.protocols.blocks.CallResult;
 import dev.faultline.protocols.blocks.Edit;
@@ -49,7 +50,11 @@ final class AppliedOnce extends NamedInvariant {
     } else if (fact instanceof CallAnswered answer && answer.call() instanceof Call.Mutation) {
       Applied edit = applied.get(answer.id());
       if (edit == null || edit.status() != answer.result().status()) {
-        violated(verdicts, "%s answered a request with an outcome that no edit had", node);
+        violated(
+            verdicts,
+            ViolationMessage.withSignature(
+                "%s answered a request with an outcome that no edit had",
+                "%s answered a request with a result that matches no entry of the edit log", node));
       }
     }
   }

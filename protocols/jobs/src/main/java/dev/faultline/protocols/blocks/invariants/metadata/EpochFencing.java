@@ -3,6 +3,7 @@ package dev.faultline.protocols.blocks.invariants.metadata;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.BecameActive;
 import dev.faultline.protocols.blocks.BlockFact.CommandsAccepted;
@@ -70,10 +71,12 @@ final class EpochFencing extends NamedInvariant {
     if (previous != null && epoch < previous) {
       violated(
           verdicts,
-          "%s obeyed the name node of epoch %d after that of epoch %d",
-          node,
-          epoch,
-          previous);
+          ViolationMessage.withSignature(
+              "%s obeyed the name node of epoch %d after that of epoch %d",
+              "%s accepted a command from the name node of epoch %d after one of the newer epoch %d",
+              node,
+              epoch,
+              previous));
     }
   }
 

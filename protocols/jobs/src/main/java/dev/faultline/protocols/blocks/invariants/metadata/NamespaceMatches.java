@@ -2,6 +2,7 @@ package dev.faultline.protocols.blocks.invariants.metadata;
 
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.BlockRemoved;
 import dev.faultline.protocols.blocks.Call;
@@ -52,15 +53,19 @@ final class NamespaceMatches extends NamedInvariant {
       case CallAnswered answer when answer.txid() == txid && !matches(answer) ->
           violated(
               verdicts,
-              "%s answered a query with other files or blocks than those after edit %d",
-              node,
-              txid);
+              ViolationMessage.withSignature(
+                  "%s answered a query with other files or blocks than those after edit %d",
+                  "%s answered a query with files or blocks that differ from the namespace after edit %d",
+                  node,
+                  txid));
       case WriteAcknowledged write when !write.equals(reference.addedUnder(write.lease())) ->
           violated(
               verdicts,
-              "%s acknowledged a write that differs from what its file gained under lease %d",
-              node,
-              write.lease());
+              ViolationMessage.withSignature(
+                  "%s acknowledged a write that differs from what its file gained under lease %d",
+                  "%s acknowledged a write that differs from the data added to its file under lease %d",
+                  node,
+                  write.lease()));
       default -> {}
     }
   }
@@ -78,9 +83,11 @@ final class NamespaceMatches extends NamedInvariant {
     } else if (!removed.equals(reference.removedBlocks())) {
       violated(
           verdicts,
-          "%s removed other blocks in edit %d than those that it deletes or abandons",
-          node,
-          txid);
+          ViolationMessage.withSignature(
+              "%s removed other blocks in edit %d than those that it deletes or abandons",
+              "%s removed blocks in edit %d that differ from those that the edit deletes or abandons",
+              node,
+              txid));
     } else if (mutation instanceof Call.Commit commit && commit.block().length() > blockBytes) {
       violated(
           verdicts,

@@ -73,7 +73,7 @@ class MetadataInvariantsTest {
   void aMutationIsAnsweredBeforeItIsApplied() {
     assertLastViolates(
         new AppliedOnce(),
-        "m1 answered a request with an outcome that no edit had",
+        "m1 answered a request with a result that matches no entry of the edit log",
         new CallAnswered(ID, new Call.Delete("/a"), OK, 0));
   }
 
@@ -123,7 +123,7 @@ class MetadataInvariantsTest {
   void aBlockOfAnExistingFileIsRemoved() {
     assertLastViolates(
         new NamespaceMatches(CLUSTER),
-        "m1 removed other blocks in edit 1 than those that it deletes or abandons",
+        "m1 removed blocks in edit 1 that differ from those that the edit deletes or abandons",
         new BlockRemoved(1, 0),
         applied(1, new Call.Rename("/a", "/c", false), OK));
   }
@@ -132,7 +132,7 @@ class MetadataInvariantsTest {
   void aListingLacksAFile() {
     assertLastViolates(
         new NamespaceMatches(CLUSTER),
-        "m1 answered a query with other files or blocks than those after edit 0",
+        "m1 answered a query with files or blocks that differ from the namespace after edit 0",
         new CallAnswered(ID, new Call.ListFiles("/a"), new Listing(List.of()), 0));
   }
 
@@ -140,7 +140,7 @@ class MetadataInvariantsTest {
   void aWriteIsAcknowledgedWithoutItsCommit() {
     assertLastViolates(
         new NamespaceMatches(CLUSTER),
-        "m1 acknowledged a write that differs from what its file gained under lease 1",
+        "m1 acknowledged a write that differs from the data added to its file under lease 1",
         new WriteAcknowledged(1, 5, 5));
   }
 

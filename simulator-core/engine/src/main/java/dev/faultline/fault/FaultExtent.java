@@ -10,10 +10,10 @@ import java.util.List;
  * @param connected the servers that a partition cuts off from other servers but not from clients
  * @param note the suffix of the label, such as {@code " (clients connected)"}; usually empty
  */
-public record FaultScope(List<String> domains, List<NodeId> connected, String note) {
-  static final FaultScope NONE = new FaultScope(List.of(), List.of(), "");
+public record FaultExtent(List<String> domains, List<NodeId> connected, String note) {
+  static final FaultExtent NONE = new FaultExtent(List.of(), List.of(), "");
 
-  public FaultScope {
+  public FaultExtent {
     domains = List.copyOf(domains);
     connected = List.copyOf(connected);
   }
