@@ -1,7 +1,6 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.LostWrites;
-import dev.faultline.history.FaultTimes;
 import dev.faultline.work.Period;
 import java.util.Optional;
 
@@ -13,14 +12,5 @@ public final class SymptomWatch extends FaultObserver {
   public SymptomWatch(
       Period period, boolean hasFaults, boolean detects, Optional<LostWrites> lostWrites) {
     super(period, hasFaults, detects, lostWrites);
-  }
-
-  public SymptomWatch(
-      Period period,
-      boolean hasFaults,
-      boolean detects,
-      Optional<LostWrites> lostWrites,
-      FaultTimes faults) {
-    super(period, hasFaults, detects, lostWrites, faults);
   }
 }

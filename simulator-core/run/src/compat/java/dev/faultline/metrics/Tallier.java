@@ -10,8 +10,4 @@ public final class Tallier extends StreamingOperationStats {
   public Tallier(Period period, boolean severalOpen) {
     super(period, severalOpen);
   }
-
-  public Tallier(Period period, OperationStatsAccumulator totals) {
-    super(period, totals);
-  }
 }

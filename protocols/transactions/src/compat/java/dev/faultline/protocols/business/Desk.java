@@ -18,14 +18,4 @@ public final class Desk extends StepExecutor {
       Consumer<Entry> write) {
     super(context, books, rules, countermeasures, write);
   }
-
-  public Desk(
-      Context<?> context,
-      Books books,
-      StepRules rules,
-      Collection<Countermeasure> countermeasures,
-      Consumer<Entry> write,
-      Runnable onStepFinished) {
-    super(context, books, rules, countermeasures, write, onStepFinished);
-  }
 }

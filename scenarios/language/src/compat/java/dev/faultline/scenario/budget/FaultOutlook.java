@@ -1,6 +1,5 @@
 package dev.faultline.scenario.budget;
 
-import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -16,14 +15,6 @@ public final class FaultOutlook {
   public static List<String> warnings(
       RunSettings settings, String protocol, Function<List<NodeId>, Budgets> budgetsOf) {
     return FaultBudgetPrecheck.warnings(settings, protocol, budgetsOf);
-  }
-
-  public static List<String> warnings(
-      RunSettings settings,
-      String protocol,
-      Function<List<NodeId>, Budgets> budgetsOf,
-      List<ReplicaSet> replicaSets) {
-    return FaultBudgetPrecheck.warnings(settings, protocol, budgetsOf, replicaSets);
   }
 
   public static List<String> excuses(

@@ -4,8 +4,4 @@ package dev.faultline.protocols.raft.invariants;
  * @deprecated Use {@link LeaderStickinessInvariant}.
  */
 @Deprecated
-public final class LeadersAreHeeded extends LeaderStickinessInvariant {
-  public LeadersAreHeeded() {
-    super();
-  }
-}
+public final class LeadersAreHeeded extends LeaderStickinessInvariant {}

@@ -4,8 +4,4 @@ package dev.faultline.protocols.raft.invariants;
  * @deprecated Use {@link FollowerCatchUpInvariant}.
  */
 @Deprecated
-public final class NobodyIsLeft extends FollowerCatchUpInvariant {
-  public NobodyIsLeft() {
-    super();
-  }
-}
+public final class NobodyIsLeft extends FollowerCatchUpInvariant {}
