@@ -5,7 +5,7 @@ import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.AvailabilityThreshold;
-import dev.faultline.metrics.CallGraphThreshold;
+import dev.faultline.metrics.FigureThreshold;
 import dev.faultline.metrics.ImpactThreshold;
 import dev.faultline.metrics.LogThreshold;
 import dev.faultline.metrics.OutcomeThreshold;
@@ -22,8 +22,6 @@ record GateCoverage(List<Validation> gates, ClassCounts outcomes) {
   static final String AVAILABILITY = "availability";
   static final String WRITES_LOST = "writesLost";
   static final String EXECUTED_TWICE = "executedTwice";
-
-  private static final String INGRESS = "ingress";
 
   /** Returns whether a gate has this name, or bounds the losses if that is {@code availability}. */
   boolean has(String check) {
@@ -57,9 +55,8 @@ record GateCoverage(List<Validation> gates, ClassCounts outcomes) {
       case ImpactThreshold.RequestsLost lost -> true;
       case OutcomeThreshold limits ->
           limits.bounds().stream().anyMatch(bound -> boundsLosses(bound.key()));
-      case CallGraphThreshold edge ->
-          edge.measure() == CallGraphThreshold.Measure.AVAILABILITY
-              && edge.caller().filter(INGRESS::equals).isPresent();
+      case FigureThreshold figure ->
+          figure.alias().filter(alias -> alias.boundsLosses(figure)).isPresent();
       default -> false;
     };
   }

@@ -52,6 +52,7 @@ public final class Glossary {
     checks.put(
         AvailableChecks.LINEARIZABLE, "One copy of the service explains what all clients saw.");
     checks.putAll(ThresholdCheckRegistry.codecs(List.of()).abouts());
+    LanguageExtensions.BUILT_IN.describeGates(checks);
     return checks;
   }
 

@@ -14,6 +14,7 @@ import dev.faultline.simulation.Families;
 import dev.faultline.values.About;
 import dev.faultline.values.Extensions;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -67,8 +68,14 @@ public final class LanguageExtensions {
 
   /** Returns a copy with a gate, read into a {@link Check.Limit}. */
   public <V extends Record & Validation> LanguageExtensions withGate(String key, Class<V> type) {
+    return withGate(key, type, codecs -> codecs.record(type));
+  }
+
+  /** Returns a copy with a gate that has a notation of its own. */
+  public <V extends Validation> LanguageExtensions withGate(
+      String key, Class<V> type, Function<Codecs, Codec<V>> codec) {
     Entry<Validation> gate =
-        new Entry<>(key, type, codecs -> codecs.record(type).as(read -> read, type::cast));
+        new Entry<>(key, type, codecs -> codec.apply(codecs).as(read -> read, type::cast));
     return new LanguageExtensions(sections, faults, append(gates, gate));
   }
 
@@ -109,6 +116,11 @@ public final class LanguageExtensions {
 
   OneOfCodec<Effect> addFaultsTo(OneOfCodec<Effect> effects, Codecs codecs) {
     return addTo(effects, faults, EffectExtension::unwrap, codecs);
+  }
+
+  /** Adds the description of each gate, by its key. */
+  void describeGates(Map<String, String> descriptions) {
+    gates.forEach(gate -> descriptions.put(gate.key(), gate.about()));
   }
 
   OneOfCodec<Validation> addGatesTo(OneOfCodec<Validation> limits, Codecs codecs) {

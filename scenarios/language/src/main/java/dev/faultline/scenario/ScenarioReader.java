@@ -15,7 +15,6 @@ import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Families;
 import dev.faultline.simulation.Healing;
-import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Extensions;
@@ -133,7 +132,6 @@ record ScenarioReader(Protocols protocols, Path folder) {
       family.validate(read, root, deployment);
     }
 
-    new CallGraphGateValidator(read, Orchestration.of(deployment)).refuse(writtenChecks);
     new LogGateValidator(read, deployment).refuse(writtenChecks);
     new FigureGateValidator(read, deployment).refuse(writtenChecks);
     return read;

@@ -2,8 +2,6 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.Validation;
 import dev.faultline.metrics.AvailabilityThreshold;
-import dev.faultline.metrics.CallGraphThreshold;
-import dev.faultline.metrics.FalsePages;
 import dev.faultline.metrics.FigureThreshold;
 import dev.faultline.metrics.GateAlias;
 import dev.faultline.metrics.ImpactThreshold.ExecutedTwice;
@@ -18,7 +16,6 @@ import dev.faultline.metrics.MessagesPerOperation;
 import dev.faultline.metrics.OutcomeThreshold;
 import dev.faultline.metrics.ScopedThreshold;
 import dev.faultline.metrics.StalenessThreshold;
-import dev.faultline.metrics.TimeToPage;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.OneOfCodec;
@@ -72,21 +69,6 @@ final class ThresholdCheckRegistry {
                 "writesLost",
                 WritesLost.class,
                 ThresholdCodecs.NUMBER.as(WritesLost::new, WritesLost::threshold))
-            .or(
-                "service",
-                "A limit on a figure of one service of a call graph.",
-                check -> check instanceof CallGraphThreshold gate && gate.caller().isEmpty(),
-                new CallGraphThresholdCodec(false).as(gate -> gate, CallGraphThreshold.class::cast))
-            .or(
-                "edge",
-                "A limit on a figure of the calls from one service to another.",
-                check -> check instanceof CallGraphThreshold gate && gate.caller().isPresent(),
-                new CallGraphThresholdCodec(true).as(gate -> gate, CallGraphThreshold.class::cast))
-            .or("timeToPage", TimeToPage.class, TimeToPageCodec.codec())
-            .or(
-                "falsePages",
-                FalsePages.class,
-                ThresholdCodecs.NUMBER.as(FalsePages::new, FalsePages::threshold))
             .or(LogThresholdCodec.KEY, LogThreshold.class, new LogThresholdCodec());
     for (GateAlias alias : GateAlias.installed()) {
       gates =

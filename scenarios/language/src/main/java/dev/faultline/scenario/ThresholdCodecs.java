@@ -6,14 +6,14 @@ import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 
 /** Codecs for thresholds, one for each unit. */
-final class ThresholdCodecs {
-  static final Codec<Threshold> DURATION =
+public final class ThresholdCodecs {
+  public static final Codec<Threshold> DURATION =
       threshold(
           Unit.DURATION,
           "a duration with a comparison such as \"< 800ms\"",
           "[0-9]*\\.?[0-9]+ *(ns|us|µs|ms|s|m|h)");
 
-  static final Codec<Threshold> NUMBER =
+  public static final Codec<Threshold> NUMBER =
       threshold(Unit.NUMBER, "a number with a comparison such as \"< 9\"", "[0-9]*\\.?[0-9]+");
 
   static final Codec<Threshold> NUMBER_OR_SHARE =

@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
  *
  * @param pages whether it pages someone, as opposed to filing a ticket
  * @param to at the latest, the end of the fault phase
- * @param lagNanos see {@link AlertChange#lagNanos}
+ * @param lagNanos how long after the end of an incident the alert can still start to fire for it
  */
 @API(status = API.Status.STABLE)
 public record Alert(String name, boolean pages, long from, long to, long lagNanos) {}

@@ -20,8 +20,4 @@ public record ClusterEvent(Kind kind, String text, long first, long last, long c
     ROLLOUT,
     SCALING
   }
-
-  ClusterEvent repeatedAt(long time) {
-    return new ClusterEvent(kind, text, first, time, count + 1);
-  }
 }

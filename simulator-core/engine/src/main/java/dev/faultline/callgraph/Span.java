@@ -36,8 +36,4 @@ public record Span(
   public boolean failed() {
     return !error.isEmpty();
   }
-
-  Span endedAt(long time, String failure) {
-    return new Span(id, parent, kind, service, node, name, start, time, failure);
-  }
 }

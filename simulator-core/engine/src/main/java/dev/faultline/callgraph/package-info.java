@@ -1,7 +1,4 @@
-/**
- * What a system of services reports, and the figures that a run keeps of it: calls for each edge,
- * replicas, sampled traces and alerts.
- */
+/** The stable types of what a run measures of a system of services, and the facts behind them. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.callgraph;

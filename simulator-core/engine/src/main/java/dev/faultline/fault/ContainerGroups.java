@@ -52,6 +52,26 @@ final class ContainerGroups {
     return isGroup(name) ? name : NodeId.of(PodNames.serviceOf(name.name()).orElseThrow());
   }
 
+  /** Returns the groups that a fault with a resolved target hits; none if it hits other nodes. */
+  List<NodeId> groupsHitBy(Effect effect) {
+    List<NodeId> hit = hit(effect);
+    return hit.stream().allMatch(this::covers)
+        ? hit.stream().map(this::groupOf).distinct().toList()
+        : List.of();
+  }
+
+  private static List<NodeId> hit(Effect effect) {
+    if (effect instanceof Effect.Rollout rollout) {
+      return List.of(rollout.service());
+    }
+    if (effect instanceof Effect.Partition(Cut.Bridge bridge)) {
+      return List.of(); // Its target is the one node that it spares.
+    }
+    return effect.aim().orElse(null) instanceof Target.Named(List<NodeId> nodes)
+        ? nodes
+        : List.of();
+  }
+
   /** Returns the machines of a group that have not been removed, in order of creation. */
   List<Machine<?>> members(NodeId name) {
     List<SimulatedContainer<?>> containers = group(name).containers;

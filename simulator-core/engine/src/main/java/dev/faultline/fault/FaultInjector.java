@@ -19,8 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +43,7 @@ public final class FaultInjector {
   private final UnusedFaultTracker unusedFaults = new UnusedFaultTracker();
   private final LeaderTracker leaders = new LeaderTracker();
   private final FaultTimes times = new FaultTimes();
-  private UncalledServices uncalledServices;
+  private GroupTraffic traffic = (groups, from) -> Optional.empty();
 
   /** A fault that targets the leader, and is waiting until there is a leader. */
   private record AwaitingLeader(FaultAction action, long until, Runnable whenOver) {}
@@ -97,8 +95,6 @@ public final class FaultInjector {
     this.network = network;
     this.effects = new Effects(cluster, network, engine);
     this.targets = new TargetResolver(cluster, choices);
-    this.uncalledServices =
-        new UncalledServices(cluster.containers(), service -> Long.MAX_VALUE, service -> true);
     this.end = end;
   }
 
@@ -107,14 +103,9 @@ public final class FaultInjector {
     effects.supportTraitors(traitors);
   }
 
-  /**
-   * Makes faults on services that nothing calls count as having no effect.
-   *
-   * @param lastCall gives the latest virtual time at which a call to a service was in progress
-   * @param hasCaller tells whether the scenario lists a service in any call or route
-   */
-  public void watchCalls(ToLongFunction<NodeId> lastCall, Predicate<NodeId> hasCaller) {
-    uncalledServices = new UncalledServices(cluster.containers(), lastCall, hasCaller);
+  /** Makes faults on container groups that no request reaches count as having no effect. */
+  public void watchTraffic(GroupTraffic observed) {
+    traffic = observed;
   }
 
   /**
@@ -536,8 +527,9 @@ public final class FaultInjector {
     if (!fault.span.skipped().isEmpty()) {
       return fault.span.skipped();
     }
-    return uncalledServices
-        .why(fault.recorded.effect(), fault.span.from())
+    return Optional.of(cluster.containers().groupsHitBy(fault.recorded.effect()))
+        .filter(groups -> !groups.isEmpty())
+        .flatMap(groups -> traffic.whyUnreached(groups, fault.span.from()))
         .orElseGet(fault.undo::idle);
   }
 

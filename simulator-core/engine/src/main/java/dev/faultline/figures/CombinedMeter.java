@@ -3,6 +3,7 @@ package dev.faultline.figures;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Optional;
 
 /** All meters of a system as one. */
 public record CombinedMeter(List<MetricCollector> meters) implements MetricCollector {
@@ -13,6 +14,13 @@ public record CombinedMeter(List<MetricCollector> meters) implements MetricColle
     if (keys.stream().distinct().count() < keys.size()) {
       throw new IllegalStateException("two figures have the same key: " + keys);
     }
+  }
+
+  /** Returns the part of a run's collector that has this type, if any. */
+  public static <T> Optional<T> find(MetricCollector collector, Class<T> type) {
+    List<MetricCollector> parts =
+        collector instanceof CombinedMeter all ? all.meters() : List.of(collector);
+    return parts.stream().filter(type::isInstance).map(type::cast).findFirst();
   }
 
   @Override

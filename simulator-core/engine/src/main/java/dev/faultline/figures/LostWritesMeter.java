@@ -22,12 +22,7 @@ public interface LostWritesMeter extends MetricCollector {
 
   /** Returns the part of a system's meter that counts lost writes, if any. */
   static Optional<LostWritesMeter> in(MetricCollector meter) {
-    List<MetricCollector> parts =
-        meter instanceof CombinedMeter all ? all.meters() : List.of(meter);
-    return parts.stream()
-        .filter(LostWritesMeter.class::isInstance)
-        .map(LostWritesMeter.class::cast)
-        .findFirst();
+    return CombinedMeter.find(meter, LostWritesMeter.class);
   }
 
   /** Returns the one of its {@link #metrics} that counts them. */

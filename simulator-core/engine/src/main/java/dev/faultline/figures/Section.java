@@ -27,7 +27,9 @@ public record Section(
   public enum Position {
     /** After the figures of the clients' operations. */
     OPERATIONS,
-    /** After the load of the servers, and on the report page. */
+    /** After the load of the servers; not on the report page, nor in comparisons. */
+    SERVERS,
+    /** After those, and on the report page. */
     SYSTEM
   }
 

@@ -27,7 +27,8 @@ import org.apiguardian.api.API;
  * @param kinds what the service calls each kind of operation, by the name of its class
  * @param idleBandwidth whether the network has a bandwidth limit that applied to no message
  * @param ledger what is needed beside the history to classify its operations
- * @param callGraph the figures of each service and edge, if the system consists of services
+ * @param callGraph the figures of each service and edge, if the system consists of services; runs
+ *     pass them in {@code figures}
  * @param log the figures of a partitioned log, if the system is one; internal
  * @param figures the system's own figures, if it has meters; internal
  */
@@ -138,6 +139,12 @@ public record Readings(
       List<ServerLoad> groups,
       boolean severalOpen) {
     this(period, tally, servers, groups, severalOpen, Symptoms.NONE, new TreeMap<>(), false);
+  }
+
+  /** Returns the figures of each service and edge, if the system consists of services. */
+  @Override
+  public Optional<CallGraphFigures> callGraph() {
+    return callGraph.or(() -> measurements().details(CallGraphFigures.class));
   }
 
   /**

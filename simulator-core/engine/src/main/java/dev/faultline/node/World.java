@@ -12,9 +12,11 @@ import dev.faultline.trace.TypeNames;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import dev.faultline.work.CpuMeter;
+import dev.faultline.work.CpuUsage;
 import dev.faultline.work.Period;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +35,7 @@ public final class World {
   private final ThreadGuard thread;
 
   /** The CPU meter of each container group; never iterated. */
-  private final Map<NodeId, CpuMeter> cpuMeters = new HashMap<>();
+  private final Map<NodeId, CpuMeter> cpuMeters = new TreeMap<>();
 
   /** Null in a run without transfers and computations. */
   private @Nullable Flows flows;
@@ -171,8 +173,13 @@ public final class World {
   }
 
   /** Returns the meter for the CPU time of a container group. */
-  public CpuMeter cpuMeter(NodeId group) {
+  CpuMeter cpuMeter(NodeId group) {
     return cpuMeters.computeIfAbsent(group, first -> new CpuMeter(measured));
+  }
+
+  /** Passes on the CPU usage of each container group, for a run that ended at the given time. */
+  public void forEachCpuUsage(long end, BiConsumer<NodeId, CpuUsage> action) {
+    cpuMeters.forEach((group, meter) -> action.accept(group, meter.usage(end)));
   }
 
   Flows flows() {

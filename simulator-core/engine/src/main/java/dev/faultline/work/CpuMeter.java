@@ -19,14 +19,11 @@ public final class CpuMeter {
     throttledNanos += throttled ? nanos : 0;
   }
 
-  /** Returns the mean number of cores in use, for a run that ended at the given time. */
-  public double meanCores(long end) {
+  /** Returns the usage in a run that ended at the given time. */
+  public CpuUsage usage(long end) {
     long measured = period.overlap(0, end);
-    return measured == 0 ? 0 : usedNanos / (double) measured;
-  }
-
-  /** Returns the share of the time with work to do that the containers spent throttled. */
-  public double throttledShare() {
-    return runnableNanos == 0 ? 0 : (double) throttledNanos / (double) runnableNanos;
+    return new CpuUsage(
+        measured == 0 ? 0 : usedNanos / (double) measured,
+        runnableNanos == 0 ? 0 : (double) throttledNanos / (double) runnableNanos);
   }
 }

@@ -79,8 +79,8 @@ class ContainerCpuTest {
     submit(cpu, 50);
     assertThat(finishAll()).containsExactly(210L);
     assertThat(cpu.usedNanos()).isEqualTo(50 * MILLI);
-    assertThat(meter.throttledShare()).isCloseTo(160.0 / 210, within(1e-6));
-    assertThat(meter.meanCores(1000 * MILLI)).isCloseTo(0.05, within(1e-6));
+    assertThat(meter.usage(1000 * MILLI).throttledShare()).isCloseTo(160.0 / 210, within(1e-6));
+    assertThat(meter.usage(1000 * MILLI).meanCores()).isCloseTo(0.05, within(1e-6));
   }
 
   @Test

@@ -75,7 +75,8 @@ public record FaultImpact(
   }
 
   /** Returns the phrase that names the fault in messages. */
-  String inWords() {
+  @API(status = API.Status.INTERNAL)
+  public String inWords() {
     return inWords(fault);
   }
 

@@ -1,8 +1,8 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.check.Validation;
 import dev.faultline.check.Validation.Judgement;
+import dev.faultline.check.Verdict;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
@@ -11,6 +11,7 @@ import java.math.MathContext;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -22,7 +23,7 @@ import java.util.stream.Collectors;
 @About("A limit on a figure that the system measures itself, such as bytesMoved.")
 public record FigureThreshold(
     Optional<GateAlias> alias, List<String> subject, String key, List<FigureLimit> limits)
-    implements Validation {
+    implements WorstCaseGate {
   private static final MathContext SHORT = new MathContext(4);
 
   public FigureThreshold {
@@ -51,13 +52,36 @@ public record FigureThreshold(
 
   @Override
   public Judgement judge(Ending ending) {
-    Judgement judgement = judge(name(), metricName(), limits, ending);
-    return PassVerdictDowngrader.downgradeIf(
-        judgement, () -> alias.flatMap(it -> it.doubt(this, ending)));
+    Judgement judgement =
+        judge(
+            name(),
+            metricName(),
+            limits,
+            ending,
+            () -> alias.flatMap(it -> it.doubt(this, ending)));
+    if (alias.isEmpty() || judgement.verdict() == Verdict.UNDECIDED) {
+      return judgement;
+    }
+    long evaluations = alias.get().evaluations(this, ending).orElse(judgement.evaluations());
+    return new Judgement(judgement.verdict(), evaluations, judgement.why(), judgement.violation());
+  }
+
+  @Override
+  public Optional<String> assumption(Ending ending) {
+    return alias.flatMap(it -> it.assumption(this, ending));
   }
 
   /** Evaluates limits on the metric with a name, and reports a violation as that of a check. */
   static Judgement judge(String check, String metric, List<FigureLimit> limits, Ending ending) {
+    return judge(check, metric, limits, ending, Optional::empty);
+  }
+
+  private static Judgement judge(
+      String check,
+      String metric,
+      List<FigureLimit> limits,
+      Ending ending,
+      Supplier<Optional<String>> doubt) {
     Optional<MetricValue> value = ending.readings().measurements().value(metric);
     // The value of an aliased metric says itself what an early end means for it.
     if (ending.end() < ending.readings().period().until()
@@ -65,12 +89,16 @@ public record FigureThreshold(
       return ThresholdResults.undecided("the run stopped early");
     }
     return value
-        .map(it -> evaluate(check, it, limits, ending))
+        .map(it -> evaluate(check, it, limits, ending, doubt))
         .orElseGet(() -> ThresholdResults.undecided("the system does not measure " + metric));
   }
 
   private static Judgement evaluate(
-      String check, MetricValue value, List<FigureLimit> limits, Ending ending) {
+      String check,
+      MetricValue value,
+      List<FigureLimit> limits,
+      Ending ending,
+      Supplier<Optional<String>> doubt) {
     if (!value.isMeasured()) {
       return ThresholdResults.undecided(value.caveat().orElseThrow());
     }
@@ -88,7 +116,11 @@ public record FigureThreshold(
         value.sample().filter(it -> it.noun().isPresent()).map(MetricValue.Sample::size).orElse(1L);
     return PassVerdictDowngrader.downgradeIf(
         ThresholdResults.judgement(check, missed.isEmpty(), evaluations, words, expected, ending),
-        () -> value.sample().flatMap(sample -> shortfall(sample, unit, limits, ending)));
+        () ->
+            doubt
+                .get()
+                .or(() ->
+                    value.sample().flatMap(sample -> shortfall(sample, unit, limits, ending))));
   }
 
   private static String statement(MetricValue value, List<FigureLimit> limits) {

@@ -6,6 +6,7 @@ import dev.faultline.figures.MetricUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.ServiceLoader;
 
 /**
@@ -61,5 +62,20 @@ public interface GateAlias {
   /** Returns why a pass of this gate is inconclusive, if it is. */
   default Optional<String> doubt(FigureThreshold gate, Ending ending) {
     return Optional.empty();
+  }
+
+  /** See {@link WorstCaseGate#assumption}. */
+  default Optional<String> assumption(FigureThreshold gate, Ending ending) {
+    return Optional.empty();
+  }
+
+  /** Returns the evaluations that a decided check reports, if they are not the value's sample. */
+  default OptionalLong evaluations(FigureThreshold gate, Ending ending) {
+    return OptionalLong.empty();
+  }
+
+  /** Returns whether the gate bounds the clients' losses, as {@code availability} does. */
+  default boolean boundsLosses(FigureThreshold gate) {
+    return false;
   }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param required the number of operations, at least 1
  */
-record SampleSize(long required) {
+public record SampleSize(long required) {
   /** For a limit that says nothing about a share, such as one on the mean. */
   static final SampleSize ANY = new SampleSize(1);
 
@@ -67,7 +67,7 @@ record SampleSize(long required) {
   }
 
   /** Returns why the latency of the successes is not that of the service, if they are so few. */
-  static Optional<String> tooFewSuccesses(long succeeded, long responses, String unit) {
+  public static Optional<String> tooFewSuccesses(long succeeded, long responses, String unit) {
     return responses < RESPONSES_PER_SUCCESS || succeeded * RESPONSES_PER_SUCCESS >= responses
         ? Optional.empty()
         : Optional.of(

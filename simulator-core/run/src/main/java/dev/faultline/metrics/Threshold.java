@@ -102,7 +102,7 @@ public record Threshold(Comparison comparison, double limit, Unit unit) {
   }
 
   /** Returns this threshold; throws {@link IllegalArgumentException} unless it has this unit. */
-  Threshold require(Unit expected) {
+  public Threshold require(Unit expected) {
     if (unit != expected) {
       throw new IllegalArgumentException("expected " + expected.example + ", got '" + this + "'");
     }

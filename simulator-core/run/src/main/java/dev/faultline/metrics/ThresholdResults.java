@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Builds the results of threshold checks. Their numbers are in the syntax of scenarios. */
-final class ThresholdResults {
+public final class ThresholdResults {
   static final String NO_RECOVERY_TIME =
       "recovery times are not measured for long operations; gate their latency instead";
 
   private ThresholdResults() {}
 
-  static Judgement undecided(String why) {
+  public static Judgement undecided(String why) {
     return new Judgement(Verdict.UNDECIDED, 0, Optional.of(why), Optional.empty());
   }
 
@@ -38,7 +38,7 @@ final class ThresholdResults {
   }
 
   /** Returns a pass or a violation with the description of the measured value. */
-  static Judgement judgement(
+  public static Judgement judgement(
       String check, boolean met, long evaluations, String measured, String expected, Ending end) {
     if (met) {
       return new Judgement(Verdict.PASS, evaluations, Optional.of(measured), Optional.empty());
@@ -51,24 +51,24 @@ final class ThresholdResults {
   }
 
   /** Formats {@code part / whole} as a percentage, rounded down so 94.999 % never reads as 95 %. */
-  static String share(long part, long whole) {
+  public static String share(long part, long whole) {
     return NumberFormats.compact(NumberFormats.percent((double) part / whole, Rounding.DOWN));
   }
 
   /** Formats a quotient with at most two decimals, never rounded up. */
-  static String decimal(long dividend, long divisor) {
+  public static String decimal(long dividend, long divisor) {
     return BigDecimal.valueOf(dividend)
         .divide(BigDecimal.valueOf(divisor), 2, RoundingMode.DOWN)
         .stripTrailingZeros()
         .toPlainString();
   }
 
-  static String span(long from, long to) {
+  public static String span(long from, long to) {
     return time(from) + ".." + time(to);
   }
 
   /** Formats a time, truncated to microseconds from one millisecond on. */
-  static String time(long nanos) {
+  public static String time(long nanos) {
     return Durations.format(nanos < 1_000_000 ? nanos : nanos - nanos % 1_000);
   }
 }

@@ -1,6 +1,5 @@
 package dev.faultline.simulation;
 
-import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.check.Validation;
 import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultInjector;
@@ -14,7 +13,6 @@ import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Saturation;
-import dev.faultline.metrics.CallGraphMeter;
 import dev.faultline.metrics.FaultObserver;
 import dev.faultline.metrics.OperationStatsAccumulator;
 import dev.faultline.metrics.StreamingOperationStats;
@@ -38,7 +36,6 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 
 /** Collects the measurements of a run while it executes. */
 final class RunMetrics {
@@ -54,9 +51,6 @@ final class RunMetrics {
   private final Optional<String> service;
   private final Optional<LogMeter> log;
   private final Optional<MetricCollector> figures;
-
-  /** Reads the figures of the call graph at the end of a run, if the system has one. */
-  private Optional<LongFunction<CallGraphFigures>> callGraph = Optional.empty();
 
   RunMetrics(Deployment<?> system, RunSettings settings, Options options, FaultInjector faults) {
     long end = settings.duration().toNanos();
@@ -112,13 +106,6 @@ final class RunMetrics {
     return period;
   }
 
-  /** Adds the figures of a system's call graph, and returns the meter that needs its facts. */
-  CallGraphMeter measureCalls(Orchestration parts, World world) {
-    CallGraphMeter meter = new CallGraphMeter(parts.graph(), parts.isMonitored(), period);
-    callGraph = Optional.of(end -> meter.figures(end, name -> world.cpuMeter(NodeId.of(name))));
-    return meter;
-  }
-
   Optional<LogMeter> log() {
     return log;
   }
@@ -148,8 +135,10 @@ final class RunMetrics {
   }
 
   /** Returns the measurements of a run that ended at {@code end}, in virtual nanoseconds. */
-  Readings read(Cluster cluster, Network network, List<FaultSpan> faults, long end) {
+  Readings read(World world, Cluster cluster, Network network, List<FaultSpan> faults, long end) {
     counter.flush();
+    figures.ifPresent(
+        collector -> world.forEachCpuUsage(end, (group, usage) -> collector.on(usage, group, end)));
     SequencedMap<NodeId, ServerLoad> servers = new LinkedHashMap<>();
     // In a partitioned log only consumers have workers. They serve no client requests, so figures
     // of server load would mislead; the groups' lag shows their load instead.
@@ -184,7 +173,7 @@ final class RunMetrics {
                 : Optional.of(totals.breakdown(end, firstActed, List.of())),
             closedLoops,
             saturation(cluster)),
-        callGraph.map(reader -> reader.apply(end)),
+        Optional.empty(),
         log.map(meter -> meter.figures(end)),
         figures.map(meter -> new LazyMeasurements(meter, end)));
   }

@@ -74,7 +74,9 @@ final class RunPhases {
             messages,
             syncs,
             simulation.gauges().curves(),
-            simulation.metrics().read(simulation.cluster(), simulation.network(), spans, now),
+            simulation
+                .metrics()
+                .read(simulation.world(), simulation.cluster(), simulation.network(), spans, now),
             spans);
     simulation.recorder().exceeded().ifPresent(undecided::add);
     if (workload != null) {

@@ -9,6 +9,7 @@ import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultInjector;
 import dev.faultline.network.Network;
+import dev.faultline.node.World;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Recorder;
 import dev.faultline.values.Durations;
@@ -421,6 +422,10 @@ public final class Simulation {
 
   FaultInjector faults() {
     return wiring.faults;
+  }
+
+  World world() {
+    return wiring.world;
   }
 
   RunMetrics metrics() {

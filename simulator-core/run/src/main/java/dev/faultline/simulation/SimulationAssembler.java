@@ -1,8 +1,5 @@
 package dev.faultline.simulation;
 
-import dev.faultline.callgraph.AlertChange;
-import dev.faultline.callgraph.CallAttempt;
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.check.FactObserver;
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.ObservingValidation;
@@ -12,10 +9,11 @@ import dev.faultline.disk.Disk;
 import dev.faultline.engine.Engine;
 import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultInjector;
+import dev.faultline.fault.GroupTraffic;
 import dev.faultline.fault.RuleExpander;
 import dev.faultline.fault.Traitors;
+import dev.faultline.figures.CombinedMeter;
 import dev.faultline.figures.MetricCollector;
-import dev.faultline.metrics.CallGraphMeter;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.Network;
 import dev.faultline.network.NetworkSettings;
@@ -71,13 +69,13 @@ final class SimulationAssembler {
   final InvariantRunner invariantRunner;
   final ContractChecker contract;
   final RunMetrics metrics;
+  final World world;
   final @Nullable Workload workload;
   private final Deployment<?> deployment;
   private final RunSettings settings;
   private final FactObserver[] observers;
   private final Consumer<Fact> listener;
   private final Runnable onSetUpStep;
-  private final @Nullable CallGraphMeter calls;
   private final @Nullable LogMeter log;
   private final @Nullable MetricCollector figures;
 
@@ -127,7 +125,7 @@ final class SimulationAssembler {
     Ordinals ordinals = new Ordinals();
     NetworkSettings links = needs.fifo() ? settings.network().withFifoLinks() : settings.network();
     this.network = new Network(engine, recorder, choices, ordinals, links, settings.placement());
-    World world =
+    this.world =
         new World(
             engine,
             network,
@@ -150,10 +148,10 @@ final class SimulationAssembler {
             .toArray(FactObserver[]::new);
     world.measure(metrics.period());
     Optional<Orchestration> orchestration = Orchestration.of(deployment);
-    this.calls = orchestration.map(system -> metrics.measureCalls(system, world)).orElse(null);
-    if (calls != null) {
-      faults.watchCalls(calls::lastCall, calls::hasCaller);
-    }
+    metrics
+        .figures()
+        .flatMap(collector -> CombinedMeter.find(collector, GroupTraffic.class))
+        .ifPresent(faults::watchTraffic);
     this.log = metrics.log().orElse(null);
     this.figures = metrics.figures().orElse(null);
     contract.thread().setListener(new DeterminismViolations(world, invariantRunner));
@@ -231,20 +229,12 @@ final class SimulationAssembler {
       if (fact instanceof Level level && cluster.get(node).isUp()) {
         gauges.on(level, reporter, node, time);
       }
-      if (calls != null && fact instanceof AlertChange change) {
-        calls.on(change, node, time);
-      }
       passToMeters(fact, reporter, time);
       listener.accept(fact);
     }
 
     @Override
     public void onSilent(Fact fact, NodeId node, long time, long event) {
-      if (calls != null && fact instanceof Telemetry measurement) {
-        calls.on(measurement, node, time);
-      } else if (calls != null && fact instanceof CallAttempt attempt) {
-        calls.on(attempt, time);
-      }
       passToMeters(fact, node, time);
       metrics.watch().on(fact, pooled ? node.machine() : node, time, event);
       int before = invariantRunner.violationCount();
@@ -298,9 +288,6 @@ final class SimulationAssembler {
       passToMeters(new Crashed(), node, engine.now());
       gauges.stopped(node, engine.now());
       network.stopped(node);
-      if (calls != null) {
-        calls.stopped(node, engine.now());
-      }
       if (workload != null && settings.semantics().isAtLeast(Semantics.V3)) {
         workload.crashed(node);
       }

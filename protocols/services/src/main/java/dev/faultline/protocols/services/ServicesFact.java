@@ -1,6 +1,5 @@
 package dev.faultline.protocols.services;
 
-import dev.faultline.callgraph.AlertChange;
 import dev.faultline.trace.Detection;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
@@ -160,26 +159,14 @@ public sealed interface ServicesFact extends Fact {
     }
   }
 
-  record AlertFired(String alert, boolean pages, long lagNanos)
-      implements ServicesFact, AlertChange {
-    @Override
-    public boolean isFiring() {
-      return true;
-    }
-
+  record AlertFired(String alert, boolean pages, long lagNanos) implements ServicesFact {
     @Override
     public String inWords() {
       return (pages ? "paged for " : "filed a ticket for ") + alert;
     }
   }
 
-  record AlertResolved(String alert, boolean pages, long lagNanos)
-      implements ServicesFact, AlertChange {
-    @Override
-    public boolean isFiring() {
-      return false;
-    }
-
+  record AlertResolved(String alert, boolean pages, long lagNanos) implements ServicesFact {
     @Override
     public String inWords() {
       return "resolved " + alert;

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.services;
 
-import dev.faultline.callgraph.CallAttempt;
 import dev.faultline.trace.SilentFact;
 import dev.faultline.values.NodeId;
 
@@ -13,8 +12,7 @@ public sealed interface TrafficFact extends SilentFact {
    * @param appliedRevision the revision whose endpoints must have reached the caller; 0 if the
    *     attempt does not depend on them, because it reuses a connection or no pod is ready
    */
-  record AttemptSent(int edge, NodeId to, long appliedRevision)
-      implements TrafficFact, CallAttempt {
+  record AttemptSent(int edge, NodeId to, long appliedRevision) implements TrafficFact {
     @Override
     public String inWords() {
       return "sent a request to " + to;

@@ -90,6 +90,7 @@ public final class ResultJson {
       JsonText.objects(json, "levels", result.levels(), this::gauge);
     }
     WarmUpAndServerLoadJson.write(json, result.readings());
+    MeasurementsJson.sections(json, result.measurements(), Section.Position.SERVERS);
     Families.providers(FamilyFiles.class).forEach(family -> family.writeMembers(json, result));
     LogJson.write(json, result);
     MeasurementsJson.write(json, result.measurements());

@@ -10,7 +10,6 @@ public interface FamilySummary {
   enum Position {
     AFTER_PROBLEMS,
     BEFORE_OPERATIONS,
-    AFTER_OPERATIONS,
     AFTER_FAULTS,
     AFTER_IMPACT
   }

@@ -77,7 +77,7 @@ public final class Summary {
     if (!result.endedInWarmUp()) {
       rows.row("servers", ServerLoadText.of(result.readings()));
     }
-    familyRows(Position.AFTER_OPERATIONS);
+    MeasurementRows.sections(rows, result.measurements(), Section.Position.SERVERS, ink);
     result.log().ifPresent(log -> LogRows.write(rows, log));
     MeasurementRows.sections(rows, result.measurements(), Section.Position.SYSTEM, ink);
     MeasurementRows.write(rows, result.measurements(), ink);

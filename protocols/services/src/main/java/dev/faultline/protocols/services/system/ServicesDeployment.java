@@ -22,6 +22,7 @@ import dev.faultline.protocols.services.invariants.RequestConservationInvariant;
 import dev.faultline.protocols.services.invariants.RolloutBoundsInvariant;
 import dev.faultline.protocols.services.kubelet.ImageRegistry;
 import dev.faultline.protocols.services.kubelet.Kubelet;
+import dev.faultline.protocols.services.metrics.CallGraphCollector;
 import dev.faultline.protocols.services.monitoring.Prometheus;
 import dev.faultline.protocols.services.plan.CallPlan;
 import dev.faultline.protocols.services.plan.Plan;
@@ -84,7 +85,6 @@ final class ServicesDeployment
 
   @Override
   public Orchestration orchestration() {
-    boolean isMonitored = plan.config().monitoring().isPresent();
     List<NodeId> infrastructure =
         new ArrayList<>(
             List.of(
@@ -92,10 +92,14 @@ final class ServicesDeployment
                 Components.SCHEDULER,
                 Components.CONTROLLER_MANAGER,
                 Components.REGISTRY));
-    if (isMonitored) {
+    if (isMonitored()) {
       infrastructure.add(Components.MONITORING);
     }
-    return new Orchestration(infrastructure, Components.KUBECTL, plan.graph(), isMonitored);
+    return new Orchestration(infrastructure, Components.KUBECTL, plan.graph(), isMonitored());
+  }
+
+  private boolean isMonitored() {
+    return plan.config().monitoring().isPresent();
   }
 
   @Override
@@ -162,7 +166,9 @@ final class ServicesDeployment
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(new CommandMeter(durationNanos));
+    return List.of(
+        new CallGraphCollector(plan.graph(), isMonitored(), warmUpNanos, durationNanos),
+        new CommandMeter(durationNanos));
   }
 
   @Override

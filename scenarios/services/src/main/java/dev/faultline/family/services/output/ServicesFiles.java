@@ -1,5 +1,6 @@
 package dev.faultline.family.services.output;
 
+import dev.faultline.callgraph.Alert;
 import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.SampledTrace;
 import dev.faultline.cli.record.FamilyFiles;
@@ -7,7 +8,9 @@ import dev.faultline.cli.record.JsonText;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.PagingReport.FaultPage;
+import dev.faultline.reports.page.JsonValues;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -21,9 +24,41 @@ import tools.jackson.core.JsonGenerator;
 public final class ServicesFiles implements FamilyFiles {
   private static final String OTLP_TRACES = "traces.otlp.json";
 
+  /** The components are the members of the JSON object. */
+  private record PodHit(String fault, NodeId pod, NodeId host, boolean primary) {}
+
   @Override
   public void writeMembers(JsonGenerator json, RunResult result) {
-    CallGraphJson.write(json, result);
+    Optional<CallGraphFigures> figures = result.readings().callGraph();
+    if (figures.isEmpty()) {
+      return;
+    }
+    json.writeName("podsHit");
+    JsonValues.value(json, podsHit(result));
+    figures
+        .get()
+        .alerts()
+        .ifPresent(alerts -> {
+          List<Alert> falsePages = result.paging().orElseThrow().falsePages();
+          JsonText.objects(
+              json, "alerts", alerts, each -> alert(json, each, falsePages.contains(each)));
+        });
+  }
+
+  private static List<PodHit> podsHit(RunResult result) {
+    return result.faults().stream()
+        .flatMap(fault ->
+            result.podsHit(fault).stream()
+                .map(pod -> new PodHit(fault.id(), pod.pod(), pod.host(), pod.isPrimary())))
+        .toList();
+  }
+
+  private static void alert(JsonGenerator json, Alert alert, boolean isFalsePage) {
+    json.writeStringProperty("name", alert.name());
+    json.writeBooleanProperty("pages", alert.pages());
+    json.writeNumberProperty("fromMillis", JsonValues.millis(alert.from()));
+    json.writeNumberProperty("toMillis", JsonValues.millis(alert.to()));
+    json.writeBooleanProperty("falsePage", isFalsePage);
   }
 
   @Override

@@ -25,11 +25,6 @@ public final class ServicesSummary implements FamilySummary {
     switch (position) {
       case AFTER_PROBLEMS -> cluster.incomplete();
       case BEFORE_OPERATIONS -> period(rows, result);
-      case AFTER_OPERATIONS -> {
-        if (!result.endedInWarmUp()) {
-          CallGraphTables.write(rows, figures.get(), ink);
-        }
-      }
       case AFTER_FAULTS -> {
         cluster.pods(result);
         cluster.events();

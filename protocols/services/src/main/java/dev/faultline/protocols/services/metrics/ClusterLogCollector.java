@@ -1,7 +1,10 @@
-package dev.faultline.callgraph;
+package dev.faultline.protocols.services.metrics;
 
+import dev.faultline.callgraph.ClusterEvent;
 import dev.faultline.callgraph.ClusterEvent.Kind;
+import dev.faultline.callgraph.ClusterLog;
 import dev.faultline.callgraph.ClusterLog.Binding;
+import dev.faultline.callgraph.Telemetry;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Builds the {@link ClusterLog} of a run. */
-public final class ClusterLogCollector {
+final class ClusterLogCollector {
   private final Map<Kind, Map<String, ClusterEvent>> events = new EnumMap<>(Kind.class);
 
   /** The commands that have not completed, by their number. */
@@ -22,17 +25,17 @@ public final class ClusterLogCollector {
   private final Map<NodeId, Binding> current = new LinkedHashMap<>();
   private final List<Binding> past = new ArrayList<>();
 
-  public void add(Kind kind, String text, long now) {
+  void add(Kind kind, String text, long now) {
     Map<String, ClusterEvent> ofKind = events.computeIfAbsent(kind, first -> new LinkedHashMap<>());
     ClusterEvent known = ofKind.get(text);
     if (known != null) {
-      ofKind.put(text, known.repeatedAt(now));
+      ofKind.put(text, new ClusterEvent(kind, text, known.first(), now, known.count() + 1));
     } else if (ofKind.size() < ClusterLog.MAX_PER_KIND) {
       ofKind.put(text, new ClusterEvent(kind, text, now, now, 1));
     }
   }
 
-  public void add(Telemetry.CommandProgressed progress, long now) {
+  void add(Telemetry.CommandProgressed progress, long now) {
     ClusterEvent known = incomplete.remove(progress.command());
     long start = known == null ? now : known.first();
     progress
@@ -42,7 +45,7 @@ public final class ClusterLogCollector {
                 progress.command(), new ClusterEvent(Kind.INCOMPLETE, text, start, start, 1)));
   }
 
-  public void add(Telemetry.PodPlaced placed, long now) {
+  void add(Telemetry.PodPlaced placed, long now) {
     Binding old = current.remove(placed.pod());
     if (old != null) {
       past.add(new Binding(old.pod(), old.host(), old.isPrimary(), old.from(), now));
@@ -53,7 +56,7 @@ public final class ClusterLogCollector {
         .ifPresent(binding -> current.put(placed.pod(), binding));
   }
 
-  public ClusterLog log() {
+  ClusterLog log() {
     return new ClusterLog(
         Stream.concat(
                 incomplete.values().stream().limit(ClusterLog.MAX_PER_KIND),

@@ -1,9 +1,10 @@
-package dev.faultline.metrics;
+package dev.faultline.protocols.services.metrics;
 
-import static dev.faultline.metrics.MonitoredRun.seconds;
+import static dev.faultline.protocols.services.metrics.MonitoredRun.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.callgraph.Alert;
+import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.PagingReport.FaultPage;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,15 +1,21 @@
-package dev.faultline.metrics;
-
-import static dev.faultline.metrics.Histories.millis;
+package dev.faultline.protocols.services.metrics;
 
 import dev.faultline.callgraph.Alert;
 import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.ClusterLog;
 import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.Section;
 import dev.faultline.history.LedgerContext;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Symptoms;
+import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
 import java.util.ArrayList;
@@ -22,10 +28,33 @@ import java.util.function.LongPredicate;
 final class MonitoredRun {
   private static final int DURATION = 100;
 
+  private record Request() {}
+
+  /** Presents given figures as {@link CallGraphCollector} presents those that it has measured. */
+  private record Given(CallGraphFigures figures) implements MetricCollector {
+    @Override
+    public List<Metric> metrics() {
+      return List.of();
+    }
+
+    @Override
+    public void on(Fact fact, NodeId node, long time) {}
+
+    @Override
+    public Measurements measure(long end) {
+      return Measurements.NONE.withSection(
+          Section.of(CallGraphMetrics.values(figures)).withDetails(figures));
+    }
+  }
+
   private final List<FaultSpan> faults = new ArrayList<>();
   private final List<Alert> alerts = new ArrayList<>();
   private LongPredicate isDown = second -> false;
   private long warmUp;
+
+  static long millis(long count) {
+    return count * 1_000_000;
+  }
 
   static long seconds(long count) {
     return millis(1000 * count);
@@ -84,13 +113,20 @@ final class MonitoredRun {
   }
 
   Ending ending(Optional<CallGraphFigures> figures) {
-    Histories history = new Histories();
+    List<Operation> history = new ArrayList<>();
     for (long time = 0; time < 1000L * DURATION; time += 100) {
-      if (isDown.test(time / 1000)) {
-        history.failed(time, time + 1);
-      } else {
-        history.ok(time, time + 1);
-      }
+      Outcome<?> outcome =
+          isDown.test(time / 1000) ? new Outcome.Failed<>("no") : new Outcome.Ok<>(new Request());
+      history.add(
+          new Operation(
+              history.size(),
+              NodeId.of("c1"),
+              0,
+              new Request(),
+              outcome,
+              millis(time),
+              millis(time),
+              millis(time + 1)));
     }
     long end = seconds(DURATION);
     Readings readings =
@@ -104,7 +140,9 @@ final class MonitoredRun {
             new TreeMap<>(),
             false,
             LedgerContext.none(),
-            figures);
-    return new Ending(history.list(), end, end, 0, 0, List.of(), readings, faults);
+            Optional.empty(),
+            Optional.empty(),
+            figures.map(given -> new LazyMeasurements(new Given(given), end)));
+    return new Ending(history, end, end, 0, 0, List.of(), readings, faults);
   }
 }

@@ -1,4 +1,4 @@
-package dev.faultline.protocols.services.scenarios;
+package dev.faultline.family.services.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,7 +1,10 @@
-package dev.faultline.callgraph;
+package dev.faultline.protocols.services.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.callgraph.SampledTrace;
+import dev.faultline.callgraph.Span;
+import dev.faultline.callgraph.Telemetry;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.stream.LongStream;

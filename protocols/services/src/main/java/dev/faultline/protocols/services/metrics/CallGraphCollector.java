@@ -1,19 +1,26 @@
-package dev.faultline.metrics;
+package dev.faultline.protocols.services.metrics;
 
 import dev.faultline.callgraph.Alert;
-import dev.faultline.callgraph.AlertChange;
-import dev.faultline.callgraph.CallAttempt;
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
 import dev.faultline.callgraph.CallGraphFigures.Replicas;
 import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.callgraph.ClusterEvent;
-import dev.faultline.callgraph.ClusterLogCollector;
 import dev.faultline.callgraph.Telemetry;
-import dev.faultline.callgraph.TraceCollector;
+import dev.faultline.fault.GroupTraffic;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.Section;
+import dev.faultline.metrics.Windows;
+import dev.faultline.protocols.services.ServicesFact.AlertFired;
+import dev.faultline.protocols.services.ServicesFact.AlertResolved;
+import dev.faultline.protocols.services.TrafficFact.AttemptSent;
+import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.work.CpuMeter;
+import dev.faultline.work.CpuUsage;
 import dev.faultline.work.Period;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,13 +29,13 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the {@link CallGraphFigures} of a run from the facts that its services report. */
-public final class CallGraphMeter {
+public final class CallGraphCollector implements MetricCollector, GroupTraffic {
 
   private final CallGraph graph;
   private final Period period;
@@ -40,6 +47,9 @@ public final class CallGraphMeter {
   /** When each edge last had an attempt or the end of a call; -1 if never. */
   private final long[] lastCalls;
 
+  /** By service; never iterated. */
+  private final Map<String, CpuUsage> cpu = new HashMap<>();
+
   private final TraceCollector traces = new TraceCollector();
   private final ClusterLogCollector cluster = new ClusterLogCollector();
   private final List<Alert> alerts = new ArrayList<>();
@@ -49,10 +59,11 @@ public final class CallGraphMeter {
 
   private @Nullable NodeId monitor;
 
-  public CallGraphMeter(CallGraph graph, boolean isMonitored, Period period) {
+  public CallGraphCollector(
+      CallGraph graph, boolean isMonitored, long warmUpNanos, long durationNanos) {
     this.graph = graph;
     this.isMonitored = isMonitored;
-    this.period = period;
+    this.period = new Period(warmUpNanos, durationNanos, Windows.of(durationNanos).length());
     this.edges = graph.edges().stream().map(edge -> new CallCounter(period)).toList();
     this.replicas =
         graph.services().stream().<List<Replicas>>map(name -> new ArrayList<>()).toList();
@@ -61,25 +72,46 @@ public final class CallGraphMeter {
     Arrays.fill(lastCalls, -1);
   }
 
-  public void on(CallAttempt attempt, long now) {
-    lastCalls[attempt.edge()] = now;
+  @Override
+  public List<Metric> metrics() {
+    return CallGraphMetrics.of(graph);
   }
 
-  /** Returns the latest time at which a call to a service was seen in progress; -1 if never. */
-  public long lastCall(NodeId service) {
-    return IntStream.range(0, lastCalls.length)
-        .filter(edge -> graph.edges().get(edge).to().equals(service.name()))
-        .mapToLong(edge -> lastCalls[edge])
-        .max()
-        .orElse(-1);
+  @Override
+  public void on(Fact fact, NodeId node, long now) {
+    if (fact instanceof AttemptSent attempt) {
+      lastCalls[attempt.edge()] = now;
+    } else if (fact instanceof Telemetry measurement) {
+      record(measurement, node, now);
+    } else if (fact instanceof AlertFired alert) {
+      fired(alert, node, now);
+    } else if (fact instanceof AlertResolved alert) {
+      resolved(alert.alert(), now);
+    } else if (fact instanceof Crashed) {
+      stopped(node, now);
+    } else if (fact instanceof CpuUsage usage) {
+      cpu.put(node.name(), usage);
+    }
   }
 
-  /** Returns whether any edge leads to a service. */
-  public boolean hasCaller(NodeId service) {
-    return graph.edges().stream().anyMatch(edge -> edge.to().equals(service.name()));
+  /** Calls after the end of a fault count too, because restarts and back-offs outlast it. */
+  @Override
+  public Optional<String> whyUnreached(List<NodeId> services, long from) {
+    List<String> names = services.stream().map(NodeId::name).toList();
+    OptionalLong lastCall =
+        IntStream.range(0, lastCalls.length)
+            .filter(edge -> names.contains(graph.edges().get(edge).to()))
+            .mapToLong(edge -> lastCalls[edge])
+            .max();
+    if (lastCall.orElse(-1) >= from) {
+      return Optional.empty();
+    }
+    String rest =
+        lastCall.isPresent() ? " after the fault began" : "; list it in calls or ingress.routes";
+    return Optional.of("no request called " + String.join(" or ", names) + rest);
   }
 
-  public void on(Telemetry fact, NodeId node, long now) {
+  private void record(Telemetry fact, NodeId node, long now) {
     switch (fact) {
       case Telemetry.CallEnded call -> {
         edges.get(call.edge()).add(call, now);
@@ -119,25 +151,23 @@ public final class CallGraphMeter {
   }
 
   /** Ends the firing alerts if their monitor has stopped; its next process starts without any. */
-  public void stopped(NodeId node, long now) {
+  private void stopped(NodeId node, long now) {
     if (node.equals(monitor)) {
       firing.values().forEach(position -> alerts.set(position, endedBy(alerts.get(position), now)));
       firing.clear();
     }
   }
 
-  public void on(AlertChange change, NodeId node, long now) {
+  private void fired(AlertFired alert, NodeId node, long now) {
     monitor = node;
-    if (now >= period.until()) {
-      return;
+    if (now < period.until() && firing.putIfAbsent(alert.alert(), alerts.size()) == null) {
+      alerts.add(new Alert(alert.alert(), alert.pages(), now, period.until(), alert.lagNanos()));
     }
-    if (change.isFiring()) {
-      if (firing.putIfAbsent(change.alert(), alerts.size()) == null) {
-        alerts.add(
-            new Alert(change.alert(), change.pages(), now, period.until(), change.lagNanos()));
-      }
-    } else if (firing.containsKey(change.alert())) {
-      int position = firing.remove(change.alert());
+  }
+
+  private void resolved(String alert, long now) {
+    Integer position = firing.remove(alert);
+    if (position != null) {
       alerts.set(position, endedBy(alerts.get(position), now));
     }
   }
@@ -147,10 +177,19 @@ public final class CallGraphMeter {
         alert.name(), alert.pages(), alert.from(), Math.min(alert.to(), time), alert.lagNanos());
   }
 
-  /**
-   * Returns the figures of a run that ended at {@code end}, given the CPU meter of each service.
-   */
-  public CallGraphFigures figures(long end, Function<String, CpuMeter> cpu) {
+  @Override
+  public Measurements measure(long end) {
+    CallGraphFigures figures = figures(end);
+    boolean endedInWarmUp = end < period.from();
+    Section section =
+        CallGraphJson.addTo(Section.of(CallGraphMetrics.values(figures)), figures)
+            .at(Section.Position.SERVERS)
+            .withTables(endedInWarmUp ? List.of() : CallGraphTables.of(figures))
+            .withDetails(figures);
+    return Measurements.NONE.withSection(section);
+  }
+
+  private CallGraphFigures figures(long end) {
     Map<String, CallCounter> incoming = new HashMap<>();
     List<EdgeFigures> ofEdges = new ArrayList<>();
     for (int i = 0; i < edges.size(); i++) {
@@ -161,6 +200,7 @@ public final class CallGraphMeter {
     List<ServiceFigures> ofServices = new ArrayList<>();
     for (int i = 0; i < restarts.length; i++) {
       String name = graph.services().get(i);
+      CpuUsage usage = cpu.getOrDefault(name, CpuUsage.NONE);
       IntSummaryStatistics ready = readyInPeriod(replicas.get(i));
       ofServices.add(
           new ServiceFigures(
@@ -170,8 +210,8 @@ public final class CallGraphMeter {
               ready.getCount() == 0 ? 0 : ready.getMin(),
               ready.getCount() == 0 ? 0 : ready.getMax(),
               restarts[i],
-              cpu.apply(name).meanCores(end),
-              cpu.apply(name).throttledShare()));
+              usage.meanCores(),
+              usage.throttledShare()));
     }
     List<Alert> fired = alerts.stream().map(alert -> endedBy(alert, end)).toList();
     return new CallGraphFigures(

@@ -1,5 +1,8 @@
-package dev.faultline.callgraph;
+package dev.faultline.protocols.services.metrics;
 
+import dev.faultline.callgraph.SampledTrace;
+import dev.faultline.callgraph.Span;
+import dev.faultline.callgraph.Telemetry;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,7 +17,7 @@ import java.util.TreeSet;
  * Assembles traces from spans, and keeps a bounded selection: a uniform sample of all requests, a
  * uniform sample of the failed ones, and the slowest successful ones.
  */
-public final class TraceCollector {
+final class TraceCollector {
 
   static final int MAX_UNIFORM = 100;
   static final int MAX_FAILED = 50;
@@ -69,7 +72,7 @@ public final class TraceCollector {
   }
 
   /** Adds a span. Until it ends, it counts as abandoned: its process may die before then. */
-  public void started(Telemetry.SpanStarted span, NodeId node, long now) {
+  void started(Telemetry.SpanStarted span, NodeId node, long now) {
     if (span.parent() == 0) {
       traces.put(span.trace(), new Assembly(span.trace()));
     }
@@ -87,19 +90,32 @@ public final class TraceCollector {
             span.id(), span.parent(), span.kind(), span.service(), node, span.name(), now, -1, ""));
   }
 
-  public void ended(Telemetry.SpanEnded ended, long now) {
+  void ended(Telemetry.SpanEnded ended, long now) {
     Assembly trace = traces.get(ended.trace());
     Span open = trace == null ? null : trace.spans.get(ended.id());
     if (trace == null || open == null) {
       return;
     }
-    trace.spans.put(open.id(), open.endedAt(now, ended.error()));
+    trace.spans.put(open.id(), endedAt(open, now, ended.error()));
     if (open.parent() == 0) {
       trace.selections++;
       uniform.offer(trace);
       (ended.error().isEmpty() ? slowest : failed).offer(trace);
       release(trace);
     }
+  }
+
+  private static Span endedAt(Span span, long time, String error) {
+    return new Span(
+        span.id(),
+        span.parent(),
+        span.kind(),
+        span.service(),
+        span.node(),
+        span.name(),
+        span.start(),
+        time,
+        error);
   }
 
   private void release(Assembly trace) {
@@ -109,7 +125,7 @@ public final class TraceCollector {
   }
 
   /** Returns the selected traces in the order in which they started. */
-  public List<SampledTrace> traces() {
+  List<SampledTrace> traces() {
     return traces.values().stream()
         .filter(trace -> trace.selections > 0)
         .map(TraceCollector::completed)
@@ -123,7 +139,7 @@ public final class TraceCollector {
       long parentEnd = spans.getOrDefault(span.parent(), span).end();
       spans.put(
           span.id(),
-          span.end() >= 0 ? span : span.endedAt(Math.max(span.start(), parentEnd), "never ended"));
+          span.end() >= 0 ? span : endedAt(span, Math.max(span.start(), parentEnd), "never ended"));
     }
     return new SampledTrace(trace.id, List.copyOf(spans.values()), trace.dropped);
   }

@@ -1,21 +1,18 @@
-package dev.faultline.family.services.output;
-
-import static dev.faultline.cli.terminal.FigureTable.GAP;
-import static dev.faultline.cli.terminal.FigureTable.NONE;
+package dev.faultline.protocols.services.metrics;
 
 import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
 import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.callgraph.CallStats;
-import dev.faultline.cli.terminal.FigureTable;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.figures.Table;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** The tables of services and of edges, with only the worst rows if there are many. */
 final class CallGraphTables {
@@ -36,55 +33,69 @@ final class CallGraphTables {
 
   private CallGraphTables() {}
 
-  static void write(Rows rows, CallGraphFigures figures, Ink ink) {
-    services(rows, figures.services(), ink);
-    edges(rows, figures.edges(), ink);
+  static List<Table> of(CallGraphFigures figures) {
+    Table services =
+        table(
+            "services",
+            List.of("calls", "availability", "p99", "ready pods", "restarts", "cores", "throttled"),
+            figures.services(),
+            SERVICE_SEVERITY,
+            CallGraphTables::row);
+    Table edges =
+        table(
+            "edges",
+            List.of("calls", "failed", "attempts per call", "p99"),
+            figures.edges(),
+            Comparator.comparing(EdgeFigures::calls, EDGE_SEVERITY),
+            CallGraphTables::row);
+    return figures.edges().isEmpty() ? List.of(services) : List.of(services, edges);
   }
 
-  private static void services(Rows rows, List<ServiceFigures> all, Ink ink) {
-    new FigureTable<>(worst(all, SERVICE_SEVERITY))
-        .column("calls", service -> NumberFormats.count(service.calls().calls()))
-        .column("availability", service -> availability(service.calls()))
-        .column("p99", service -> p99(service.calls()))
-        .column("ready pods", CallGraphTables::readyPods)
-        .column("restarts", service -> NumberFormats.count(service.restarts()))
-        .column("cores", service -> small(service.meanCores()))
-        .column("throttled", service -> small(100 * service.throttledShare()) + " %")
-        .write(rows, ink, "services", service -> GAP + service.name());
-    noteOmitted(rows, all.size(), "services");
+  private static Table.Row row(ServiceFigures service) {
+    return new Table.Row(
+        service.name(),
+        List.of(
+            NumberFormats.count(service.calls().calls()),
+            availability(service.calls()),
+            p99(service.calls()),
+            readyPods(service),
+            NumberFormats.count(service.restarts()),
+            small(service.meanCores()),
+            small(100 * service.throttledShare()) + " %"));
   }
 
-  private static void edges(Rows rows, List<EdgeFigures> all, Ink ink) {
-    if (all.isEmpty()) {
-      return;
-    }
-    new FigureTable<>(worst(all, Comparator.comparing(EdgeFigures::calls, EDGE_SEVERITY)))
-        .column("calls", edge -> NumberFormats.count(edge.calls().calls()))
-        .column("failed", edge -> NumberFormats.count(edge.calls().failed()))
-        .column("attempts per call", edge -> attemptsPerCall(edge.calls()))
-        .column("p99", edge -> p99(edge.calls()))
-        .write(rows, ink, "edges", edge -> GAP + edge.edge());
-    noteOmitted(rows, all.size(), "edges");
+  private static Table.Row row(EdgeFigures edge) {
+    CallStats calls = edge.calls();
+    return new Table.Row(
+        edge.edge().toString(),
+        List.of(
+            NumberFormats.count(calls.calls()),
+            NumberFormats.count(calls.failed()),
+            attemptsPerCall(calls),
+            p99(calls)));
   }
 
   /** Keeps the order of the call graph, so that callers stay above their callees. */
-  private static <T> List<T> worst(List<T> all, Comparator<T> severity) {
+  private static <T> Table table(
+      String heading,
+      List<String> columns,
+      List<T> all,
+      Comparator<T> severity,
+      Function<T, Table.Row> row) {
     List<T> worst = all.stream().sorted(severity.reversed()).limit(SHOWN).toList();
-    return all.stream().filter(worst::contains).toList();
-  }
-
-  private static void noteOmitted(Rows rows, int count, String things) {
-    if (count > SHOWN) {
-      rows.row(
-          "",
-          "the worst "
-              + SHOWN
-              + " of "
-              + NumberFormats.count(count)
-              + " "
-              + things
-              + "; --json has all");
-    }
+    String note =
+        "the worst "
+            + SHOWN
+            + " of "
+            + NumberFormats.count(all.size())
+            + " "
+            + heading
+            + "; --json has all";
+    return new Table(
+        heading,
+        columns,
+        all.stream().filter(worst::contains).map(row).toList(),
+        all.size() > SHOWN ? Optional.of(note) : Optional.empty());
   }
 
   private static double perCall(long count, CallStats calls) {
@@ -93,21 +104,21 @@ final class CallGraphTables {
 
   private static String availability(CallStats calls) {
     return calls.calls() == 0
-        ? NONE
+        ? Table.NONE
         : NumberFormats.percent(perCall(calls.succeeded(), calls), Rounding.DOWN);
   }
 
   /** Rounds down, as the gate on this figure does in its message. */
   private static String attemptsPerCall(CallStats calls) {
     return calls.calls() == 0
-        ? NONE
+        ? Table.NONE
         : BigDecimal.valueOf(calls.attempts())
             .divide(BigDecimal.valueOf(calls.calls()), 2, RoundingMode.DOWN)
             .toPlainString();
   }
 
   private static String p99(CallStats calls) {
-    return calls.succeeded() == 0 ? NONE : NumberFormats.duration(calls.p99());
+    return calls.succeeded() == 0 ? Table.NONE : NumberFormats.duration(calls.p99());
   }
 
   private static String readyPods(ServiceFigures service) {

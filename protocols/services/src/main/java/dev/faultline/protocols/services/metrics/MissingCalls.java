@@ -1,7 +1,12 @@
-package dev.faultline.metrics;
+package dev.faultline.protocols.services.metrics;
 
 import dev.faultline.callgraph.CallStats;
 import dev.faultline.check.Ending;
+import dev.faultline.metrics.Availability;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.ThresholdResults;
+import dev.faultline.metrics.Traffic;
+import dev.faultline.metrics.Windows;
 import dev.faultline.work.Period;
 import java.util.List;
 import java.util.Optional;

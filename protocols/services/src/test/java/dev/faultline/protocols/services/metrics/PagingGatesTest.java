@@ -1,4 +1,4 @@
-package dev.faultline.metrics;
+package dev.faultline.protocols.services.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Validation.Judgement;
 import dev.faultline.check.Verdict;
+import dev.faultline.metrics.Threshold;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

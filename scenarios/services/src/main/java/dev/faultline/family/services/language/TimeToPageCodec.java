@@ -1,15 +1,13 @@
-package dev.faultline.scenario;
+package dev.faultline.family.services.language;
 
 import dev.faultline.metrics.Threshold;
-import dev.faultline.metrics.TimeToPage;
+import dev.faultline.protocols.services.metrics.TimeToPage;
+import dev.faultline.scenario.ThresholdCodecs;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
-import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.UnionCodec;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.About;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /** Codec for {@code timeToPage}: a limit for all faults, or {@code { fault: ID, within: … }}. */
@@ -23,8 +21,7 @@ final class TimeToPageCodec {
 
   private TimeToPageCodec() {}
 
-  static Codec<TimeToPage> codec() {
-    Codecs codecs = new Codecs(Path.of(""), new Roster(List.of(), List.of()));
+  static Codec<TimeToPage> of(Codecs codecs) {
     return new UnionCodec<>(
         ThresholdCodecs.DURATION.what() + ", or { fault, within }",
         ThresholdCodecs.DURATION.as(

@@ -1,4 +1,4 @@
-package dev.faultline.metrics;
+package dev.faultline.protocols.services.metrics;
 
 import dev.faultline.callgraph.CallStats;
 import dev.faultline.callgraph.Telemetry;

@@ -1,9 +1,13 @@
-package dev.faultline.metrics;
+package dev.faultline.protocols.services.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.PagingReport.FaultPage;
+import dev.faultline.metrics.Threshold;
+import dev.faultline.metrics.ThresholdResults;
+import dev.faultline.metrics.TimeTo;
 import dev.faultline.values.About;
 import java.util.Comparator;
 import java.util.List;
