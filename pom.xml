@@ -38,17 +38,21 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>
-    <!-- Set by the profile `quick`, so that a quick build never passes for a checked one. -->
+    <!-- The profiles `quick` and `system` have their own, so that no class skips a gate as up to date. -->
     <faultline.build>target</faultline.build>
+    <faultline.werror>true</faultline.werror>
     <faultline.skippedTags>nightly,system</faultline.skippedTags>
     <!-- The profile `system` builds the Javadoc jars. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- It also runs Error Prone on test code. Until then, a javac option that does nothing. -->
-    <faultline.testChecks>-XDnoTestChecks</faultline.testChecks>
+    <!-- It also runs Error Prone and NullAway, which take three times as long as the compiler itself. -->
+    <faultline.testChecks>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</faultline.testChecks>
     <faultline.mainChecks>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin,picocli.CommandLine.ArgGroup -Xep:RequireExplicitNullMarking:ERROR -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:InlineMeSuggester:OFF -Xep:ReferenceEquality:OFF</faultline.mainChecks>
     <!-- Tests are over before the second compiler pays; the core that it would take runs more of them.
          The initial sizes avoid full collections while the heap and the metaspace grow. -->
-    <argLine>-XX:+UseParallelGC -Xms1g -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1</argLine>
+    <faultline.testJvm>-XX:+UseParallelGC -Xms1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:TieredStopAtLevel=1</faultline.testJvm>
+    <argLine>${faultline.testJvm}</argLine>
+    <!-- The argLine of the modules whose system tests take minutes. -->
+    <faultline.longTestJvm>${faultline.testJvm}</faultline.longTestJvm>
     <!-- What a checkout without .git is. -->
     <git.commit.id.describe>unknown</git.commit.id.describe>
 
@@ -761,7 +765,7 @@
       </properties>
     </profile>
 
-    <!-- mvn verify -Dsystem: both tiers in one JVM, after the module is packaged. -->
+    <!-- mvn verify -Dsystem: all gates, and both tiers in one JVM after the module is packaged. -->
     <profile>
       <id>system</id>
       <activation>
@@ -770,12 +774,12 @@
         </property>
       </activation>
       <properties>
+        <faultline.build>target/system</faultline.build>
         <faultline.skippedTags>nightly</faultline.skippedTags>
         <!-- Long enough for the second compiler to pay; with less inlining it is done sooner.
              Tests read stack traces, which it would otherwise drop from frequent exceptions. -->
-        <argLine>-XX:+UseParallelGC -Xms1g -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=1000 -XX:FreqInlineSize=120 -XX:-OmitStackTraceInFastThrow</argLine>
+        <faultline.longTestJvm>-XX:+UseParallelGC -Xms1g -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=1000 -XX:FreqInlineSize=120 -XX:-OmitStackTraceInFastThrow</faultline.longTestJvm>
         <maven.javadoc.skip>false</maven.javadoc.skip>
-        <faultline.testChecks>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</faultline.testChecks>
       </properties>
       <build>
         <plugins>
@@ -793,7 +797,7 @@
       </build>
     </profile>
 
-    <!-- mvn -Dquick …: the fast inner loop, into target/quick. The gates are off, `mvn verify` turns them on. -->
+    <!-- mvn -Dquick …: the fast inner loop, into target/quick. The gates are off. -->
     <profile>
       <id>quick</id>
       <activation>
@@ -804,6 +808,9 @@
       <properties>
         <faultline.build>target/quick</faultline.build>
         <faultline.werror>false</faultline.werror>
+        <!-- For -Dquick -Dsystem: a javac option that does nothing. -->
+        <faultline.mainChecks>-XDnoChecks</faultline.mainChecks>
+        <faultline.testChecks>-XDnoChecks</faultline.testChecks>
         <forbiddenapis.skip>true</forbiddenapis.skip>
         <license.skipAddThirdParty>true</license.skipAddThirdParty>
         <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -881,7 +888,7 @@
       <properties>
         <groups>nightly</groups>
         <faultline.skippedTags />
-        <argLine>-XX:+UseSerialGC</argLine>
+        <faultline.testJvm>-XX:+UseSerialGC</faultline.testJvm>
       </properties>
     </profile>
 
@@ -895,15 +902,12 @@
 
     <!-- Error Prone and NullAway, inside javac. -->
     <profile>
-      <id>gates</id>
+      <id>error-prone</id>
       <activation>
         <property>
-          <name>!quick</name>
+          <name>system</name>
         </property>
       </activation>
-      <properties>
-        <faultline.werror>true</faultline.werror>
-      </properties>
       <build>
         <pluginManagement>
           <plugins>

@@ -14,6 +14,7 @@
   <description>Whole-system tests and benchmarks.</description>
 
   <properties>
+    <argLine>${faultline.longTestJvm}</argLine>
     <!-- Tests only: there is nothing to hand on. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>

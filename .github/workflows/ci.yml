@@ -8,7 +8,7 @@ permissions:
   contents: read
 
 jobs:
-  # The fast tier alone, for an early answer.
+  # The fast tier on the oldest supported JDK, which also gives an early answer.
   fast:
     runs-on: ubuntu-latest
     timeout-minutes: 20
@@ -17,31 +17,32 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 25
+          java-version: 21
           cache: maven
       - run: mvn -B verify
 
   verify:
     runs-on: ubuntu-latest
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [21, 25]
     steps:
       - uses: actions/checkout@v7
+        with:
+          # .ci/run scores the families that changed since CI_BASE.
+          fetch-depth: 0
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - run: .ci/run
+        env:
+          CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: reports-java-${{ matrix.java }}
+          name: reports
           path: |
-            **/target/surefire-reports/
+            **/surefire-reports/
             target/*.log
             faultline-out/
           if-no-files-found: ignore

@@ -11,19 +11,20 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Scores every installed protocol. All share this JVM: in one of its own, a short score spends
- * almost half of its processor time in the JIT compiler.
+ * Every known flaw is found, and the correct protocol raises no alarm. All scores share this JVM:
+ * in one of its own, a short score spends almost half of its processor time in the JIT compiler.
  */
-@Tag("system")
 class ScoresTest {
+  /** A regular expression that selects protocols, whether they changed or not. */
+  private static final @Nullable String ONLY = System.getProperty("faultline.scores.only");
+
   /** Beside the 300 seeds of the default campaign, which the correct protocol runs too. */
   private static final String FULL = "--clean-seeds 100";
 
@@ -70,13 +71,25 @@ class ScoresTest {
     pool.shutdownNow();
   }
 
+  @Tag("nightly")
   @TestFactory
-  @DisplayName("every known flaw is found, and the correct protocol raises no alarm")
-  List<DynamicTest> scores() {
-    Pattern only = Pattern.compile(System.getProperty("faultline.scores.only", ".*"));
+  List<DynamicTest> everyProtocolFindsItsFlawsWithoutFalseAlarms() {
+    return scores(BuiltInModels.names());
+  }
+
+  @Tag("system")
+  @TestFactory
+  List<DynamicTest> changedProtocolsFindTheirFlawsWithoutFalseAlarms() {
+    return scores(
+        ONLY == null
+            ? ChangedProtocols.of(System.getProperty("faultline.changed", ""))
+            : BuiltInModels.names());
+  }
+
+  private List<DynamicTest> scores(List<String> protocols) {
     List<DynamicTest> tests = new ArrayList<>();
-    for (String protocol : BuiltInModels.names()) {
-      if (only.matcher(protocol).matches()) {
+    for (String protocol : protocols) {
+      if (ONLY == null || protocol.matches(ONLY)) {
         String command =
             "score " + protocol + " --short --jobs 1 " + OPTIONS.getOrDefault(protocol, FULL);
         Future<Done> score = pool.submit(() -> InProcess.run(command.split(" ")));

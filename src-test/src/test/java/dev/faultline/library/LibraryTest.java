@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -31,6 +33,9 @@ class LibraryTest {
       Path.of(System.getProperty("faultline.root", ".")).resolve("scenarios/library");
   static final Protocols PROTOCOLS = Protocols.installed();
   private static final PinnedFingerprints PINNED = PinnedFingerprints.committed();
+
+  /** Several tests read the whole library, and loading it takes seconds. */
+  private static final Map<Path, Scenario> LOADED = new ConcurrentHashMap<>();
 
   static List<Path> scenarios() throws IOException {
     try (Stream<Path> files = Files.walk(LIBRARY)) {
@@ -51,7 +56,7 @@ class LibraryTest {
   }
 
   static Scenario load(Path file) {
-    return new ScenarioLoader(PROTOCOLS).load(file, List.of());
+    return LOADED.computeIfAbsent(file, key -> new ScenarioLoader(PROTOCOLS).load(key, List.of()));
   }
 
   static RunResult run(PreparedRun run) {

@@ -9,25 +9,30 @@ import dev.faultline.check.Verdict;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A library scenario that passes does not owe that to its seed. */
-@Tag("system")
+@Tag("nightly")
 class OtherSeedsTest {
+  static Stream<Path> passing() throws IOException {
+    return LibraryTest.selected().stream()
+        .filter(file -> load(file).expect() instanceof Expectation.Pass);
+  }
+
   @ParameterizedTest(name = "{0}")
-  @MethodSource("dev.faultline.library.LibraryTest#selected")
+  @MethodSource("passing")
   void promisesHoldForOtherSeedsToo(Path file) {
     Scenario scenario = load(file);
-    if (scenario.expect() instanceof Expectation.Pass) {
-      for (long seed = 101; seed <= 103; seed++) {
-        RunResult result = run(scenario.withSeed(seed).prepare(PROTOCOLS));
-        assertThat(result.verdict())
-            .as("seed %d: %s %s", seed, result.violations(), result.undecided())
-            .isEqualTo(Verdict.PASS);
-      }
+    for (long seed = 101; seed <= 103; seed++) {
+      RunResult result = run(scenario.withSeed(seed).prepare(PROTOCOLS));
+      assertThat(result.verdict())
+          .as("seed %d: %s %s", seed, result.violations(), result.undecided())
+          .isEqualTo(Verdict.PASS);
     }
   }
 }

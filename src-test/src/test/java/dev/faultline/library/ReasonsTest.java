@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,11 +27,7 @@ class ReasonsTest {
   }
 
   private static List<Invariant> rules(Path file) {
-    return new ScenarioLoader(PROTOCOLS)
-        .load(file, List.of())
-        .prepare(PROTOCOLS)
-        .deployment()
-        .invariants();
+    return LibraryTest.load(file).prepare(PROTOCOLS).deployment().invariants();
   }
 
   @Test

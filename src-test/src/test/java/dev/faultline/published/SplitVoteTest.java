@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * How often a first election elects nobody (Ongaro's dissertation, section 9.2): s of n servers are
  * up, messages take l, and timeouts are drawn from a range that is 1 wide.
  */
-@Tag("system")
+@Tag("nightly")
 class SplitVoteTest {
   private static final int ELECTIONS = 40_000;
 

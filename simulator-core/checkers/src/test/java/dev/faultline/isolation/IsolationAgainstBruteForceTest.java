@@ -14,9 +14,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("system")
 class IsolationAgainstBruteForceTest {
   private static final int SEEDS = Integer.getInteger("faultline.seeds", 1_000);
   private static final List<Mode> MODES = List.of(Mode.values());

@@ -11,9 +11,11 @@ import dev.faultline.scenario.ScenarioLoader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("system")
 class SeedBypassStrategyTest {
   private final Protocols protocols = Protocols.installed();
   private final Scenario base =

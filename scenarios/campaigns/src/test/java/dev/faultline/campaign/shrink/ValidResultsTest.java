@@ -9,9 +9,11 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import java.util.Collections;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shrinking produces only scenarios that the loader accepts. */
+@Tag("system")
 class ValidResultsTest {
   /** The default heartbeat interval would exceed this election timeout. */
   private static final Scenario FAST_ELECTIONS =

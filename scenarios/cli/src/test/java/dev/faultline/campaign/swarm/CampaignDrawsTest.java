@@ -27,11 +27,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a campaign keeps of its scenario, and what it draws although the scenario omits it. */
+@Tag("system")
 class CampaignDrawsTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final Swarm SWARM = new Swarm(PROTOCOLS);

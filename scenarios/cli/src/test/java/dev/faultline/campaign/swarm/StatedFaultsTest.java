@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The faults that a scenario states join the generated ones. */
+@Tag("system")
 class StatedFaultsTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final int SEEDS = 120;
