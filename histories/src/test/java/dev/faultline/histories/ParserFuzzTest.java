@@ -54,7 +54,7 @@ class ParserFuzzTest extends HistoryFileFixture {
 
   @ParameterizedTest
   @EnumSource
-  void mutatedSyntax(HistoryFormat format) {
+  void mutatedSyntaxIsReadOrRefused(HistoryFormat format) {
     fuzz("cas-register", Samples.of(format));
   }
 
@@ -72,7 +72,7 @@ class ParserFuzzTest extends HistoryFileFixture {
           list-append    | 0 did txn [[:append 1 2] [:r 1 [2]]]; 1 did txn [[:r 1 [2]]]
           rw-register    | 0 did txn [[:w 1 2] [:r 1 2]]; 1 did txn [[:r 1 2]]
           """)
-  void mutatedValues(String model, String script) {
+  void mutatedValuesAreReadOrRefused(String model, String script) {
     fuzz(model, events(script));
   }
 

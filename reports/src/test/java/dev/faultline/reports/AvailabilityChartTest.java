@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class AvailabilityChartTest {
   @Test
-  void theShareOfEachWindow() {
+  void plotsTheShareOfEachWindow() {
     XYDataset share = share(halfFails()).getDataset();
     assertThat(valueAt(share, 0, 1.5)).isEqualTo(100.0);
     assertThat(valueAt(share, 0, 6.5)).isCloseTo(50.0, within(0.01));
@@ -110,7 +110,7 @@ class AvailabilityChartTest {
   }
 
   @Test
-  void titleAndNumbers() {
+  void theTitleShowsTheAvailability() {
     assertThat(texts(Drawn.availability(halfFails(), "raft-calm")))
         .containsExactly(
             "raft-calm: availability 75 %, no outage",
@@ -118,7 +118,7 @@ class AvailabilityChartTest {
   }
 
   @Test
-  void anEmptyHistory() {
+  void anEmptyHistorySaysNoOperations() {
     ChartWithHeight chart =
         Drawn.availability(new SampleRun(60 * SECONDS, 60 * SECONDS).result(), "x");
     assertThat(texts(chart).getLast()).isEqualTo("seed 1 · verdict: pass · no operations");

@@ -59,7 +59,7 @@ class LatencyChartTest {
   }
 
   @Test
-  void quantilesOfEachWindow() {
+  void plotsTheQuantilesOfEachWindow() {
     SampleRun run = new SampleRun(10 * SECONDS, 10 * SECONDS);
     for (int i = 1; i <= 100; i++) {
       run.operation(i * MILLIS, i * MILLIS, ok());
@@ -154,7 +154,7 @@ class LatencyChartTest {
   }
 
   @Test
-  void titleAndNumbers() {
+  void theTitleShowsTheLatency() {
     assertThat(texts(Drawn.latency(fourOperations(), "raft-calm")))
         .containsExactly(
             "raft-calm: p99 latency 5 ms of the 50 % that succeeded",
@@ -162,7 +162,7 @@ class LatencyChartTest {
   }
 
   @Test
-  void anEmptyHistory() {
+  void anEmptyHistorySaysNoOperations() {
     JFreeChart chart = Drawn.latency(new SampleRun(SECONDS, SECONDS).result(), "x");
     assertThat(texts(chart).getLast()).isEqualTo("seed 1 · verdict: pass · no operations");
     assertThat(legend(chart)).isEmpty();

@@ -43,7 +43,7 @@ class CalibrationTest {
   @Tag("system")
   @ParameterizedTest
   @MethodSource("figures")
-  void beyondQueues(Figure figure) {
+  void metricsOfOtherSystemsAgreeWithTheory(Figure figure) {
     assertThat(figure.measured().get().mean())
         .isCloseTo(figure.expected(), within(figure.tolerance()));
   }
@@ -71,14 +71,14 @@ class CalibrationTest {
   @Tag("system")
   @ParameterizedTest
   @MethodSource("moderate")
-  void underModerateLoad(Experiment experiment) {
+  void queuesAgreeWithTheoryUnderModerateLoad(Experiment experiment) {
     assertAgrees(experiment);
   }
 
   @Tag("nightly")
   @ParameterizedTest
   @MethodSource("heavy")
-  void underHeavyLoad(Experiment experiment) {
+  void queuesAgreeWithTheoryUnderHeavyLoad(Experiment experiment) {
     assertAgrees(experiment);
   }
 

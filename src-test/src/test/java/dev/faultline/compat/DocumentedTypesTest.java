@@ -33,7 +33,7 @@ class DocumentedTypesTest {
       simpleNames(DeclaredApi.TYPES.stream().filter(type -> type.getEnclosingClass() == null));
 
   @Test
-  void manual() throws IOException {
+  void theManualNamesOnlyStableTypes() throws IOException {
     List<Path> pages = new ArrayList<>(DeclaredApi.files(Release.ROOT.resolve("docs"), ".md"));
     pages.add(Release.ROOT.resolve("README.md"));
     // Pages show excerpts of the example and the guests, which name those programs' own types.
@@ -46,18 +46,18 @@ class DocumentedTypesTest {
   }
 
   @Test
-  void exampleAndGuests() throws IOException {
+  void theExampleAndTheGuestsUseOnlyStableTypes() throws IOException {
     assertNone(exampleAndGuestSources(), DocumentedTypesTest::internalInCode);
   }
 
   @Test
-  void template() throws IOException {
+  void theTemplateUsesOnlyStableTypes() throws IOException {
     Path resources = Release.ROOT.resolve("scenarios/cli/src/main/resources");
     assertNone(DeclaredApi.files(resources, ".java.txt"), DocumentedTypesTest::internalInCode);
   }
 
   @Test
-  void javadocOverview() throws IOException {
+  void theJavadocOverviewNamesOnlyStableTypes() throws IOException {
     Path overview = Release.ROOT.resolve("config/javadoc-overview.html");
     assertNone(List.of(overview), DocumentedTypesTest::internalInCode);
   }

@@ -87,7 +87,7 @@ class FilesTest {
   }
 
   @GuestTest
-  void channelsTransfer() throws Exception {
+  void channelsTransferBytesBetweenFiles() throws Exception {
     Files.write(file, pattern(100_000));
     try (FileChannel from = FileChannel.open(file);
         FileChannel to = FileChannel.open(Path.of("copy"), CREATE, WRITE)) {
@@ -98,7 +98,7 @@ class FilesTest {
   }
 
   @GuestTest
-  void asynchronousChannels() throws Exception {
+  void asynchronousChannelsReadAndWrite() throws Exception {
     try (AsynchronousFileChannel channel =
         AsynchronousFileChannel.open(file, CREATE, READ, WRITE)) {
       assertThat(channel.write(bytes("hello"), 3).get()).isEqualTo(5);
@@ -137,7 +137,7 @@ class FilesTest {
   }
 
   @GuestTest
-  void devices() throws Exception {
+  void theNullAndRandomDevicesWork() throws Exception {
     assertThat(new File("/dev/urandom")).exists();
     Files.writeString(Path.of("/dev/null"), "x");
     assertThat(Files.readAllBytes(Path.of("/dev/null"))).isEmpty();

@@ -76,7 +76,7 @@ class DeadlockTest {
   }
 
   @Test
-  void monitorsAndLocks() {
+  void findsADeadlockOfMonitorsAndLocks() {
     for (String kinds : List.of("lock, lock", "lock, monitor", "monitor, monitor")) {
       Violation deadlock =
           ProgramRun.once(Inversion.class, "system.config.args=[" + kinds + "]").violation();
@@ -87,7 +87,7 @@ class DeadlockTest {
   }
 
   @Test
-  void classInitialization() {
+  void findsADeadlockInClassInitialization() {
     assertThat(ProgramRun.of(InitializationCycle.class).violation().toString())
         .contains("program/deadlock", "Left.<clinit>", "Right.<clinit>");
   }

@@ -129,7 +129,7 @@ class ClassesTest {
   }
 
   @GuestTest
-  void proxiesAndSerialization() throws Exception {
+  void proxiesAndSerializationWork() throws Exception {
     WithDefault proxy =
         (WithDefault)
             Proxy.newProxyInstance(

@@ -15,7 +15,7 @@ class CampaignVerdictTest {
   private static final Coverage FULL = coverage(100, 100);
 
   @Test
-  void allIsWell() {
+  void passingSeedsWithFullCoveragePass() {
     assertThat(verdict(new CampaignEnd.AllSeeds(), FINE, FULL))
         .isEqualTo(new CampaignVerdict(Verdict.PASS, List.of()));
     assertThat(verdict(new CampaignEnd.TimeUp(), FINE, FULL).verdict()).isEqualTo(Verdict.PASS);

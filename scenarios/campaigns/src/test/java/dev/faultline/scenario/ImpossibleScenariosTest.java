@@ -46,7 +46,7 @@ class ImpossibleScenariosTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"multi-paxos", "paxos", "consensus"})
-  void quorums(String protocol) {
+  void quorumsThatDoNotFitTheServersAreRefused(String protocol) {
     String system = "system: { protocol: " + protocol + ", nodes: 5, config: { quorum: ";
     String place = "x.yaml:1:" + (system.length() + 1) + ": system.config.quorum: ";
     refuses(
@@ -81,7 +81,7 @@ class ImpossibleScenariosTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"raft", "multi-paxos"})
-  void lastVoter(String protocol) {
+  void removingTheLastVoterIsRefused(String protocol) {
     String rule = "this admin command would remove the last voter";
     refuses(
         orders(protocol, "{ at: 1s, remove: { target: all } }"),

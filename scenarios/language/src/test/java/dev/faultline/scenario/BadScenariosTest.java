@@ -75,7 +75,7 @@ class BadScenariosTest {
   }
 
   @Test
-  void aDirectory() {
+  void aDirectoryIsRefused() {
     assertThat(messageOf(temporary))
         .isEqualTo(temporary.getFileName() + ": expected a scenario file, got a directory");
   }
@@ -96,7 +96,7 @@ class BadScenariosTest {
   }
 
   @Test
-  void anEntityBomb() throws IOException {
+  void anAliasBombIsRefused() throws IOException {
     StringBuilder bomb = new StringBuilder("a0: &a0 [x, x, x, x, x, x, x, x, x]\n");
     for (int i = 1; i < 30; i++) {
       String inner = ("*a" + (i - 1) + ", ").repeat(9);
@@ -133,7 +133,7 @@ class BadScenariosTest {
   }
 
   @Test
-  void aControlCharacter() throws IOException {
+  void aControlCharacterIsRefused() throws IOException {
     assertThat(messageOf(write("nul.yaml", "seed: 1\nabout: a\0b\n")))
         .isEqualTo("nul.yaml:2:9: not a text file: it has the character U+0000");
   }

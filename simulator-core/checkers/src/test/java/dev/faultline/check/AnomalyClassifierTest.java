@@ -23,7 +23,7 @@ class AnomalyClassifierTest {
   }
 
   @Test
-  void staleRead() {
+  void namesAStaleRead() {
     story.put("c1", "k", "a", 1, 2).put("c2", "k", "b", 3, 4).got("c3", "k", "a", 5, 6);
     assertNamed("Stale read: c1 put k = a, then c2 put k = b, then c3 got k = a", 2);
   }
@@ -35,7 +35,7 @@ class AnomalyClassifierTest {
   }
 
   @Test
-  void lostUpdate() {
+  void namesALostUpdate() {
     story
         .put("c1", "k", "a", 1, 2)
         .swapped("c2", "k", "a", "b", true, 3, 4)
@@ -44,7 +44,7 @@ class AnomalyClassifierTest {
   }
 
   @Test
-  void lostAppend() {
+  void namesALostAppend() {
     story
         .appended("c1", "k", "a", 1, 2)
         .appended("c2", "k", "b", 3, 4)
@@ -56,25 +56,25 @@ class AnomalyClassifierTest {
   }
 
   @Test
-  void readFromTheFuture() {
+  void namesAReadFromTheFuture() {
     story.got("c1", "k", "a", 1, 2).put("c2", "k", "a", 3, 4);
     assertNamed("Read from the future: c1 got k = a before c2 put k = a", 0);
   }
 
   @Test
-  void abortedRead() {
+  void namesAnAbortedRead() {
     story.failed("c1", new KvOperation.Put("k", "a"), 1, 2).got("c2", "k", "a", 3, 4);
     assertNamed("Aborted read: c1 put k = a, which failed, and yet c2 got k = a", 1);
   }
 
   @Test
-  void valueNeverWritten() {
+  void namesAValueThatWasNeverWritten() {
     story.got("c1", "k", "z", 1, 2);
     assertNamed("Value never written: c1 got k = z", 0);
   }
 
   @Test
-  void appliedTwice() {
+  void namesAnOperationAppliedTwice() {
     story.appended("c1", "k", "a", 1, 2).appended("c2", "k", "b", 3, 4).got("c3", "k", "aba", 5, 6);
     assertNamed("Applied twice: c1 appended a to k once, but c3 saw it twice", 2);
   }

@@ -147,7 +147,7 @@ class LinearizabilityTest {
   @Nested
   class Explanations {
     @Test
-    void staleRead() {
+    void explainsAStaleRead() {
       assertThat(
               explanation(
                   new Story()
@@ -160,7 +160,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void lostFirstWrite() {
+    void explainsALostFirstWrite() {
       assertThat(
               explanation(
                   new Story().put("c2", "k4", "c2-9", 11, 11.1).got("c3", "k4", "", 12.3, 12.4)))
@@ -169,7 +169,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void neverWritten() {
+    void explainsAValueThatWasNeverWritten() {
       assertThat(explanation(new Story().got("c3", "k4", "c1-17", 12.3, 12.4)))
           .isEqualTo("c3 got k4 = c1-17 (12.3s..12.4s), but nobody ever wrote what it found");
     }
@@ -187,7 +187,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void readBeforeWritten() {
+    void explainsAReadBeforeItsWrite() {
       assertThat(
               explanation(
                   new Story()
@@ -411,7 +411,7 @@ class LinearizabilityTest {
   @Nested
   class AsValidation {
     @Test
-    void judges() {
+    void reportsAViolationWithItsOperations() {
       Validation validation = new LinearizabilityValidation(new KvModel());
       assertThat(validation.name()).isEqualTo("linearizable");
       Story story = new Story().put("c1", "k", "a", 1, 2).failed("c1", new Put("k", "b"), 3, 4);
@@ -452,7 +452,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void givesUp() {
+    void isUndecidedAtItsLimitsAndSuggestsARemedy() {
       Validation validation =
           new LinearizabilityValidation(new Linearizability<>(new KvModel(), 0, 1_000));
       List<Operation> history = new SyntheticHistory(3, 30, 300, 1, 0).list();

@@ -63,7 +63,7 @@ class StandstillTest {
   }
 
   @Test
-  void words() {
+  void describesWhyNothingProgresses() {
     List<NodeId> two = List.of(NodeId.of("n1"), NodeId.of("n3"));
     assertThat(new Standstill(Lead.STEADY, two, List.of("A", "B")).inWords())
         .isEqualTo("n1 and n3 lead, servers keep sending A, B");

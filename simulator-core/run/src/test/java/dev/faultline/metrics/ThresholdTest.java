@@ -42,7 +42,7 @@ class ThresholdTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "800ms", "= 9", "<", "< ", "~ 9"})
-  void wantsAComparison(String text) {
+  void refusesTextWithoutAComparison(String text) {
     assertThatThrownBy(() -> Threshold.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
@@ -58,7 +58,7 @@ class ThresholdTest {
           < 8 foo | expected a duration with a unit such as 150ms, 2s or 1m, got '8 foo'
           <= 105% | a share must be between 0% and 100%, got 105%
           """)
-  void wantsALimit(String text, String message) {
+  void refusesTextWithoutAValidLimit(String text, String message) {
     assertThatThrownBy(() -> Threshold.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(message);
@@ -72,7 +72,7 @@ class ThresholdTest {
   }
 
   @Test
-  void wantsTheRightUnit() {
+  void refusesTheWrongUnit() {
     assertThatThrownBy(() -> Threshold.parse("< 9", Unit.DURATION))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("expected a duration such as '< 800ms', got '< 9'");

@@ -28,7 +28,7 @@ class ThresholdsTest {
   }
 
   @Test
-  void availability() {
+  void availabilityBelowItsLimitIsAViolation() {
     Histories history = new Histories().ok(0, 1).ok(1, 2).failed(500, 501).failed(505, 512);
     Validation met = new AvailabilityThreshold(Share.parse("50%"));
     assertThat(met.name()).isEqualTo("availability");
@@ -116,7 +116,8 @@ class ThresholdsTest {
           MAX | < 7ms  | VIOLATION | max of 10 operations is 7.654ms, expected < 7ms
           MAX | < 8ms  | PASS      | max of 10 operations is 7.654ms
           """)
-  void latency(Quantile quantile, String threshold, Verdict verdict, String why) {
+  void latencyIsComparedWithItsLimit(
+      Quantile quantile, String threshold, Verdict verdict, String why) {
     Histories history = new Histories();
     for (int i = 0; i < 9; i++) {
       history.ok(i, i + 1);
@@ -169,7 +170,8 @@ class ThresholdsTest {
           900 1, 910 0, 1000 9                 | MOST  | < 9       | PASS      | q is at most 1
           100 0                                | LASTS | < 1s      | PASS      | q is never above 0 for any time
           """)
-  void levels(String changes, Measure measure, String limit, Verdict verdict, String why) {
+  void aGaugeIsComparedWithItsLimit(
+      String changes, Measure measure, String limit, Verdict verdict, String why) {
     List<Change> curve =
         Stream.of(changes.split(", "))
             .map(change -> change.split(" "))

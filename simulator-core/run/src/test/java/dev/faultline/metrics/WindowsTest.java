@@ -27,7 +27,7 @@ class WindowsTest {
     "24h, 1200s, 72",
     "1000h, 16h, 63"
   })
-  void roundLengths(String duration, String length, int count) {
+  void windowsHaveRoundLengths(String duration, String length, int count) {
     assertThat(Windows.of(Durations.parseNanos(duration)))
         .isEqualTo(new Windows(Durations.parseNanos(length), count));
   }

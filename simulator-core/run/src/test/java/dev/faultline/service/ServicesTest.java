@@ -164,7 +164,8 @@ class ServicesTest {
           register | read  | key           | read has no 'key': expected no fields
           register | write | key,value     | write has no 'key': expected value
           """)
-  void complaints(String service, String kind, String fields, String message) {
+  void anInvalidOperationIsRefusedWithItsReason(
+      String service, String kind, String fields, String message) {
     Map<String, String> given = new LinkedHashMap<>();
     for (String field : fields.split(",")) {
       given.put(field, "x");

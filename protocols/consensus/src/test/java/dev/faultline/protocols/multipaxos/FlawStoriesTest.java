@@ -31,7 +31,7 @@ class FlawStoriesTest {
     }
 
     @Test
-    void isFilled() {
+    void aHoleIsFilledWithANoOp() {
       MultiPaxosStory story = play(Optional.empty());
       assertThat(story.facts(story.leader(), Executed.class))
           .contains(new Executed(3, new Command.NoOp()))
@@ -41,7 +41,7 @@ class FlawStoriesTest {
     }
 
     @Test
-    void staysEmpty() {
+    void withTheFlawAHoleStopsExecution() {
       MultiPaxosStory story = play(Optional.of("P07"));
       assertThat(story.facts(story.leader(), Executed.class))
           .extracting(Executed::slot)
@@ -73,7 +73,7 @@ class FlawStoriesTest {
     }
 
     @Test
-    void isSilent() {
+    void aWipedServerHelpsNoRivalToChoose() {
       MultiPaxosStory story = play(Optional.empty());
       assertThat(chosen(story, "n1")).containsExactly("put c1 = a");
       assertThat(chosen(story, "n5")).isEmpty();
@@ -81,7 +81,7 @@ class FlawStoriesTest {
     }
 
     @Test
-    void isBroken() {
+    void withTheFlawAWipedServerBreaksAgreement() {
       MultiPaxosStory story = play(Optional.of("P08"));
       assertThat(chosen(story, "n1")).containsExactly("put c1 = a", "put c1 = b");
       assertThat(chosen(story, "n5")).containsExactly("put c1 = a", "put c2 = c");

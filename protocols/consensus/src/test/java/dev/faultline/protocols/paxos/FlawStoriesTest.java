@@ -34,14 +34,14 @@ class FlawStoriesTest {
     }
 
     @Test
-    void remembers() {
+    void aRestartedAcceptorKeepsTheChosenValue() {
       PaxosStory story = play(servers(3));
       assertThat(story.learned("n2")).containsExactly("a");
       assertThat(story.violated()).isEmpty();
     }
 
     @Test
-    void forgets() {
+    void withTheFlawARestartedAcceptorBreaksAgreement() {
       PaxosStory story = play(servers(3).flaw("P01"));
       assertThat(story.learned("n2")).containsExactly("b");
       assertThat(story.violated()).contains("paxos/agreement");
@@ -60,14 +60,14 @@ class FlawStoriesTest {
     }
 
     @Test
-    void isIssuedAgain() {
+    void anAcceptedValueIsProposedAgain() {
       PaxosStory story = play(servers(3));
       assertThat(story.learned("n2")).containsExactly("a");
       assertThat(story.violated()).isEmpty();
     }
 
     @Test
-    void isIgnored() {
+    void withTheFlawAnAcceptedValueIsReplaced() {
       PaxosStory story = play(servers(3).flaw("P02"));
       assertThat(story.learned("n2")).containsExactly("b");
       assertThat(story.violated()).contains("paxos/agreement");
@@ -89,7 +89,7 @@ class FlawStoriesTest {
     }
 
     @Test
-    void shareABallot() {
+    void withTheFlawTwoProposersShareABallot() {
       PaxosStory story = play(servers(3).flaw("P04"));
       assertThat(story.learned("n1")).containsExactly("a");
       assertThat(story.learned("n2")).containsExactly("b");
@@ -114,14 +114,14 @@ class FlawStoriesTest {
     }
 
     @Test
-    void areCountedApart() {
+    void acceptancesInDifferentBallotsFormNoQuorum() {
       PaxosStory story = play(proposersApart());
       assertThat(story.learned("n1")).containsExactly("b");
       assertThat(story.violated()).isEmpty();
     }
 
     @Test
-    void areCountedTogether() {
+    void withTheFlawAcceptancesInDifferentBallotsFormAQuorum() {
       PaxosStory story = play(proposersApart().flaw("P06"));
       assertThat(story.learned("n1")).containsExactly("a");
       assertThat(story.learned("n2")).containsExactly("b");
@@ -138,7 +138,7 @@ class FlawStoriesTest {
     }
 
     @Test
-    void endsByBackingOff() {
+    void duelingProposersFinishByBackingOff() {
       PaxosStory story = play(proposersApart());
       assertThat(story.times(Learned.class)).hasSize(2);
       assertThat(story.times(BallotStarted.class)).hasSizeLessThan(10);
@@ -146,7 +146,7 @@ class FlawStoriesTest {
     }
 
     @Test
-    void goesOnForEver() {
+    void withTheFlawDuelingProposersNeverFinish() {
       PaxosStory story = play(proposersApart().flaw("P14"));
       assertThat(story.times(Learned.class)).isEmpty();
       assertThat(story.times(BallotStarted.class)).hasSizeGreaterThan(800);

@@ -123,7 +123,7 @@ class BrokenRulesTest {
     }
 
     @Test
-    void removedLeaderStays() {
+    void aRemovedLeaderThatStaysIsCaught() {
       RaftRules broken =
           new RaftRules() {
             @Override
@@ -139,7 +139,7 @@ class BrokenRulesTest {
     }
 
     @Test
-    void strangerStands() {
+    void aCandidateThatIsNoVoterIsCaught() {
       RaftRules broken =
           new RaftRules() {
             @Override

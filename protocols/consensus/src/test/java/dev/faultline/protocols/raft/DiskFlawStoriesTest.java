@@ -45,7 +45,7 @@ class DiskFlawStoriesTest {
     }
 
     @Test
-    void stopsTheServer() {
+    void aDamagedRecordStopsTheServer() {
       RaftStory story = play(RaftStory.of(3));
       assertThat(story.facts("n1", FoundDamage.class)).hasSize(1);
       assertThat(story.violated()).isEmpty();
@@ -91,7 +91,7 @@ class DiskFlawStoriesTest {
     }
 
     @Test
-    void leavesTheLog() {
+    void aPartialSnapshotIsIgnoredAndTheLogKept() {
       RaftView view = play(new RaftRules());
       assertThat(facts(SnapshotTaken.class)).hasSize(1);
       assertThat(facts(SnapshotLoaded.class)).isEmpty();

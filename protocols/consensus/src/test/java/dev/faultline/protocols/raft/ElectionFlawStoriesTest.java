@@ -42,7 +42,7 @@ class ElectionFlawStoriesTest {
     }
 
     @Test
-    void leaderStays() {
+    void aPartialConnectionDoesNotDeposeTheLeader() {
       RaftStory story = play(careful(5));
       assertThat(story.view("n3").role()).isEqualTo(Role.LEADER);
       assertThat(story.view("n3").term()).isEqualTo(1);
@@ -67,7 +67,7 @@ class ElectionFlawStoriesTest {
     }
 
     @Test
-    void stepsDown() {
+    void aLeaderWithoutAQuorumStepsDown() {
       RaftStory story = play(careful(5));
       assertThat(story.view("n4").role()).isEqualTo(Role.FOLLOWER);
       assertThat(story.view("n2").term()).isGreaterThan(1);
@@ -106,14 +106,14 @@ class ElectionFlawStoriesTest {
     }
 
     @Test
-    void learnsTheTerm() {
+    void theServerWithTheNewerLogLearnsTheTermAndLeads() {
       RaftStory story = play(upgraded());
       assertThat(story.view("n2").role()).isEqualTo(Role.LEADER);
       assertThat(story.view("n2").term()).isEqualTo(10);
     }
 
     @Test
-    void neverLearns() {
+    void withTheFlawBothServersStayPreCandidates() {
       RaftStory story = play(upgraded().flaw("R34"));
       assertThat(story.view("n1").role()).isEqualTo(Role.PRE_CANDIDATE);
       assertThat(story.view("n2").role()).isEqualTo(Role.PRE_CANDIDATE);

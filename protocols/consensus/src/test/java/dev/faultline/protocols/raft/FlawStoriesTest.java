@@ -42,12 +42,12 @@ class FlawStoriesTest {
     }
 
     @Test
-    void countsOnce() {
+    void aDuplicateVoteCountsOnce() {
       assertThat(play(RaftStory.of(5)).violated()).isEmpty();
     }
 
     @Test
-    void countsTwice() {
+    void withTheFlawADuplicateVoteCountsTwice() {
       RaftStory story = play(RaftStory.of(5).flaw("R06"));
       assertThat(story.facts("n1", BecameLeader.class)).hasSize(1);
       assertThat(story.violated())
@@ -91,7 +91,7 @@ class FlawStoriesTest {
     }
 
     @Test
-    void changesNothing() {
+    void reorderedResponsesViolateNothing() {
       assertThat(play(RaftStory.of(3)).violated()).isEmpty();
     }
 
@@ -120,7 +120,7 @@ class FlawStoriesTest {
     }
 
     @Test
-    void blocksTheNext() {
+    void withTheFlawAnOlderEntryBlocksLaterCommits() {
       RaftStory story = play(RaftStory.of(3).flaw("R14"));
       assertThat(story.facts("n2", Committed.class)).isEmpty();
       assertThat(story.violated()).containsExactly("raft/commit-follows-majority");
@@ -169,12 +169,12 @@ class FlawStoriesTest {
     }
 
     @Test
-    void isExecutedOnce() {
+    void aRetriedCommandIsExecutedOnce() {
       assertThat(play(RaftStory.of(3))).contains(found("a"));
     }
 
     @Test
-    void isExecutedTwice() {
+    void withTheFlawARetriedCommandIsExecutedTwice() {
       assertThat(play(RaftStory.of(3).flaw("R30"))).contains(found("aa"));
     }
   }
@@ -201,7 +201,7 @@ class FlawStoriesTest {
     }
 
     @Test
-    void findsNothing() {
+    void withTheFlawAReadAfterARestartMissesTheValue() {
       assertThat(play(RaftStory.of(1).flaw("R31"))).contains(new Found(Optional.empty()));
     }
   }
@@ -224,7 +224,7 @@ class FlawStoriesTest {
     }
 
     @Test
-    void hasConfirmedNothing() {
+    void aFollowerAcknowledgesNothingBeforeItsSync() {
       RaftStory story = play(RaftStory.of(3));
       assertThat(story.facts("n1", Acknowledged.class)).hasSize(1);
       assertThat(story.violated()).isEmpty();
@@ -262,7 +262,7 @@ class FlawStoriesTest {
     }
 
     @Test
-    void hasAcknowledgedBoth() {
+    void withTheFlawTheLeaderLosesAnAcknowledgedEntry() {
       RaftStory story = play(RaftStory.of(1).flaw("R36"));
       assertThat(story.violated()).contains("raft/leader-completeness");
     }

@@ -109,14 +109,14 @@ class LogFlawStoriesTest {
     }
 
     @Test
-    void doesNotCount() {
+    void aLateSyncDoesNotCountForNewerEntries() {
       RaftStory story = play(RaftStory.of(3));
       assertThat(story.facts("n1", Committed.class)).noneMatch(commit -> commit.term() == 3);
       assertThat(story.violated()).isEmpty();
     }
 
     @Test
-    void countsForOthers() {
+    void withTheFlawALateSyncCommitsNewerEntries() {
       RaftStory story = play(RaftStory.of(3).flaw("R40"));
       assertThat(story.facts("n1", Committed.class)).anyMatch(commit -> commit.term() == 3);
       assertThat(story.violated()).contains("raft/leader-completeness");

@@ -253,7 +253,7 @@ class MembershipStoryTest {
     }
 
     @Test
-    void waits() {
+    void aChangeWaitsForTheLeadersFirstCommit() {
       assertThat(play(RaftStory.of(4)).violated()).isEmpty();
     }
 
@@ -291,7 +291,7 @@ class MembershipStoryTest {
     }
 
     @Test
-    void staysInForce() {
+    void withTheFlawAReplacedConfigurationStaysInForce() {
       assertThat(play(RaftStory.of(3).flaw("R21")).violated())
           .containsExactly("raft/members-from-log");
     }
@@ -308,14 +308,14 @@ class MembershipStoryTest {
     }
 
     @Test
-    void isSilent() {
+    void aWipedServerHelpsElectNoLeader() {
       RaftStory story = play(RaftStory.of(3));
       assertThat(story.facts("n3", BecameLeader.class)).isEmpty();
       assertThat(story.violated()).isEmpty();
     }
 
     @Test
-    void breaksItsPromise() {
+    void withTheFlawAWipedServerBreaksLeaderCompleteness() {
       assertThat(play(RaftStory.of(3).flaw("R37")).violated()).contains("raft/leader-completeness");
     }
   }

@@ -57,7 +57,7 @@ class RegisterClientTest {
 
   @ParameterizedTest
   @MethodSource("operations")
-  void translates(
+  void responsesBecomeRegisterResults(
       RegisterOperation operation, KvOperation asked, KvResult answer, RegisterResult result) {
     List<Outcome<RegisterResult>> outcomes = new ArrayList<>();
     client.start();

@@ -38,14 +38,14 @@ class SnapshotFlawStoriesTest {
     }
 
     @Test
-    void bringsNothingNew() {
+    void entriesThatAreInTheSnapshotAreIgnored() {
       RaftStory story = play(RaftStory.of(3));
       assertThat(story.facts("n2", SnapshotTaken.class)).isNotEmpty();
       assertThat(story.violated()).isEmpty();
     }
 
     @Test
-    void isAppendedAgain() {
+    void withTheFlawEntriesInTheSnapshotAreAppendedAgain() {
       assertThat(play(RaftStory.of(3).flaw("R16")).violated()).contains("raft/log-matching");
     }
   }
@@ -68,7 +68,7 @@ class SnapshotFlawStoriesTest {
     }
 
     @Test
-    void commitsItsOwn() {
+    void withTheFlawAFollowerAppliesItsConflictingEntry() {
       assertThat(oldLeaderComesBack(RaftStory.of(3).flaw("R17")).violated())
           .contains("raft/state-machine-safety");
     }
@@ -102,7 +102,7 @@ class SnapshotFlawStoriesTest {
     }
 
     @Test
-    void changesNothing() {
+    void aLateSnapshotIsNotInstalled() {
       RaftStory story = play(RaftStory.of(3));
       assertThat(story.facts("n3", SnapshotInstalled.class)).isEmpty();
       assertThat(story.violated()).isEmpty();
@@ -122,7 +122,7 @@ class SnapshotFlawStoriesTest {
     }
 
     @Test
-    void givesItUp() {
+    void aFollowerDiscardsItsConflictingEntry() {
       RaftStory story = play(RaftStory.of(3));
       assertThat(story.view("n1").lastIndex()).isEqualTo(2);
       assertThat(story.results()).hasSize(1);
@@ -154,14 +154,14 @@ class SnapshotFlawStoriesTest {
     }
 
     @Test
-    void getsIt() {
+    void aLaggingFollowerGetsTheOlderSnapshot() {
       RaftStory story = play(RaftStory.of(3));
       assertThat(story.facts("n3", SnapshotInstalled.class)).isNotEmpty();
       assertThat(story.results()).hasSize(4);
     }
 
     @Test
-    void getsNothing() {
+    void withTheFlawALaggingFollowerGetsNoSnapshot() {
       RaftStory story = play(RaftStory.of(3).flaw("R23"));
       assertThat(story.facts("n2", BecameLeader.class)).isNotEmpty();
       assertThat(story.results()).hasSize(3);

@@ -58,7 +58,7 @@ class LinkInvariantsTest {
   }
 
   @Test
-  void unambiguousNumbers() {
+  void findsAmbiguousSequenceNumbers() {
     numbers(true, A, CONFIRMED, B).findsNothing();
     numbers(true, A, B).finds("c1 has 2 frames outstanding, and the limit is 1", B);
     numbers(false, A, CONFIRMED, B)
@@ -70,7 +70,7 @@ class LinkInvariantsTest {
   }
 
   @Test
-  void errorsDetected() {
+  void findsAnAcceptedCorruptFrame() {
     new InvariantHarness(new ErrorsDetected())
         .sees("n1", new FrameCorrupted(2, true), new FrameCorrupted(2, false))
         .finds(
@@ -85,7 +85,7 @@ class LinkInvariantsTest {
     "SELECTIVE_REPEAT, 0, 50000000, after it was confirmed",
     "GO_BACK_N, 3, 1000000, out of sequence"
   })
-  void transmissionTiming(Scheme scheme, long position, long nanos, String problem) {
+  void findsATransmissionAtTheWrongTime(Scheme scheme, long position, long nanos, String problem) {
     FrameTransmitted wrong = new FrameTransmitted(position, nanos);
     new InvariantHarness(new TransmissionTiming(LinkTest.config(scheme, 3, true)))
         .sees("c1", A, CONFIRMED, new FrameTransmitted(1, 0), wrong)

@@ -14,7 +14,7 @@ class ThreePhaseRulesTest {
   private final ThreePhaseRules rules = new ThreePhaseRules();
 
   @Test
-  void theTerminationRules() {
+  void terminationFollowsFromTheParticipantsStates() {
     assertThat(rules.terminate(List.of(UNCERTAIN, ABORTED, UNCERTAIN))).isEqualTo(End.ABORT);
     assertThat(rules.terminate(List.of(COMMITTABLE, COMMITTED))).isEqualTo(End.COMMIT);
     assertThat(rules.terminate(List.of(UNCERTAIN, UNCERTAIN))).isEqualTo(End.ABORT);

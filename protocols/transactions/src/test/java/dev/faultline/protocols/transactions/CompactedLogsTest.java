@@ -133,28 +133,28 @@ class CompactedLogsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void twoPhaseCommit(int compactEvery) {
+  void theLogsOfTwoPhaseCommitStayBounded(int compactEvery) {
     assertThat(transfers(new TwoPhaseProtocol(), compactEvery, LONG))
         .isLessThan(3 * transfers(new TwoPhaseProtocol(), compactEvery, SHORT));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void saga(int compactEvery) {
+  void theLogsOfASagaStayBounded(int compactEvery) {
     assertThat(orders(new SagaProtocol(), compactEvery, LONG))
         .isLessThan(3 * orders(new SagaProtocol(), compactEvery, SHORT));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void sagaByEvents(int compactEvery) {
+  void theLogsOfASagaByEventsStayBounded(int compactEvery) {
     assertThat(orders(new ChoreographyProtocol(), compactEvery, LONG))
         .isLessThan(3 * orders(new ChoreographyProtocol(), compactEvery, SHORT));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void threePhaseCommit(int compactEvery) {
+  void theLogsOfThreePhaseCommitStayBounded(int compactEvery) {
     assertThat(transfers(new ThreePhaseProtocol(), compactEvery, LONG))
         .isLessThan(2 * transfers(new ThreePhaseProtocol(), compactEvery, SHORT));
   }

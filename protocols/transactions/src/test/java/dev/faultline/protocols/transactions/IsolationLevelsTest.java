@@ -78,13 +78,13 @@ class IsolationLevelsTest {
 
   @ParameterizedTest
   @EnumSource
-  void lists(Isolation isolation) {
+  void listHistoriesSatisfyExactlyTheImpliedLevels(Isolation isolation) {
     assertExactly(isolation, LISTS, LISTS.defaultMix());
   }
 
   @ParameterizedTest
   @EnumSource
-  void registers(Isolation isolation) {
+  void registerHistoriesSatisfyExactlyTheImpliedLevels(Isolation isolation) {
     assertExactly(
         isolation, new TxnService(), Map.of("skew", new Share(0.7), "update", new Share(0.3)));
   }

@@ -36,14 +36,14 @@ class CanaryCleanupTest {
   private volatile boolean cancelled;
 
   @Test
-  void afterAnInterruption() {
+  void nothingIsLeftAfterAnInterruption() {
     run(() -> cancelled = true);
 
     assertNothingIsLeft();
   }
 
   @Test
-  void afterAnException() {
+  void nothingIsLeftAfterAnException() {
     assertThatIllegalStateException()
         .isThrownBy(() ->
             run(() -> {

@@ -36,7 +36,7 @@ class ToleranceTest {
         "disk: { damage: 90%, holes: true }",
         "clocks: { drift: 50%, offset: 1h }"
       })
-  void isTolerated(String world) throws IOException {
+  void faultsWithinTheBudgetArePermitted(String world) throws IOException {
     assertThat(permits(world)).isTrue();
   }
 

@@ -45,7 +45,7 @@ class PriorityLoadTest {
     "25 25 100, 35 35 30",
     "25 25 20, 36 36 28"
   })
-  void priorityLevels(String healthy, String expected) {
+  void loadIsDividedAmongLevelsByTheirHealth(String healthy, String expected) {
     assertThat(loads(0, levels(healthy))).isEqualTo(expected);
   }
 
@@ -61,7 +61,7 @@ class PriorityLoadTest {
     "25 25, 50! 50!",
     "5 65, 7! 93"
   })
-  void panicThreshold(String healthy, String expected) {
+  void thePanicThresholdChangesTheLoadOfUnhealthyLevels(String healthy, String expected) {
     assertThat(loads(0.5, levels(healthy))).isEqualTo(expected);
   }
 

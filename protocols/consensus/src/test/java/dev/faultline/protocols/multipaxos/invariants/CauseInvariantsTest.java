@@ -66,14 +66,14 @@ class CauseInvariantsTest {
     }
 
     @Test
-    void noQuorumPromised() {
+    void findsAProposalWithoutAQuorumOfPromises() {
       harness.sees("n2", promise, new Proposed(1, TWO, A));
       harness.finds(
           "n2 proposed under ballot 2.n2, which only [n2] promised", new Proposed(1, TWO, A));
     }
 
     @Test
-    void proposesItAgain() {
+    void theHighestAcceptedValueMayBeProposedAgain() {
       harness.sees("n1", new Promised(DISK, ONE)).sees("n3", new Promised(DISK, ONE));
       harness
           .sees("n1", new Proposed(1, ONE, A))
@@ -83,7 +83,7 @@ class CauseInvariantsTest {
     }
 
     @Test
-    void replacesIt() {
+    void findsAProposalThatReplacesTheHighestAcceptedValue() {
       harness.sees("n3", new Accepted(DISK, 1, ONE, A), promise);
       harness.sees("n2", promise, new Proposed(1, TWO, new NoOp()));
       harness.finds(
@@ -150,7 +150,7 @@ class CauseInvariantsTest {
     }
 
     @Test
-    void nobodyConfirmed() {
+    void findsAReadWithoutConfirmedLeadership() {
       harness.sees("n1", new BecameLeader(ONE, 1), new ReadsBegan(ONE, 0, true));
       harness.finds(
           "n1, leader with ballot 1.n1, answers reads and nobody confirmed that it still leads",
@@ -165,7 +165,7 @@ class CauseInvariantsTest {
     }
 
     @Test
-    void newerLeaderDecides() {
+    void findsALeaseReadWhileANewerLeaderDecides() {
       harness.sees("n1", new Executed(1, A)).sees("n2", new Chosen(2, TWO, A));
       harness.sees("n1", new ReadByLease(ONE));
       harness.finds(
@@ -174,7 +174,7 @@ class CauseInvariantsTest {
     }
 
     @Test
-    void leaseIsOver() {
+    void findsAReadAfterTheLeaseExpired() {
       harness.sees("n1", new ReadByLateLease(ONE, 149, false));
       harness.findsNothing();
       harness.sees("n1", new ReadByLateLease(ONE, 150, false));
@@ -212,7 +212,7 @@ class CauseInvariantsTest {
     private final InvariantHarness harness = new InvariantHarness(new OneChangeAtATime(WINDOW));
 
     @Test
-    void lastOnesGovern() {
+    void membersMayChangeOnceTheLastChangeIsInEffect() {
       harness.sees("n1", new Proposed(3, ONE, MEMBERS), new Executed(3, MEMBERS));
       harness.sees("n1", new Proposed(11, ONE, MEMBERS));
       harness.findsNothing();

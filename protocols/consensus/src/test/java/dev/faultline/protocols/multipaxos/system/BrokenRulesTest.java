@@ -74,7 +74,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void forgetsPromise() {
+  void aPromiseLostInARestartIsCaught() {
     assertCaught(
         USUAL,
         new MultiPaxosRules() {
@@ -87,7 +87,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void sharesBallots() {
+  void ballotsSharedByServersAreCaught() {
     assertCaught(
         USUAL,
         new MultiPaxosRules() {
@@ -100,7 +100,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void promisesAnything() {
+  void promisingAnyBallotIsCaught() {
     assertCaughtLate(
         USUAL,
         new MultiPaxosRules() {
@@ -113,7 +113,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void acceptsAnything() {
+  void acceptingAnyBallotIsCaught() {
     assertCaught(
         USUAL,
         new MultiPaxosRules() {
@@ -126,7 +126,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void prefersLowerBallot() {
+  void preferringALowerBallotIsCaught() {
     assertCaughtLate(
         USUAL,
         new MultiPaxosRules() {
@@ -153,7 +153,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void proposesItsOwn() {
+  void ignoringAnAcceptedValueIsCaught() {
     assertCaught(
         USUAL,
         new MultiPaxosRules() {
@@ -166,7 +166,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void oneIsEnough() {
+  void decidingWithoutAQuorumIsCaught() {
     assertCaught(
         USUAL,
         new MultiPaxosRules() {
@@ -179,7 +179,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void countsOldPromises() {
+  void countingOldPromisesIsCaught() {
     assertCaughtLate(
         USUAL,
         new MultiPaxosRules() {
@@ -192,7 +192,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void countsOldAcceptances() {
+  void countingOldAcceptancesIsCaught() {
     assertCaughtLate(
         USUAL,
         new MultiPaxosRules() {
@@ -232,7 +232,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void readsTooSoon() {
+  void readingBeforeRecoveryEndsIsCaught() {
     assertCaught(
         USUAL,
         new MultiPaxosRules() {
@@ -245,7 +245,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void readsUnconfirmed() {
+  void readingWithoutConfirmedLeadershipIsCaught() {
     assertCaught(
         USUAL,
         new MultiPaxosRules() {
@@ -271,7 +271,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void staysWithoutQuorum() {
+  void leadingWithoutAQuorumIsCaught() {
     assertCaught(
         CHECKING,
         new MultiPaxosRules() {
@@ -284,7 +284,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void heedsRivals() {
+  void supportingARivalOfALiveLeaderIsCaught() {
     assertCaught(
         CHECKING,
         new MultiPaxosRules() {
@@ -297,7 +297,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void executesAgain() {
+  void executingADuplicateIsCaught() {
     assertCaught(
         USUAL,
         new MultiPaxosRules() {

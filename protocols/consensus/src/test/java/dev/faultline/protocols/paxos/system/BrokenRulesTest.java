@@ -47,7 +47,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void promisesAnything() {
+  void promisingAnyBallotIsCaught() {
     assertCaught(
         new PaxosRules() {
           @Override
@@ -59,7 +59,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void acceptsAnything() {
+  void acceptingAnyBallotIsCaught() {
     assertCaught(
         new PaxosRules() {
           @Override
@@ -71,7 +71,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void keepsSilent() {
+  void omittingTheAcceptedValueFromAPromiseIsCaught() {
     assertCaught(
         new PaxosRules() {
           @Override
@@ -83,7 +83,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void countsOldPromises() {
+  void countingOldPromisesIsCaught() {
     assertCaught(
         new PaxosRules() {
           @Override
@@ -95,7 +95,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void oneIsEnough() {
+  void decidingWithoutAQuorumIsCaught() {
     assertCaught(
         new PaxosRules() {
           @Override
@@ -107,7 +107,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void acceptsWithoutPromising() {
+  void acceptingWithoutPromisingIsCaught() {
     assertCaught(
         new PaxosRules() {
           @Override
@@ -119,7 +119,7 @@ class BrokenRulesTest {
   }
 
   @Test
-  void prefersLowerBallot() {
+  void preferringALowerBallotIsCaught() {
     assertCaught(
         new PaxosRules() {
           @Override

@@ -59,14 +59,14 @@ class CauseInvariantsTest {
     private final InvariantHarness harness = new InvariantHarness(new OneVotePerTerm());
 
     @Test
-    void votesAgain() {
+    void aVoteForTheSameCandidateMayBeRepeated() {
       harness.sees("n3", new Voted(1, N1), new Voted(1, N1), new Voted(2, N2));
       harness.sees("n2", new Voted(1, N2));
       harness.findsNothing();
     }
 
     @Test
-    void votesForTwo() {
+    void findsVotesForTwoCandidatesInOneTerm() {
       harness.sees("n3", new Voted(1, N1), new Voted(1, N2));
       harness.finds("n3 voted for n1 and for n2 in term 1", new Voted(1, N1), new Voted(1, N2));
     }
@@ -88,7 +88,7 @@ class CauseInvariantsTest {
     }
 
     @Test
-    void hasMajority() {
+    void acceptsALeaderWithAMajorityOfVotes() {
       harness.sees("n1", new Voted(2, N1)).sees("n3", new Voted(2, N1));
       win("n1", 2);
       harness.findsNothing();
@@ -187,14 +187,14 @@ class CauseInvariantsTest {
     }
 
     @Test
-    void snapshotReplacedIt() {
+    void aSnapshotMayReplaceAnAcknowledgedEntry() {
       harness.sees("n1", new Matched(1, N2, 5));
       harness.sees("n2", new SnapshotInstalled(3, 2, 0), recovered(1, 3));
       harness.findsNothing();
     }
 
     @Test
-    void leaderCountedItself() {
+    void findsALeaderThatCountedItsUnsyncedEntry() {
       harness.sees("n1", new Matched(1, N2, 5), new Committed(5, 1, 1, true), recovered(1, 3));
       harness.finds(
           "n1 was counted as a replica of entry 5, but its last index after a restart is 3",
@@ -203,7 +203,7 @@ class CauseInvariantsTest {
     }
 
     @Test
-    void noMajorityConfirmed() {
+    void findsACommitWithoutAMajority() {
       harness.sees("n1", new Committed(5, 1, 1, true));
       harness.finds(
           "n1, leader of term 1, committed entry 5, which no majority has confirmed",
@@ -258,7 +258,7 @@ class CauseInvariantsTest {
     }
 
     @Test
-    void asksNobody() {
+    void findsAReadWithoutConfirmedLeadership() {
       harness.sees("n1", new Committed(5, 2, 2, true), new ReadsBegan(2, true));
       harness.finds(
           "n1, leader of term 2, answers reads and nobody confirmed that it still leads",
@@ -281,7 +281,7 @@ class CauseInvariantsTest {
     }
 
     @Test
-    void leaseIsOver() {
+    void findsAReadAfterTheLeaseExpired() {
       harness.sees("n1", new ReadByLateLease(2, 150, false));
       harness.finds(
           "n1, leader of term 2, answers reads by a lease that lasts 150ns and is older",
@@ -304,14 +304,14 @@ class CauseInvariantsTest {
     private final Write write = new Write(session, 5, new Put("k", "v"));
 
     @Test
-    void answersAgain() {
+    void aDuplicateMayGetTheFirstResult() {
       harness.sees("n1", new Applied(1, 1, write), new Acknowledged(session, 5, 1));
       harness.sees("n1", new Applied(2, 1, write), new Acknowledged(session, 5, 1));
       harness.findsNothing();
     }
 
     @Test
-    void executesAgain() {
+    void findsADuplicateThatIsExecutedAgain() {
       harness.sees("n1", new Applied(1, 1, write), new Applied(2, 1, write));
       harness.sees("n1", new Acknowledged(session, 5, 2));
       harness.finds(
@@ -333,7 +333,7 @@ class CauseInvariantsTest {
     }
 
     @Test
-    void hasCaughtUp() {
+    void acceptsAVoterThatHasCaughtUp() {
       harness.sees("n1", new Matched(2, N3, 7), new CaughtUp(2, N3));
       harness.findsNothing();
     }
@@ -362,7 +362,7 @@ class CauseInvariantsTest {
     }
 
     @Test
-    void helpsRival() {
+    void findsSupportForARivalOfALiveLeader() {
       InvariantHarness harness = new InvariantHarness(new LeaderStickinessInvariant());
       harness.sees("n1", new HeededRival(2, N3, true));
       harness.findsNothing();
@@ -373,7 +373,7 @@ class CauseInvariantsTest {
     }
 
     @Test
-    void leavesSomebody() {
+    void findsAFollowerThatCannotCatchUp() {
       InvariantHarness behind =
           new InvariantHarness(new FollowerCatchUpInvariant()).sees("n1", new LeftBehind(2, N3, 4));
       behind.finds(
@@ -395,7 +395,7 @@ class CauseInvariantsTest {
   }
 
   @Test
-  void theySeeCauses() {
+  void onlyInvariantsOfCausesAreMarkedAsSuch() {
     assertThat(new OneVotePerTerm().seesCause()).isTrue();
     assertThat(new ElectionSafety().seesCause()).isFalse();
   }

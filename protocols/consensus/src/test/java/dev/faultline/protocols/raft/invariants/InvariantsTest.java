@@ -60,7 +60,7 @@ class InvariantsTest {
     }
 
     @Test
-    void leadsTwice() {
+    void findsAServerElectedTwiceInOneTerm() {
       harness.sees("n1", new BecameLeader(3, 0, 0)).sees("n1", new BecameLeader(3, 0, 0));
       harness.finds(
           "n1 was elected leader of term 3 twice",
@@ -74,7 +74,7 @@ class InvariantsTest {
     private final InvariantHarness harness = new InvariantHarness(new LeaderAppendOnly());
 
     @Test
-    void followersCut() {
+    void followersMayTruncateTheirLogs() {
       harness
           .sees("n1", new BecameLeader(1, 0, 0), new BecameFollower(2), new Truncated(3))
           .sees("n2", new BecameLeader(2, 0, 0), recovered(2, 0, 0), new Truncated(1))
@@ -83,7 +83,7 @@ class InvariantsTest {
     }
 
     @Test
-    void aLeaderCuts() {
+    void findsALeaderThatTruncatesItsLog() {
       harness.sees("n1", new BecameLeader(1, 5, 1), new Truncated(4));
       harness.finds(
           "n1 removed entries from 4 on while it was leader",
@@ -105,7 +105,7 @@ class InvariantsTest {
     }
 
     @Test
-    void differentCommands() {
+    void findsDifferentCommandsAtOneIndexAndTerm() {
       harness.sees("n1", new Appended(1, 1, 0, NO_OP)).sees("n2", new Appended(1, 1, 0, WRITE));
       harness.finds(
           "the logs of n1 and n2 differ at or before entry 1 of term 1, which both hold",
@@ -114,7 +114,7 @@ class InvariantsTest {
     }
 
     @Test
-    void differentPasts() {
+    void findsEqualEntriesWithDifferentPredecessors() {
       harness.sees("n1", new Appended(2, 3, 1, NO_OP)).sees("n2", new Appended(2, 3, 2, NO_OP));
       harness.finds(
           "the logs of n1 and n2 differ at or before entry 2 of term 3, which both hold",
@@ -208,7 +208,7 @@ class InvariantsTest {
     private final InvariantHarness harness = new InvariantHarness(new StateMachineSafety());
 
     @Test
-    void sameEntries() {
+    void serversMayApplyTheSameEntries() {
       harness
           .sees("n1", new Applied(1, 1, NO_OP), new Applied(2, 1, WRITE))
           .sees("n2", new Applied(1, 1, NO_OP))
@@ -217,7 +217,7 @@ class InvariantsTest {
     }
 
     @Test
-    void differentEntries() {
+    void findsDifferentEntriesAppliedAtOneIndex() {
       harness.sees("n1", new Applied(1, 1, NO_OP)).sees("n2", new Applied(1, 2, NO_OP));
       harness.finds(
           "n1 and n2 applied different entries at index 1",
@@ -245,13 +245,13 @@ class InvariantsTest {
     }
 
     @Test
-    void leftOut() {
+    void findsASkippedEntry() {
       harness.sees("n1", new Applied(1, 1, NO_OP), new Applied(3, 1, NO_OP));
       harness.finds("n1 applied entry 3 after entry 1", new Applied(3, 1, NO_OP));
     }
 
     @Test
-    void twice() {
+    void findsAnEntryAppliedTwice() {
       harness.sees("n1", new Applied(1, 1, NO_OP), new Applied(1, 1, NO_OP));
       harness.finds("n1 applied entry 1 after entry 1", new Applied(1, 1, NO_OP));
     }
@@ -296,7 +296,7 @@ class InvariantsTest {
     }
 
     @Test
-    void shrinks() {
+    void findsADecreasingCommitIndex() {
       harness.sees("n1", new Committed(3, 1, 1, true), new Committed(2, 1, 1, false));
       harness.finds(
           "the commit index of n1 went from 3 to 2",
@@ -320,7 +320,7 @@ class InvariantsTest {
     }
 
     @Test
-    void shrinks() {
+    void findsADecreasingMatchIndex() {
       harness.sees("n1", new Matched(1, n2, 5), new Matched(1, n2, 4));
       harness.finds(
           "in term 1, leader n1 lowered the match index of n2 from 5 to 4",
@@ -358,7 +358,7 @@ class InvariantsTest {
     private final Appended change = new Appended(4, 4, 4, two);
 
     @Test
-    void inTurn() {
+    void aChangeMayFollowACommittedOne() {
       harness.sees("n1", elected, new Committed(3, 4, 4, true), change, new Configured(4, two));
       harness.sees("n1", new Committed(4, 4, 4, true), new Appended(5, 4, 4, one));
       harness.findsNothing();
@@ -414,7 +414,7 @@ class InvariantsTest {
     private final BecameCandidate candidate = new BecameCandidate(5);
 
     @Test
-    void members() {
+    void votersMayBecomeCandidates() {
       harness.sees("n1", candidate).sees("n2", without, new Committed(4, 4, 4, false), candidate);
       harness.findsNothing();
     }
@@ -457,13 +457,13 @@ class InvariantsTest {
     private final Appended next = new Appended(5, 4, 4, WRITE);
 
     @Test
-    void inTime() {
+    void acceptsACommitOnceAMajorityHasTheEntry() {
       harness.sees("n1", elected, second, third, new Committed(3, 4, 4, true), next);
       harness.findsNothing();
     }
 
     @Test
-    void notAMajority() {
+    void noCommitIsDueWithoutAMajority() {
       harness.sees("n1", elected, second, next, new Matched(4, NodeId.of("n2"), 5), next);
       harness.findsNothing();
     }
@@ -476,14 +476,14 @@ class InvariantsTest {
     }
 
     @Test
-    void noLongerLeader() {
+    void noCommitIsDueFromAFormerLeader() {
       harness.sees("n1", elected, second, third, new BecameFollower(5), next);
       harness.sees("n1", elected, second, third, recovered(5, 4, 4), next);
       harness.findsNothing();
     }
 
     @Test
-    void tooLate() {
+    void findsAnUncommittedEntryThatAMajorityHas() {
       harness.sees("n1", elected, second, third, next);
       harness.finds(
           "n1, leader of term 4, does not commit entry 3, although a majority has acknowledged it",
@@ -492,7 +492,7 @@ class InvariantsTest {
     }
 
     @Test
-    void notFarEnough() {
+    void findsACommitIndexBehindTheMajority() {
       Matched further = new Matched(4, NodeId.of("n2"), 4);
       harness.sees("n1", elected, second, third, new Committed(3, 4, 4, true), further);
       harness.findsNothing();
@@ -518,7 +518,7 @@ class InvariantsTest {
     }
 
     @Test
-    void before() {
+    void findsAnAcknowledgementBeforeTheCommit() {
       harness.sees("n1", acknowledged);
       harness.finds(
           "n1 acknowledged c1's command 5 at index 1, but the commit index is only 0",
@@ -526,7 +526,7 @@ class InvariantsTest {
     }
 
     @Test
-    void ofAnotherLife() {
+    void findsAnAcknowledgementForAnotherSession() {
       Acknowledged other = new Acknowledged(new Session(NodeId.of("c1"), 2), 5, 1);
       harness.sees("n1", committed, applied, other);
       harness.finds(
@@ -536,7 +536,7 @@ class InvariantsTest {
     }
 
     @Test
-    void notThatCommand() {
+    void findsAnAcknowledgementForAnotherCommand() {
       harness.sees("n1", committed, applied, new Acknowledged(SESSION, 4, 1));
       harness.finds(
           "n1 acknowledged c1's command 4 at index 1, where another command was applied",

@@ -31,7 +31,7 @@ class SnapshotInvariantsTest {
     }
 
     @Test
-    void anotherState() {
+    void findsDifferentStatesAtOneIndex() {
       harness.sees("n1", new SnapshotTaken(3, 1, 7)).sees("n2", new SnapshotLoaded(3, 1, 9));
       harness.finds(
           "the snapshots at index 3 differ between n1 and n2",
@@ -40,7 +40,7 @@ class SnapshotInvariantsTest {
     }
 
     @Test
-    void anotherTerm() {
+    void findsDifferentTermsAtOneIndex() {
       harness.sees("n1", new SnapshotTaken(3, 1, 7)).sees("n2", new SnapshotInstalled(3, 2, 7));
       harness.finds(
           "the snapshots at index 3 differ between n1 and n2",

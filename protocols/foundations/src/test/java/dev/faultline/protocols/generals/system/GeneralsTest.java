@@ -160,7 +160,8 @@ class GeneralsTest {
     "ORAL, 10, 3, 3609",
     "SIGNED, 7, 2, 36"
   })
-  void messagesWithoutTraitors(Algorithm algorithm, int generals, int m, int messages) {
+  void withoutTraitorsTheNumberOfMessagesIsAsExpected(
+      Algorithm algorithm, int generals, int m, int messages) {
     Run run = run(algorithm, generals, m, new Attack());
 
     assertThat(run.violated()).isEmpty();

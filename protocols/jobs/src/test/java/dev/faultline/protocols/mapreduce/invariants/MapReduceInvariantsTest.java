@@ -85,7 +85,7 @@ class MapReduceInvariantsTest {
   private int txid;
 
   @Test
-  void correctOutput() {
+  void findsOutputThatDiffersFromTheReference() {
     check = "correct-output";
     long block = cluster().inputDigest(0);
     SequentialReference reference = new SequentialReference(PLAN, cluster()::inputDigest);
@@ -100,7 +100,7 @@ class MapReduceInvariantsTest {
   }
 
   @Test
-  void committedOnce() {
+  void findsOutputThatIsNotCommittedExactlyOnce() {
     check = "committed-once";
     Fact commit = rename(COMMITTED, OUTPUT);
     Fact success = new JobFinished(1, JobOutcome.SUCCEEDED);
@@ -115,7 +115,7 @@ class MapReduceInvariantsTest {
   }
 
   @Test
-  void atomicCommit() {
+  void findsCommitsWithoutExclusivePermission() {
     check = "atomic-commit";
     Fact grant = new CommitGranted(id(2, 1));
     Fact commit = rename(JobPaths.attempt(id(2, 1)), JobPaths.partition(COMMITTED, 0));
@@ -131,7 +131,7 @@ class MapReduceInvariantsTest {
   }
 
   @Test
-  void jobLifecycle() {
+  void findsAnInvalidJobLifecycle() {
     check = "job-lifecycle";
     RequestId request = new RequestId(new Session(NodeId.of("c1"), 1), 1);
     Fact lost = new MasterLost(MASTER, N1, false, 10 * MINUTE);
@@ -150,7 +150,7 @@ class MapReduceInvariantsTest {
   }
 
   @Test
-  void workerLimits() {
+  void findsAWorkerBeyondItsLimits() {
     check = "worker-limits";
     Fact reduce = new AttemptStarted(id(2, 1));
     Fact fetch = new FetchStarted(id(2, 1), N2);
@@ -170,7 +170,7 @@ class MapReduceInvariantsTest {
   }
 
   @Test
-  void scheduling() {
+  void findsAnAttemptThatMustNotBeScheduled() {
     check = "scheduling";
     finds("its task is complete", run(0, 1), succeed(0), run(0, 2));
     finds("it is no backup", run(0, 1), run(0, 2));
@@ -186,7 +186,7 @@ class MapReduceInvariantsTest {
   }
 
   @Test
-  void locality() {
+  void findsAnAttemptThatIgnoresNearerInput() {
     check = "locality";
     Fact remote = new AttemptScheduled(id(0, 1), N2, TaskLocality.RACK_LOCAL, false, MINUTE, 0);
     finds(
@@ -200,7 +200,7 @@ class MapReduceInvariantsTest {
   }
 
   @Test
-  void backupLimits() {
+  void findsABackupBeyondTheLimits() {
     check = "backup-limits";
     Fact first = run(0, 1);
     Fact second = run(1, 1);
@@ -227,7 +227,7 @@ class MapReduceInvariantsTest {
   }
 
   @Test
-  void failureHandling() {
+  void findsMishandledFailures() {
     check = "failure-handling";
     Fact map = run(0, 1);
     Fact back = new WorkerRegistered(MASTER, N1);
@@ -246,7 +246,7 @@ class MapReduceInvariantsTest {
   }
 
   @Test
-  void lateTimeouts() {
+  void findsTimeoutsThatFireLate() {
     check = "job-lifecycle";
     finds(
         "has not expired",
@@ -265,7 +265,7 @@ class MapReduceInvariantsTest {
   }
 
   @Test
-  void freeSlots() {
+  void findsASlotLeftFreeWhileATaskWaits() {
     check = "scheduling";
     Fact free = new SlotLeftFree(MASTER, N2, 0);
     finds("left free", run(0, 1), free, new SlotLeftFree(MASTER, N2, MINUTE));
@@ -275,7 +275,7 @@ class MapReduceInvariantsTest {
 
   @ParameterizedTest
   @EnumSource(names = {"HADOOP", "PROGRESS_GAP", "LATE"})
-  void wrongAndMissedStragglers(SpeculationPolicy policy) {
+  void findsWrongAndMissedStragglers(SpeculationPolicy policy) {
     check = "backup-limits";
     speculation(policy, true);
     finds("missed task 0", run(0, 1), run(1, 1), succeed(1), search(0.1, 0), search(0.1));
@@ -289,7 +289,7 @@ class MapReduceInvariantsTest {
   }
 
   @Test
-  void omittedBackups() {
+  void findsAnOmittedBackup() {
     check = "backup-limits";
     Fact free = new SlotLeftFree(MASTER, N2, MINUTE);
     finds("was due", run(0, 1), run(1, 1), free, succeed(1), free);

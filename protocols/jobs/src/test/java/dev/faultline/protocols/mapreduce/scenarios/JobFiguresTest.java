@@ -32,7 +32,7 @@ class JobFiguresTest {
   }
 
   @Test
-  void withoutFaults() {
+  void withoutFaultsTheMetricsFollowFromTheSettings() {
     JobRun run = run();
     assertThat(run.seconds()).isBetween(30.0, 31.0);
     assertThat(run.figure("slotTime")).isBetween(50e9, 51e9);

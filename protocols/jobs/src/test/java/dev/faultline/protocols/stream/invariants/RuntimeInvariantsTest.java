@@ -72,7 +72,7 @@ class RuntimeInvariantsTest {
   }
 
   @Test
-  void failureDetection() {
+  void findsWrongFailureDetection() {
     Fact timedOut = new TaskManagerLost(T1, FailureCause.HEARTBEAT_TIMEOUT);
     String early = "t1 was declared lost earlier than the heartbeat settings allow";
     finds(afterHeartbeat(), early, at(49), timedOut);
@@ -106,7 +106,7 @@ class RuntimeInvariantsTest {
   }
 
   @Test
-  void restartStrategy() {
+  void findsRestartsAgainstTheStrategy() {
     Fact elapsed = new RestartDelayElapsed();
     finds(
         afterFailure(),
@@ -130,7 +130,7 @@ class RuntimeInvariantsTest {
   }
 
   @Test
-  void checkpointTriggers() {
+  void findsCheckpointsThatBeginAtTheWrongTime() {
     Fact begun = new CheckpointBegun();
     Fact completed = new CheckpointCompleted(1, 1);
     finds(
@@ -161,7 +161,7 @@ class RuntimeInvariantsTest {
   }
 
   @Test
-  void checkpointExpiry() {
+  void findsWrongCheckpointExpiry() {
     Fact expired = new CheckpointAborted(1, 1, true);
     finds(
         afterTrigger(),
@@ -195,7 +195,7 @@ class RuntimeInvariantsTest {
   }
 
   @Test
-  void backPressure() {
+  void findsMoreRecordsInFlightThanBuffersHold() {
     Fact emitted = new RecordEmitted(1, 0, 0, TestJobs.event(1), 0);
     finds(
         new InvariantHarness(new BackPressureInvariant(CONFIG)),

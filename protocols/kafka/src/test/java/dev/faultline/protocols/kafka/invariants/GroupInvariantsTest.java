@@ -71,7 +71,7 @@ class GroupInvariantsTest extends InvariantFixture {
   }
 
   @Test
-  void skippedRecord() {
+  void aSkippedRecordViolatesAtLeastOnce() {
     script.write(batch(0), batch(1)).process(1, 2);
     assertThat(violations()).containsExactly("at-least-once");
   }

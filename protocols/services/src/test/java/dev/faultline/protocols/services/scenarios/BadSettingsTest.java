@@ -60,7 +60,7 @@ class BadSettingsTest {
           endpoints: { get: { calls: [api] } }            | unbounded recursion: api/get → api/get
           edges: { db: { timeout: 1s } }                  | edges.db: api never calls db; add it to the calls of an endpoint
           """)
-  void inAService(String settings, String message) {
+  void aBadSettingOfAServiceIsRefusedAtItsLine(String settings, String message) {
     assertRefused(settings, "", "test:6:", message);
   }
 
@@ -76,7 +76,7 @@ class BadSettingsTest {
           ingress: { edges: { db: { retries: true, hedging: true } } } | ingress.edges.db.hedging: expected either retries or hedging
           cluster: { nodes: 5 }                       | write the number of hosts as system.nodes
           """)
-  void besideTheServices(String settings, String message) {
+  void aBadSettingBesideTheServicesIsRefusedAtItsLine(String settings, String message) {
     assertRefused("", settings, "test:7:", message);
   }
 

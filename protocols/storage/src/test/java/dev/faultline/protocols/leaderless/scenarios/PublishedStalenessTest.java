@@ -36,7 +36,7 @@ class PublishedStalenessTest {
   }
 
   @Test
-  void solidStateDrives() {
+  void stalenessOnSolidStateDrivesIsAsPublished() {
     Freshness measured =
         measure(
             "LNKD-SSD",
@@ -56,7 +56,7 @@ class PublishedStalenessTest {
    * all seeds would miss that bound. It is widened by two standard errors.
    */
   @Test
-  void spinningDisks() {
+  void stalenessOnSpinningDisksIsAsPublished() {
     double standardErrorMillis = 3;
     Freshness measured = measure("LNKD-DISK", 100_000, CONFIG + "freshnessProbe=[42ms, 64ms]");
     assertThat(measured.percentAtZero()).isCloseTo(43.9, within(1.0));

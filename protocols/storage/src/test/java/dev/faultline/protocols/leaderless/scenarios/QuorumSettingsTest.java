@@ -38,7 +38,7 @@ class QuorumSettingsTest {
   }
 
   @Test
-  void cassandra() {
+  void eachSettingOfCassandraChangesTheRun() {
     assertEachChanges(
         "readConsistency=QUORUM",
         "replication_factor=2",
@@ -53,7 +53,7 @@ class QuorumSettingsTest {
   }
 
   @Test
-  void dynamo() {
+  void eachSettingOfDynamoChangesTheRun() {
     assertEachChanges(
         "mode=dynamo antiEntropyInterval=2s",
         "n=2",
@@ -69,7 +69,7 @@ class QuorumSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"mode=cassandra", "mode=dynamo"})
-  void bothModes(String mode) {
+  void eachSharedSettingChangesTheRunInBothModes(String mode) {
     assertEachChanges(
         mode,
         "num_tokens=4",

@@ -32,22 +32,22 @@ class BrokenShardRulesTest {
   }
 
   @Test
-  void switchingBeforeTheCopy() {
+  void switchingBeforeTheCopyIsCaught() {
     assertThat(violated(ShardFlaw.H03.rules())).startsWith("data-intact", "single-owner");
   }
 
   @Test
-  void acknowledgingOnReceipt() {
+  void acknowledgingOnReceiptIsCaught() {
     assertThat(violated(ShardFlaw.H04.rules())).startsWith("commit-before-ack");
   }
 
   @Test
-  void servingWhileFenced() {
+  void servingWhileFencedIsCaught() {
     assertThat(violated(ShardFlaw.N36.rules())).startsWith("single-owner");
   }
 
   @Test
-  void deletingBeforeTheActivation() {
+  void deletingBeforeTheActivationIsCaught() {
     ShardRules rules =
         new ShardRules() {
           @Override
@@ -59,7 +59,7 @@ class BrokenShardRulesTest {
   }
 
   @Test
-  void ignoringTheVersion() {
+  void ignoringTheVersionIsCaught() {
     ShardRules rules =
         new ShardRules() {
           @Override
@@ -71,7 +71,7 @@ class BrokenShardRulesTest {
   }
 
   @Test
-  void skippingTheCatchUp() {
+  void skippingTheCatchUpIsCaught() {
     ShardRules rules =
         new ShardRules() {
           @Override
@@ -83,7 +83,7 @@ class BrokenShardRulesTest {
   }
 
   @Test
-  void leavingTheRepliesBehind() {
+  void leavingTheRepliesBehindIsCaught() {
     ShardRules rules =
         new ShardRules() {
           @Override
@@ -97,7 +97,7 @@ class BrokenShardRulesTest {
   }
 
   @Test
-  void ignoringTheThrottle() {
+  void ignoringTheThrottleIsCaught() {
     ShardRules rules =
         new ShardRules() {
           @Override
