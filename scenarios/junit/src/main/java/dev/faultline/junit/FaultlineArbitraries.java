@@ -1,11 +1,11 @@
 package dev.faultline.junit;
 
+import dev.faultline.campaign.shrink.FamilyShrinker;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.Rate;
@@ -93,11 +93,12 @@ public final class FaultlineArbitraries {
   }
 
   /**
-   * Generates workloads, unless the scenario has none, lists operations for its own clients, or
-   * runs containers, which are sized for its own load.
+   * Generates workloads, unless the scenario has none, lists operations for its own clients, or has
+   * a system that is sized for its own load.
    */
   private Arbitrary<Optional<WorkloadSettings>> clients() {
-    boolean isSized = Orchestration.of(subject.protocols().deploy(base.system())).isPresent();
+    boolean isSized =
+        FamilyShrinker.of(base, subject.protocols()).filter(FamilyShrinker::keepsLoad).isPresent();
     return base.workload().isPresent() && base.operations().isEmpty() && !isSized
         ? workloads().map(Optional::of)
         : Arbitraries.just(base.workload());

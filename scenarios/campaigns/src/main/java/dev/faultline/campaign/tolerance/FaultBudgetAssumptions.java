@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Converts the assumptions of a fault budget into conditions that can be tested. */
-final class FaultBudgetAssumptions {
-  static final String NO_CHECKSUMS = "network.checksums=false";
+public final class FaultBudgetAssumptions {
+  public static final String NO_CHECKSUMS = "network.checksums=false";
 
   /** The downtime of a server that loses its disk, if the trial is long enough. */
   private static final Duration WIPE_DOWNTIME = Duration.ofMillis(200);

@@ -11,7 +11,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.Families;
 import dev.faultline.values.Share;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,22 +57,10 @@ public final class Trials {
     Deployment<?> system = calm.prepare(protocols).deployment();
     List<Assumption> all =
         FaultBudgetAssumptions.of(Budgets.of(system), calm.system().nodes(), calm.duration());
-    return Orchestration.of(system).isEmpty()
-        ? all
-        : all.stream().map(Trials::forContainers).toList();
-  }
-
-  /**
-   * A system that runs containers keeps its invariants under any fault, but promises no
-   * availability, which depends on its architecture. It refuses a network without checksums.
-   */
-  private static Assumption forContainers(Assumption assumption) {
-    return new Assumption(
-        assumption.name(),
-        assumption.inside().map(each -> new Condition(each.words(), each.settings(), false)),
-        assumption
-            .beyond()
-            .filter(each -> !each.settings().contains(FaultBudgetAssumptions.NO_CHECKSUMS)));
+    for (FamilyTolerance family : Families.providers(FamilyTolerance.class)) {
+      all = family.assumptions(all, system);
+    }
+    return all;
   }
 
   /**

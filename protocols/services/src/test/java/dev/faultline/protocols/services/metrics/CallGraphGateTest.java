@@ -84,6 +84,18 @@ class CallGraphGateTest {
     assertThat(judgement.verdict()).isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({"ingress, availability, true", "api, availability, false", "ingress, p99, false"})
+  void onlyTheAvailabilityOfAnIngressEdgeBoundsTheClientsLosses(
+      String caller, String figure, boolean bounds) {
+    GateAlias edge = new CallGraphGate.OfEdge();
+
+    assertThat(
+            edge.boundsLosses(
+                new FigureThreshold(Optional.of(edge), List.of(caller, "db"), figure, List.of())))
+        .isEqualTo(bounds);
+  }
+
   @Test
   void anEdgeHasNoPods() {
     assertThat(new CallGraphGate.OfEdge().limits())

@@ -3,17 +3,23 @@ package dev.faultline.family.services.campaign;
 import dev.faultline.campaign.shrink.FamilyShrinker;
 import dev.faultline.campaign.swarm.FamilyGenerator;
 import dev.faultline.campaign.swarm.PinnedScenarioSections;
+import dev.faultline.campaign.tolerance.Assumption;
+import dev.faultline.campaign.tolerance.Condition;
+import dev.faultline.campaign.tolerance.FamilyTolerance;
+import dev.faultline.campaign.tolerance.FaultBudgetAssumptions;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Orchestration;
+import java.util.List;
 
 /**
  * Campaigns for a system that runs containers. It is the user's own architecture, so fuzzing and
  * shrinking keep it and its load: a failure of any other would say nothing about it.
  */
-public final class ServicesCampaigns implements FamilyGenerator, FamilyShrinker {
+public final class ServicesCampaigns implements FamilyGenerator, FamilyShrinker, FamilyTolerance {
 
   @Override
   public boolean appliesTo(Scenario scenario, Protocols protocols) {
@@ -42,5 +48,25 @@ public final class ServicesCampaigns implements FamilyGenerator, FamilyShrinker 
       long seed) {
     return new OrchestratedScenarioGenerator(protocols, beyondBudget, pinned, random)
         .scenario(seed);
+  }
+
+  @Override
+  public List<Assumption> assumptions(List<Assumption> ofBudget, Deployment<?> system) {
+    return Orchestration.of(system).isEmpty()
+        ? ofBudget
+        : ofBudget.stream().map(ServicesCampaigns::forContainers).toList();
+  }
+
+  /**
+   * The system keeps its invariants under any fault, but promises no availability, which depends on
+   * its architecture. It refuses a network without checksums.
+   */
+  private static Assumption forContainers(Assumption assumption) {
+    return new Assumption(
+        assumption.name(),
+        assumption.inside().map(each -> new Condition(each.words(), each.settings(), false)),
+        assumption
+            .beyond()
+            .filter(each -> !each.settings().contains(FaultBudgetAssumptions.NO_CHECKSUMS)));
   }
 }
