@@ -136,7 +136,7 @@ class SlowNetworkTest {
     assertThat(warnings(raft("electionTimeout: 1s..2s, clientRetry: 100ms", SLOW + "workload: {}")))
         .containsExactly(
             "a round trip takes 200ms, clientRetry is at most 100ms:"
-                + " clients ask another server before the first can answer");
+                + " clients retry on another server before the first can answer");
     assertThat(warnings(read("system: { protocol: paxos, config: { patience: 25ms } }\n" + SLOW)))
         .containsExactly(
             "a round trip takes 200ms, timeout is at most 200ms: no ballot can succeed");

@@ -41,7 +41,7 @@ class FuzzOptionsTest extends Fuzzing {
     Path kept = shell.scenario(SOUND, forGood, "fuzz: { keep: [faults] }");
     assertThat(fuzz(kept, "--seeds", "1", "--no-shrink").err())
         .startsWith(
-            "faultline: warning: the sections that sound keeps exceed what probe tolerates; a violation may not be"
+            "faultline: warning: the scenario sections that sound keeps exceed what probe tolerates; a violation may not be"
                 + " a bug\n");
 
     Path drawn = shell.scenario(SOUND, forGood, "fuzz: { faults: [] }");

@@ -282,8 +282,8 @@ class ShardedFuzzTest extends Sharding {
           "passed" : 2   | "passed" : 1         | contradict each other
           "passed" : 2,  | ''                   | not the JSON that a shard writes
           "first" : \\d  | "first" : 9          | its seeds are not those of shard 1/2
-          "--no-canary"  | "--classpath=other"  | its command is not that of a shard
-          "--no-canary"  | "--unknown"          | its command is not that of a shard
+          "--no-canary"  | "--classpath=other"  | it was not written by a command with --shard
+          "--no-canary"  | "--unknown"          | it was not written by a command with --shard
           (?s).+         | []                   | expected a shard result file (part.json) written by --shard
           """)
   void damagedPartsAreRefused(String regex, String replacement, String message) throws IOException {

@@ -76,7 +76,7 @@ final class FailureText {
     return failed
         .violation()
         .map(violation -> violation.check() + ": " + violation.headline())
-        .orElse("no rule was broken, but the scenario expects it");
+        .orElse("no check was violated, but the scenario expects a violation");
   }
 
   private String reproduction(CompletedRun run, Execution execution) {

@@ -111,7 +111,7 @@ class SimulationTestTest {
     assertThat(invocations)
         .extracting(Invocation::name)
         .containsExactly("seed 1", "seed 2", "seed 3", "3 seeds from 1, 3 failed");
-    assertThat(invocations.getFirst().failure().orElseThrow()).startsWith("no rule was broken");
+    assertThat(invocations.getFirst().failure().orElseThrow()).startsWith("no check was violated");
     assertThat(invocations.getLast().failure()).isEmpty();
   }
 

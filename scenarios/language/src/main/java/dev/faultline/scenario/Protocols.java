@@ -246,7 +246,7 @@ public final class Protocols {
       return protocol.services().stream().map(this::service).toList();
     } catch (IllegalArgumentException unknown) {
       throw new ScenarioException(
-          protocol.name() + " offers what is not there: " + unknown.getMessage());
+          protocol.name() + " offers an unknown service: " + unknown.getMessage());
     }
   }
 

@@ -56,7 +56,7 @@ class ProtocolsTest {
 
     assertThatThrownBy(() -> protocols.offeredBy(hopeful))
         .isInstanceOf(ScenarioException.class)
-        .hasMessageStartingWith("toy offers what is not there: there is no service 'nope'");
+        .hasMessageStartingWith("toy offers an unknown service: there is no service 'nope'");
   }
 
   private static final class Namesake implements Service {

@@ -17,18 +17,26 @@ import java.util.function.Function;
  * @param names what the headline calls the subject of an operation
  */
 record AnomalyClassifier<S, O, R>(SubHistory<S, O, R> part, Function<Operation, String> names) {
+  /** An anomaly whose headline is still in two parts, such as "Stale read" and what was read. */
+  record Classified(
+      String name, String description, Operation offender, List<Operation> operations) {
+    Anomaly anomaly() {
+      return new Anomaly(name + ": " + description, offender, operations);
+    }
+  }
+
   /** Creates a classifier whose headlines name the clients. */
   AnomalyClassifier(SubHistory<S, O, R> part) {
     this(part, operation -> operation.client().toString());
   }
 
-  Anomaly of(NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
+  Classified of(NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
     // A write that occurs twice in a value misleads the search about the order of the others.
     return repeatedIn(prefix.next()).orElseGet(() -> byKind(found, prefix));
   }
 
   /** Finds a write, such as an append, that occurs twice in the value that {@code reader} saw. */
-  private Optional<Anomaly> repeatedIn(Operation reader) {
+  private Optional<Classified> repeatedIn(Operation reader) {
     List<Operation> varying =
         part.effective().stream()
             .filter(each -> part.effect(each) instanceof Model.Effect.Varies)
@@ -60,13 +68,10 @@ record AnomalyClassifier<S, O, R>(SubHistory<S, O, R> part, Function<Operation, 
       }
       Operation writer = writers.getFirst();
       if (!seen.add(writer.id())) {
-        String headline =
-            "Applied twice: "
-                + describe(writer)
-                + " once, but "
-                + names.apply(reader)
-                + " saw it twice";
-        return Optional.of(new Anomaly(headline, reader, List.of(writer, reader)));
+        String description =
+            describe(writer) + " once, but " + names.apply(reader) + " saw it twice";
+        return Optional.of(
+            new Classified("Applied twice", description, reader, List.of(writer, reader)));
       }
       state =
           part.effect(writer) instanceof Model.Effect.Varies<S> varies
@@ -81,39 +86,35 @@ record AnomalyClassifier<S, O, R>(SubHistory<S, O, R> part, Function<Operation, 
         && varies.mayLeave().test(state);
   }
 
-  private Anomaly byKind(NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
+  private Classified byKind(NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
     List<Operation> named = found.named();
     Operation first = named.getFirst();
     Operation last = named.getLast();
     return switch (found.kind()) {
       case TOO_EARLY ->
-          new Anomaly(
-              "Read from the future: " + describe(first) + " before " + describe(last),
+          new Classified(
+              "Read from the future",
+              describe(first) + " before " + describe(last),
               first,
               found.operations());
       case FAILED_WRITE ->
           anomaly(
-              "Aborted read: " + describe(first) + ", which failed, and yet " + describe(last),
+              "Aborted read",
+              describe(first) + ", which failed, and yet " + describe(last),
               found,
               prefix);
-      case NEVER_WRITTEN -> anomaly("Value never written: " + describe(first), found, prefix);
+      case NEVER_WRITTEN -> anomaly("Value never written", describe(first), found, prefix);
       case TWICE ->
           anomaly(
-              "Applied twice: "
-                  + describe(first)
-                  + " once, but "
-                  + describe(named.get(1))
-                  + " and "
-                  + describe(last),
+              "Applied twice",
+              describe(first) + " once, but " + describe(named.get(1)) + " and " + describe(last),
               found,
               prefix);
-      case OUTDATED -> anomaly(outdated(found), found, prefix);
+      case OUTDATED -> outdated(found, prefix);
       case BOTH_ORDERS ->
           anomaly(
-              "Conflicting orders: "
-                  + sequence(named.subList(0, 2))
-                  + "; but "
-                  + sequence(named.subList(2, 4)),
+              "Conflicting orders",
+              sequence(named.subList(0, 2)) + "; but " + sequence(named.subList(2, 4)),
               found,
               prefix);
       case NO_ORDER -> unexplained(found, prefix);
@@ -124,8 +125,11 @@ record AnomalyClassifier<S, O, R>(SubHistory<S, O, R> part, Function<Operation, 
    * Builds an anomaly. It blames the first operation that cannot be linearized if that is among the
    * conflicting ones, and otherwise the last of them to return a result.
    */
-  private static Anomaly anomaly(
-      String headline, NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
+  private static Classified anomaly(
+      String name,
+      String description,
+      NonLinearizableSubset found,
+      LongestLinearizablePrefix prefix) {
     List<Operation> all = found.operations();
     Operation offender =
         all.contains(prefix.next())
@@ -134,20 +138,24 @@ record AnomalyClassifier<S, O, R>(SubHistory<S, O, R> part, Function<Operation, 
                 .filter(operation -> operation.outcome() instanceof Outcome.Ok)
                 .max(Comparator.comparingLong(Operation::completed))
                 .orElse(all.getLast());
-    return new Anomaly(headline, offender, all);
+    return new Classified(name, description, offender, all);
   }
 
-  /** Returns the headline for an operation that observed an already overwritten state. */
-  private String outdated(NonLinearizableSubset found) {
+  /** Classifies an operation that observed an already overwritten state. */
+  private Classified outdated(NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
     Operation last = found.named().getLast();
     String sequence = sequence(found.named());
     if (part.effect(last) instanceof Model.Effect.Nothing || fitsAsRead(last)) {
-      return "Stale read: " + sequence;
+      return anomaly("Stale read", sequence, found, prefix);
     }
     // The state before a blind write is only inferred from another operation's result.
     return found.witnesses().isEmpty()
-        ? "Lost update: " + sequence
-        : "Lost or reordered write: " + sequence + ", but " + describe(found.witnesses().getLast());
+        ? anomaly("Lost update", sequence, found, prefix)
+        : anomaly(
+            "Lost or reordered write",
+            sequence + ", but " + describe(found.witnesses().getLast()),
+            found,
+            prefix);
   }
 
   /** Returns whether the result shows that the operation only read, if the model does not say. */
@@ -163,35 +171,40 @@ record AnomalyClassifier<S, O, R>(SubHistory<S, O, R> part, Function<Operation, 
    * applied twice or an impossible result. It tries the result on each state of the longest
    * linearizable prefix.
    */
-  private Anomaly unexplained(NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
+  private Classified unexplained(NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
     Operation next = prefix.next();
     if (!prefix.certain()) {
-      return new Anomaly(
-          "Not linearizable: no order explains all results, perhaps from where " + describe(next),
+      return new Classified(
+          "Not linearizable",
+          "no order explains all results, perhaps from where " + describe(next),
           next,
           found.operations());
     }
     List<S> states = states(prefix.order());
     S latest = states.getLast();
     boolean twice = after(part.model().stepUnseen(latest, part.request(next)), next).isPresent();
-    Optional<Anomaly> stale = stale(prefix.order(), states, next);
+    Optional<Classified> stale = stale(prefix.order(), states, next);
     if (stale.isPresent() && !twice) {
       return stale.get();
     }
-    String headline =
-        twice && stale.isEmpty()
-            ? "Applied twice: " + describe(next) + ", as if it had taken effect before"
-            : "Impossible result: "
-                + describe(next)
-                + ", which no order of the operations explains";
-    return new Anomaly(headline, next, found.operations());
+    return twice && stale.isEmpty()
+        ? new Classified(
+            "Applied twice",
+            describe(next) + ", as if it had taken effect before",
+            next,
+            found.operations())
+        : new Classified(
+            "Impossible result",
+            describe(next) + ", which no order of the operations explains",
+            next,
+            found.operations());
   }
 
   /**
    * Returns a stale read or a lost update if the result of {@code next} matches an old state that
    * had been overwritten before {@code next} began.
    */
-  private Optional<Anomaly> stale(List<Operation> order, List<S> states, Operation next) {
+  private Optional<Classified> stale(List<Operation> order, List<S> states, Operation next) {
     int fits = order.size();
     while (fits >= 0 && after(states.get(fits), next).isEmpty()) {
       fits--;
@@ -200,14 +213,14 @@ record AnomalyClassifier<S, O, R>(SubHistory<S, O, R> part, Function<Operation, 
       return Optional.empty();
     }
     S old = states.get(fits);
-    String name = after(old, next).equals(Optional.of(old)) ? "Stale read: " : "Lost update: ";
+    String name = after(old, next).equals(Optional.of(old)) ? "Stale read" : "Lost update";
     // The proof is an earlier, completed operation after which the result no longer fits.
     for (int i = fits; i < order.size(); i++) {
       Operation newer = order.get(i);
       boolean conflicts = after(old, newer).flatMap(state -> after(state, next)).isEmpty();
       if (conflicts && precedes(newer, next)) {
         List<Operation> both = List.of(newer, next);
-        return Optional.of(new Anomaly(name + sequence(both), next, both));
+        return Optional.of(new Classified(name, sequence(both), next, both));
       }
     }
     return Optional.empty();

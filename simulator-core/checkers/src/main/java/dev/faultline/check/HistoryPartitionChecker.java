@@ -51,7 +51,7 @@ final class HistoryPartitionChecker {
             prefix.next(),
             reason.operations(),
             reason.message(),
-            Optional.of(new AnomalyClassifier<>(part).of(reason, prefix))));
+            Optional.of(new AnomalyClassifier<>(part).of(reason, prefix).anomaly())));
   }
 
   /** Explains the violation in terms of labelled operations. */
@@ -73,9 +73,9 @@ final class HistoryPartitionChecker {
     for (int i = 1; i < witnesses.size(); i++) {
       finding.orderInTime(witnesses.get(i - 1), witnesses.get(i));
     }
-    String[] headline =
-        new AnomalyClassifier<>(part, finding::label).of(reason, prefix).headline().split(": ", 2);
-    return finding.build(headline[0], headline[1]);
+    AnomalyClassifier.Classified anomaly =
+        new AnomalyClassifier<>(part, finding::label).of(reason, prefix);
+    return finding.build(anomaly.name(), anomaly.description());
   }
 
   /** Searches for a linearization with a small step limit, and then for a contradiction. */

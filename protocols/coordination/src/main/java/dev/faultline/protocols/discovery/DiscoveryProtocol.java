@@ -77,8 +77,7 @@ public final class DiscoveryProtocol extends DeclaredProtocol<DiscoveryConfig>
     Ensemble ensemble =
         new Ensemble(config.ensemble(), servers, 0, rules(flaw, CoordinationRules::new));
     Timeout ttl =
-        new Timeout(
-            "ttl", config.ttl(), CLIENTS, 1, "endpoints are too old by the time that they arrive");
+        new Timeout("ttl", config.ttl(), CLIENTS, 1, "endpoints expire before they arrive");
     Timeout call =
         new Timeout(
             "callTimeout", config.callTimeout(), CLIENTS, 1, "no instance can answer in time");

@@ -102,13 +102,13 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
                         retry,
                         CLIENTS,
                         quorum,
-                        "attempts end before a lock can be given"),
+                        "attempts time out before a lock can be granted"),
                     new Timeout(
                         "lease",
                         config.lease(),
                         CLIENTS,
                         quorum,
-                        "locks run out before their holders hear of them")));
+                        "locks expire before their grants reach the holders")));
   }
 
   @Override
@@ -160,7 +160,7 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
     }
     String work =
         (share < 0.01 ? "some" : Math.round(100 * share) + "%")
-            + " of the holds have work of "
+            + " of the critical sections have work of "
             + Durations.format(config.validity())
             + " or more, three quarters of the lease";
     return List.of(

@@ -65,7 +65,7 @@ public final class Waits {
         clientRetry,
         Waiting.CLIENTS,
         1,
-        "clients ask another server before the first can answer");
+        "clients retry on another server before the first can answer");
   }
 
   /** Declares the timeout {@code retry} of a server that calls other services for its clients. */
@@ -75,7 +75,7 @@ public final class Waits {
         retry.max(),
         Waiting.CLIENTS,
         1,
-        "services are asked again before they can answer");
+        "requests are retried before services can answer");
   }
 
   /**

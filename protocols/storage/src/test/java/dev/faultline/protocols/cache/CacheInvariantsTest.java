@@ -71,7 +71,7 @@ class CacheInvariantsTest {
         stored("k1"),
         served("a", 60 * SECOND - 1),
         served("a", 60 * SECOND));
-    lastViolates("live-entries", "before it expired", stored("k1"), missed(2, 59 * SECOND));
+    lastViolates("live-entries", "before that entry expired", stored("k1"), missed(2, 59 * SECOND));
     lastViolates("live-entries", "replaced", stored("k1"), served("b", 0));
     lastViolates("live-entries", "removed", stored("k1"), INVALIDATED, served("a", 0));
     lastViolates("live-entries", "removed", stored("k1"), new Crashed(), served("a", 0));

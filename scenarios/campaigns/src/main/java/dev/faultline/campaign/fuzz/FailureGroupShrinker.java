@@ -200,7 +200,7 @@ final class FailureGroupShrinker {
               name,
               listener.isCancelled()
                   ? "interrupted"
-                  : "all workers hang in candidates of other failures");
+                  : "all workers are stuck on shrinking other failures");
       case WatchedFuture.End.Stuck<Optional<Minimal>>(Hang hang) -> {
         hangs.add(hang);
         giveUp(group, name, "in a smaller scenario, " + hang.describe());

@@ -244,7 +244,7 @@ public final class FuzzCampaign {
   private void warnIfBeyondBudget(Scenario drawn) {
     if (!Tolerance.permits(drawn, protocols)) {
       listener.warning(
-          "the sections that "
+          "the scenario sections that "
               + scenario.name()
               + " keeps exceed what "
               + scenario.system().protocol()
@@ -312,7 +312,8 @@ public final class FuzzCampaign {
     try {
       canary.close();
     } catch (IOException e) {
-      listener.note("the canary's temporary files were not deleted: " + e.getMessage());
+      listener.note(
+          "the temporary files of the determinism check were not deleted: " + e.getMessage());
     }
   }
 

@@ -155,7 +155,7 @@ public final class CampaignPlan {
         : names
             + "; not "
             + String.join(", ", limits)
-            + ": sweep --seeds judges limits under many seeds";
+            + ": sweep --seeds checks limits under many seeds";
   }
 
   private static String name(Check check, Scenario base) {

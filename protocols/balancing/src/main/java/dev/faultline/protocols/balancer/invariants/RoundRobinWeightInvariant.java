@@ -3,6 +3,7 @@ package dev.faultline.protocols.balancer.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.balancer.BalancerFact.Picked;
 import dev.faultline.protocols.balancer.Route;
 import dev.faultline.trace.Fact;
@@ -66,11 +67,13 @@ final class RoundRobinWeightInvariant extends NamedInvariant {
     if (quota == null || ++cycle.turns[quota.index()] > quota.turns()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s gave %s more than its %d of the %d requests of a cycle",
-          node,
-          picked.server(),
-          quota == null ? 0 : quota.turns(),
-          length);
+          ViolationMessage.withSignature(
+              "%s gave %s more than its %d of the %d requests of a cycle",
+              "%s sent %s more than its share of %d of the %d requests in a round-robin cycle",
+              node,
+              picked.server(),
+              quota == null ? 0 : quota.turns(),
+              length));
     }
   }
 }

@@ -75,6 +75,8 @@ class BalancerInvariantsTest {
 
     court
         .sees("b1", new Picked(S1, 1))
-        .finds("b1 gave s1 more than its 1 of the 2 requests of a cycle", new Picked(S1, 1));
+        .finds(
+            "b1 sent s1 more than its share of 1 of the 2 requests in a round-robin cycle",
+            new Picked(S1, 1));
   }
 }

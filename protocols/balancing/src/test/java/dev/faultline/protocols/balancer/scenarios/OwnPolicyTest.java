@@ -88,7 +88,7 @@ public class OwnPolicyTest {
   @CsvSource({
     "Undecided, the policy own picked null",
     "OutOfRange, IndexOutOfBoundsException",
-    "Unfair, b1 gave s5 more than its 1 of the 5 requests of a cycle"
+    "Unfair, b1 sent s5 more than its share of 1 of the 5 requests in a round-robin cycle"
   })
   void itsMistakeIsAViolation(String provider, String message) throws IOException {
     assertThat(runWith(provider).violations().getFirst().message()).contains("b1", message);

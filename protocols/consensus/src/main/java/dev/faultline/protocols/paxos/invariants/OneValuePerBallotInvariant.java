@@ -2,6 +2,7 @@ package dev.faultline.protocols.paxos.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.PaxosFact.Issued;
@@ -39,11 +40,13 @@ final class OneValuePerBallotInvariant extends ConsensusInvariant {
     if (before != null) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          "%s and %s both issued a value for %s in ballot %s",
-          before.node(),
-          node,
-          issued.key(),
-          issued.proposal().ballot());
+          ViolationMessage.withSignature(
+              "%s and %s both issued a value for %s in ballot %s",
+              "%s and %s both proposed a value for %s in ballot %s",
+              before.node(),
+              node,
+              issued.key(),
+              issued.proposal().ballot()));
     }
   }
 }

@@ -101,7 +101,7 @@ class InvariantsTest {
     harness.findsNothing();
     harness.sees("n2", new Issued("k", B1));
     harness.finds(
-        "n1 and n2 both issued a value for k in ballot 1.n1",
+        "n1 and n2 both proposed a value for k in ballot 1.n1",
         new Issued("k", A1),
         new Issued("k", B1));
   }

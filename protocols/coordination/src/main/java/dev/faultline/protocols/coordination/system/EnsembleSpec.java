@@ -75,7 +75,7 @@ public final class EnsembleSpec {
                         lease,
                         Timeout.Waiting.CLIENTS,
                         1,
-                        "sessions end before their clients can renew them")));
+                        "sessions expire before their clients can renew them")));
     own.accept(spec);
     return spec.invariants(() -> CoordinationInvariants.ofService(name))
         .invariants(log::rulesInside)

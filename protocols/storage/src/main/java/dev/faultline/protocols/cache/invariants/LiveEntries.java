@@ -3,6 +3,7 @@ package dev.faultline.protocols.cache.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.cache.CacheConfig;
 import dev.faultline.protocols.cache.CacheFact.EntryEvicted;
 import dev.faultline.protocols.cache.CacheFact.EntryInvalidated;
@@ -100,7 +101,10 @@ final class LiveEntries extends NamedInvariant {
         && stored.value().source().isPresent()
         && miss.uptime() - stored.uptime() < shortestTtl) {
       verdicts.violated(
-          evidence(entry, verdicts), "%s missed %s before it expired", node, miss.key());
+          evidence(entry, verdicts),
+          ViolationMessage.withSignature(
+              "%s missed %s before it expired",
+              "%s had a cache miss for %s before that entry expired", node, miss.key()));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.cache.invariants;
 
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.cache.CacheFact.CallFinished;
 import dev.faultline.protocols.cache.CacheFact.DatabaseCalled;
@@ -65,10 +66,12 @@ final class ValuesFromDatabase extends NamedInvariant {
     if (!held.contains(row) && !row.result().equals(store.initialResult(row.key()))) {
       verdicts.violated(
           evidence(null, verdicts),
-          "%s has %s for %s, which the database neither returned nor acknowledged",
-          node,
-          row.result(),
-          row.key());
+          ViolationMessage.withSignature(
+              "%s has %s for %s, which the database neither returned nor acknowledged",
+              "%s caches the value %s for %s, which the database neither returned nor acknowledged",
+              node,
+              row.result(),
+              row.key()));
     }
   }
 }

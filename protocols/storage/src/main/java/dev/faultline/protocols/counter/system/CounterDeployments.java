@@ -96,7 +96,7 @@ final class CounterDeployments {
     Duration sync = Duration.ofMillis(1);
     Distribution latency = new Distribution.Constant(Duration.ofNanos(100_000));
     Recovery recovery = new Recovery(latency, new Distribution.Constant(sync), bound, sync, 1);
-    String otherwise = "clients ask again before a server can answer";
+    String otherwise = "clients retry before a server can answer";
     return spec.leaders(List.of())
         .timeouts(List.of(new Timeout("clientRetry", retry, CLIENTS, 1, otherwise)))
         .recovery(() -> recovery.restingWithin(spread.plusSeconds(1)));

@@ -67,7 +67,10 @@ final class RangesCoverKeys extends NamedInvariant {
     if (shards.stream()
         .anyMatch(shard -> old.stream().anyMatch(before -> before.version() >= shard.version()))) {
       verdicts.violated(
-          List.of(verdicts.sighting()), "%s replaced %s without a higher version", shards, old);
+          List.of(verdicts.sighting()),
+          ViolationMessage.withSignature(
+              "%s replaced %s without a higher version",
+              "the shards %s replaced %s without a higher version", shards, old));
     }
     shards.forEach(routes::put);
   }

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Declined;
@@ -51,31 +52,47 @@ final class ExactlyOnceStepInvariant extends NamedInvariant {
           .ifPresent(violation ->
               verdicts.violated(
                   Stream.concat(before.stream(), Stream.of(verdicts.sighting())).toList(),
-                  "%s " + violation,
-                  node,
-                  report.step(),
-                  report.id()));
+                  violation.withPrefix(node + " ")));
     }
   }
 
   /**
-   * Returns a message template if a report about a step contradicts the previous report.
-   * Compensating a step that was never executed is allowed if nothing is given back.
+   * Returns a message, without its subject, if a report about a step contradicts the previous
+   * report. Compensating a step that was never executed is allowed if nothing is given back.
    */
-  private static Optional<String> violation(Optional<Fact> before, OfService report) {
+  private static Optional<ViolationMessage> violation(Optional<Fact> before, OfService report) {
     boolean wasDone = before.filter(LatestStepReportIndex::isDone).isPresent();
     boolean wasUndone = before.filter(Undone.class::isInstance).isPresent();
     boolean wasRefused = before.filter(Declined.class::isInstance).isPresent();
     return switch (report) {
-      case CarriedOut done when wasDone -> Optional.of("did %s for %s again");
-      case CarriedOut done when wasUndone -> Optional.of("did %s for %s after it was undone");
-      case CarriedOut done when wasRefused -> Optional.of("did %s for %s after it was refused");
-      case Declined refused when wasDone -> Optional.of("refused to %s for %s after it was done");
-      case Undone undone when wasUndone -> Optional.of("undid %s for %s again");
+      case CarriedOut done when wasDone ->
+          message("did %s for %s again", "executed the step %s for %s a second time", report);
+      case CarriedOut done when wasUndone ->
+          message(
+              "did %s for %s after it was undone",
+              "executed the step %s for %s after its compensation", report);
+      case CarriedOut done when wasRefused ->
+          message(
+              "did %s for %s after it was refused",
+              "executed the step %s for %s after refusing it", report);
+      case Declined refused when wasDone ->
+          message(
+              "refused to %s for %s after it was done",
+              "refused the step %s for %s after executing it", report);
+      case Undone undone when wasUndone ->
+          message("undid %s for %s again", "compensated the step %s for %s a second time", report);
       case Undone undone when !wasDone && undone.shift().isPresent() ->
-          Optional.of("undid %s for %s, which it never did");
+          message(
+              "undid %s for %s, which it never did",
+              "compensated the step %s for %s, which it never executed", report);
       default -> Optional.empty();
     };
+  }
+
+  private static Optional<ViolationMessage> message(
+      String signature, String format, OfService report) {
+    return Optional.of(
+        ViolationMessage.withSignature(signature, format, report.step(), report.id()));
   }
 
   /** Reconciliation may still compensate a duplicate execution, so it is judged at quiescence. */

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
@@ -82,9 +83,15 @@ final class OrderAtomicityInvariant extends NamedInvariant {
             Stream.concat(Stream.of(end), reports.latest(id, step.name()).stream())
                 .sorted(Comparator.comparingLong(Sighting::event))
                 .toList(),
-            completed ? "%s is completed, but %s is not done" : "%s is undone, but %s is done",
-            id,
-            step.name());
+            completed
+                ? ViolationMessage.withSignature(
+                    "%s is completed, but %s is not done",
+                    "the order %s completed, but its step %s is not in effect", id, step.name())
+                : ViolationMessage.withSignature(
+                    "%s is undone, but %s is done",
+                    "the order %s was rolled back, but its step %s is still in effect",
+                    id,
+                    step.name()));
       }
     }
   }

@@ -139,10 +139,14 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
       verdicts.violated(
           inOrder(request.answer, request.ended),
           request.done
-              ? "%s was answered as failed, but took effect as %s"
-              : "%s was answered as done, but %s was undone",
-          request.key,
-          request.id);
+              ? ViolationMessage.withSignature(
+                  "%s was answered as failed, but took effect as %s",
+                  "%s was reported as failed, but took effect as %s", request.key, request.id)
+              : ViolationMessage.withSignature(
+                  "%s was answered as done, but %s was undone",
+                  "%s was reported as successful, but %s was rolled back",
+                  request.key,
+                  request.id));
     }
   }
 }

@@ -22,7 +22,10 @@ class ExactlyOnceStepInvariantTest {
   @DisplayName("a step that is done again breaks the rule")
   void doneTwice() {
     court.sees("n3", took(1, BILL, 5, 95), took(2, BILL, 5, 90));
-    court.finds("n3 did charge for T1.1 again", took(1, BILL, 5, 95), took(2, BILL, 5, 90));
+    court.finds(
+        "n3 executed the step charge for T1.1 a second time",
+        took(1, BILL, 5, 95),
+        took(2, BILL, 5, 90));
   }
 
   @Test
@@ -30,7 +33,9 @@ class ExactlyOnceStepInvariantTest {
   void doneAfterUndone() {
     court.sees("n2", undid(1, BILL, "open"), did(2, BILL, "open"));
     court.finds(
-        "n2 did open for T1.1 after it was undone", undid(1, BILL, "open"), did(2, BILL, "open"));
+        "n2 executed the step open for T1.1 after its compensation",
+        undid(1, BILL, "open"),
+        did(2, BILL, "open"));
   }
 
   @Test
@@ -38,7 +43,9 @@ class ExactlyOnceStepInvariantTest {
   void undoneTwice() {
     court.sees("n3", took(1, BILL, 5, 95), gaveBack(2, BILL, 5, 100), gaveBack(3, BILL, 5, 105));
     court.finds(
-        "n3 undid charge for T1.1 again", gaveBack(2, BILL, 5, 100), gaveBack(3, BILL, 5, 105));
+        "n3 compensated the step charge for T1.1 a second time",
+        gaveBack(2, BILL, 5, 100),
+        gaveBack(3, BILL, 5, 105));
   }
 
   @Test
@@ -46,7 +53,7 @@ class ExactlyOnceStepInvariantTest {
   void neverDone() {
     court.sees("n3", lacked(1, BILL, 0), gaveBack(2, BILL, 5, 5));
     court.finds(
-        "n3 undid charge for T1.1, which it never did",
+        "n3 compensated the step charge for T1.1, which it never executed",
         lacked(1, BILL, 0),
         gaveBack(2, BILL, 5, 5));
   }
@@ -56,7 +63,9 @@ class ExactlyOnceStepInvariantTest {
   void refusedAfterDone() {
     court.sees("n3", took(1, BILL, 5, 0), lacked(2, BILL, 0));
     court.finds(
-        "n3 refused to charge for T1.1 after it was done", took(1, BILL, 5, 0), lacked(2, BILL, 0));
+        "n3 refused the step charge for T1.1 after executing it",
+        took(1, BILL, 5, 0),
+        lacked(2, BILL, 0));
   }
 
   @Test
@@ -64,7 +73,9 @@ class ExactlyOnceStepInvariantTest {
   void doneAfterRefused() {
     court.sees("n3", lacked(1, BILL, 0), took(2, BILL, 5, 95));
     court.finds(
-        "n3 did charge for T1.1 after it was refused", lacked(1, BILL, 0), took(2, BILL, 5, 95));
+        "n3 executed the step charge for T1.1 after refusing it",
+        lacked(1, BILL, 0),
+        took(2, BILL, 5, 95));
   }
 
   @Test
@@ -88,6 +99,9 @@ class ExactlyOnceStepInvariantTest {
     court.sees("n3", took(1, BILL, 5, 95), gaveBack(2, BILL, 5, 100));
     court.findsNothing();
     court.sees("n2", did(1, BILL, "open"), did(2, BILL, "open"));
-    court.finds("n2 did open for T1.1 again", did(1, BILL, "open"), did(2, BILL, "open"));
+    court.finds(
+        "n2 executed the step open for T1.1 a second time",
+        did(1, BILL, "open"),
+        did(2, BILL, "open"));
   }
 }

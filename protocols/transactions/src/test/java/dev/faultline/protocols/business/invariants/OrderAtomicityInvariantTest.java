@@ -28,7 +28,8 @@ class OrderAtomicityInvariantTest {
   void missing() {
     doesAllBut("charge");
     court.sees("n1", new Ended(BILL, true));
-    court.finds("T1.1 is completed, but charge is not done", new Ended(BILL, true));
+    court.finds(
+        "the order T1.1 completed, but its step charge is not in effect", new Ended(BILL, true));
   }
 
   @Test
@@ -37,7 +38,7 @@ class OrderAtomicityInvariantTest {
     doesAllBut("nothing");
     court.sees("n1", new Ended(BILL, true)).sees("server-of-charge", undid(2, BILL, "charge"));
     court.finds(
-        "T1.1 is completed, but charge is not done",
+        "the order T1.1 completed, but its step charge is not in effect",
         new Ended(BILL, true),
         undid(2, BILL, "charge"));
   }
@@ -46,14 +47,20 @@ class OrderAtomicityInvariantTest {
   @DisplayName("an order is not undone while something is left of it")
   void left() {
     court.sees("n2", did(1, BILL, "open")).sees("n1", new Ended(BILL, false));
-    court.finds("T1.1 is undone, but open is done", did(1, BILL, "open"), new Ended(BILL, false));
+    court.finds(
+        "the order T1.1 was rolled back, but its step open is still in effect",
+        did(1, BILL, "open"),
+        new Ended(BILL, false));
   }
 
   @Test
   @DisplayName("nor may a step be done when it is")
   void doneAfterwards() {
     court.sees("n1", new Ended(BILL, false)).sees("n2", did(1, BILL, "open"));
-    court.finds("T1.1 is undone, but open is done", new Ended(BILL, false), did(1, BILL, "open"));
+    court.finds(
+        "the order T1.1 was rolled back, but its step open is still in effect",
+        new Ended(BILL, false),
+        did(1, BILL, "open"));
   }
 
   @Test

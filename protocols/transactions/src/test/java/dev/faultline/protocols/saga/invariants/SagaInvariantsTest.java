@@ -52,7 +52,7 @@ class SagaInvariantsTest {
         .sees("n1", new Attempted(C1, 3, FIRST), new Recorded(FIRST))
         .sees("c1", new Answered(C1, 3, false))
         .sees("n1", new Ended(FIRST, true))
-        .finds("request 3 of c1 was answered as failed, but took effect as T1.1");
+        .finds("request 3 of c1 was reported as failed, but took effect as T1.1");
   }
 
   @Test
@@ -60,7 +60,7 @@ class SagaInvariantsTest {
     rule("once-per-request")
         .sees("n1", new Attempted(C1, 3, FIRST), new Recorded(FIRST), new Ended(FIRST, false))
         .sees("c1", new Answered(C1, 3, true))
-        .finds("request 3 of c1 was answered as done, but T1.1 was undone");
+        .finds("request 3 of c1 was reported as successful, but T1.1 was rolled back");
   }
 
   @Test

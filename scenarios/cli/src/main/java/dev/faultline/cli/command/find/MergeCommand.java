@@ -138,6 +138,6 @@ public final class MergeCommand implements Callable<Integer> {
   }
 
   private static ScenarioException damaged(Parts parts) {
-    return parts.all().getFirst().damaged("its command is not that of a shard");
+    return parts.all().getFirst().damaged("it was not written by a command with --shard");
   }
 }

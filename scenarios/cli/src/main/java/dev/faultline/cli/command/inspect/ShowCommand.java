@@ -60,7 +60,8 @@ public final class ShowCommand implements Callable<Integer> {
     if (secrets.isEmpty() || Secrets.keysIn(withDefaults(source)).containsAll(secrets)) {
       return written;
     }
-    environment.remark("note: the file seems to have a password, so this is as with --effective");
+    environment.remark(
+        "note: the file seems to have a password, so the effective scenario is shown instead (--effective)");
     return withDefaults(source);
   }
 }

@@ -84,9 +84,11 @@ final class EpochFencing extends NamedInvariant {
     if (excess.holders().stream().anyMatch(holder -> reachedBy(holder) < reachedBy(node))) {
       violated(
           verdicts,
-          "%s chose an excess replica of block %d while a holder still obeyed an earlier name node",
-          node,
-          excess.block());
+          ViolationMessage.withSignature(
+              "%s chose an excess replica of block %d while a holder still obeyed an earlier name node",
+              "%s chose an excess replica of block %d for deletion while a data node with a replica still followed an earlier name node",
+              node,
+              excess.block()));
     }
   }
 
