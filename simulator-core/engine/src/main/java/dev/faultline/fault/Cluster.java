@@ -55,6 +55,9 @@ public final class Cluster {
   /** The nodes that have been leader, the most recently elected last. */
   private final List<NodeId> leaders = new ArrayList<>();
 
+  /** The servers that are never the leader; null before semantics 6, and never iterated. */
+  private @Nullable Set<NodeId> nonLeaders;
+
   private long leaderships;
 
   /** Nodes with the same role, of which {@code core} must be up for the system to make progress. */
@@ -325,10 +328,25 @@ public final class Cluster {
     return machine;
   }
 
-  void becameLeader(NodeId node) {
-    leaders.remove(node);
-    leaders.add(node);
+  /** Makes the target {@code leader} skip these servers, and follow appointments too. */
+  public void declareNonLeaders(Collection<NodeId> declared) {
+    nonLeaders = new HashSet<>(declared);
+  }
+
+  /** Counts an election, and returns whether the node became the target {@code leader}. */
+  boolean elected(NodeId node) {
     leaderships++;
+    return (nonLeaders == null || !nonLeaders.contains(node)) && lead(node);
+  }
+
+  /** Returns whether the appointed node became the target {@code leader}. */
+  boolean appointed(NodeId node) {
+    return nonLeaders != null && lead(node);
+  }
+
+  private boolean lead(NodeId node) {
+    leaders.remove(node);
+    return leaders.add(node);
   }
 
   long leaderships() {

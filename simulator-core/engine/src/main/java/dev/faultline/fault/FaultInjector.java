@@ -6,6 +6,7 @@ import dev.faultline.history.LeaderSpan;
 import dev.faultline.network.Network;
 import dev.faultline.node.Machine;
 import dev.faultline.random.Choices;
+import dev.faultline.trace.Appointment;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Following;
@@ -384,7 +385,12 @@ public final class FaultInjector {
       cluster.membershipReported(membership);
     }
     if (fact instanceof Leadership leadership) {
-      becameLeader(node, leadership.term(), now);
+      leaders.becameLeader(node, leadership.term(), now);
+      if (cluster.elected(node)) {
+        beginAwaitingLeader(now);
+      }
+    } else if (fact instanceof Appointment && cluster.appointed(node)) {
+      beginAwaitingLeader(now);
     }
     if (fact instanceof Following && leaders.isLeader(node)) {
       leaders.stepsDown(node, now);
@@ -392,9 +398,7 @@ public final class FaultInjector {
     triggers.on(fact, node, now);
   }
 
-  private void becameLeader(NodeId node, long term, long now) {
-    cluster.becameLeader(node);
-    leaders.becameLeader(node, term, now);
+  private void beginAwaitingLeader(long now) {
     List<AwaitingLeader> waiting = List.copyOf(waitingForLeader);
     waitingForLeader.clear();
     for (AwaitingLeader each : waiting) {

@@ -2,6 +2,7 @@ package dev.faultline.simulation;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Violation;
+import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.OwnThread;
@@ -13,6 +14,7 @@ import dev.faultline.values.RecordShape;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -125,6 +127,16 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   @Override
   public List<Tier> tiers() {
     return call("tiers", () -> Tier.checked(protocol.tiers()), List.of(Tier.SERVERS));
+  }
+
+  @Override
+  public Map<String, Tier> tierAliases() {
+    return call("tierAliases", protocol::tierAliases, Map.of());
+  }
+
+  @Override
+  public List<List<NodeId>> replicaSets(C config, List<NodeId> nodes, Topology topology) {
+    return call("replicaSets", () -> protocol.replicaSets(config, nodes, topology), List.of());
   }
 
   @Override

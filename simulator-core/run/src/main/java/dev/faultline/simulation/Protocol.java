@@ -1,8 +1,10 @@
 package dev.faultline.simulation;
 
+import dev.faultline.network.Topology;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -50,6 +52,23 @@ public interface Protocol<C extends Record> {
    */
   default List<Tier> tiers() {
     return List.of(Tier.SERVERS);
+  }
+
+  /**
+   * Returns further names of tiers, for {@code system.nodes} and fault targets. {@code servers}
+   * names the first tier, unless a tier or an entry here has that name.
+   */
+  default Map<String, Tier> tierAliases() {
+    return Map.of();
+  }
+
+  /**
+   * Returns the servers that hold each replicated item at the start of a run, or a sample of the
+   * items; empty if the system does not choose among its servers. The conformance test of the
+   * testkit checks that they are spread over failure domains.
+   */
+  default List<List<NodeId>> replicaSets(C config, List<NodeId> nodes, Topology topology) {
+    return List.of();
   }
 
   /** Returns the published bugs that can be enabled to show that the checks catch them. */

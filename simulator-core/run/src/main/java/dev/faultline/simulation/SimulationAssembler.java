@@ -158,6 +158,7 @@ final class SimulationAssembler {
     addServers(deployment, world);
     if (settings.semantics().isAtLeast(Semantics.V6)) {
       declareStandaloneServers();
+      declareNonLeaders();
       declareNominalServiceTimes();
     }
     addAdministrator(deployment, world);
@@ -336,6 +337,13 @@ final class SimulationAssembler {
         "formatSpare",
         formatter -> ContractViolations.ofVoid(() -> formatter.formatSpare(disk)).get(),
         false);
+  }
+
+  /** A system that names no possible leader has whichever its facts report. */
+  private void declareNonLeaders() {
+    List<NodeId> others =
+        settings.nodes().stream().filter(server -> !deployment.mayLead(server)).toList();
+    cluster.declareNonLeaders(others.size() < settings.nodes().size() ? others : List.of());
   }
 
   private void declareStandaloneServers() {

@@ -2,14 +2,17 @@ package dev.faultline.protocols.blocks;
 
 import dev.faultline.network.Locality;
 import dev.faultline.network.Topology;
+import dev.faultline.node.Context;
 import dev.faultline.protocols.blocks.config.HdfsConfig;
 import dev.faultline.protocols.blocks.config.StorageConfig;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
 import dev.faultline.protocols.blocks.placement.Racks;
+import dev.faultline.protocols.kit.FailureDomains;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeTable;
 import dev.faultline.values.Require;
+import dev.faultline.values.Semantics;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -41,7 +44,7 @@ public final class BlockCluster {
   /** A cache of a pure function, so sharing it passes no information between nodes or runs. */
   private @Nullable CachedLayout cached;
 
-  private record CachedLayout(Topology topology, Layout layout) {}
+  private record CachedLayout(Topology topology, Semantics semantics, Layout layout) {}
 
   /**
    * Creates a cluster. The blocks of the files, none of which is empty, are numbered from 0 in
@@ -134,14 +137,29 @@ public final class BlockCluster {
   }
 
   /** Returns the layout on a node's topology. */
-  public Layout layout(Topology topology) {
+  public Layout layout(Context<?> node) {
+    return layout(node.topology(), node.semantics());
+  }
+
+  /** From semantics 6 on, HDFS's racks are the widest failure domains that separate data nodes. */
+  private Layout layout(Topology topology, Semantics semantics) {
     CachedLayout known = cached;
-    if (known == null || !known.topology().equals(topology)) {
-      known =
-          new CachedLayout(topology, layout(dataNodes.stream().map(topology::locality).toList()));
+    if (known == null || !known.topology().equals(topology) || known.semantics() != semantics) {
+      List<Locality> locations = dataNodes.stream().map(topology::locality).toList();
+      List<Locality> racks =
+          semantics.isAtLeast(Semantics.V6) ? FailureDomains.asRacks(locations) : locations;
+      known = new CachedLayout(topology, semantics, layout(racks));
       cached = known;
     }
     return known.layout();
+  }
+
+  /** Returns the data nodes of each preloaded block. */
+  public List<List<NodeId>> replicaSets(Topology topology) {
+    Layout layout = layout(topology, Semantics.CURRENT);
+    return IntStream.range(0, preloadedBlocks())
+        .mapToObj(block -> nodesAt(layout.holders(block)))
+        .toList();
   }
 
   /** Returns the layout for these locations of the data nodes. */

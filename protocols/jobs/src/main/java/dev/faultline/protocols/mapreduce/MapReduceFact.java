@@ -4,6 +4,7 @@ import dev.faultline.protocols.blocks.FileStatus;
 import dev.faultline.protocols.blocks.LocatedBlock;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.mapreduce.speculation.StragglerSearch;
+import dev.faultline.trace.Appointment;
 import dev.faultline.trace.Detection;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.SilentFact;
@@ -77,7 +78,7 @@ public sealed interface MapReduceFact extends Fact {
 
   // Job masters. One that has been replaced continues until it is told to stop.
 
-  record MasterStarted(MasterId master) implements MapReduceFact {
+  record MasterStarted(MasterId master) implements MapReduceFact, Appointment {
     @Override
     public String inWords() {
       return "started " + master;

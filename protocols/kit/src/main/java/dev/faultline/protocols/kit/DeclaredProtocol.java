@@ -4,7 +4,9 @@ import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
@@ -41,6 +43,11 @@ public abstract class DeclaredProtocol<C extends Record> implements Protocol<C> 
   @Override
   public final List<Tier> tiers() {
     return spec.tiers;
+  }
+
+  @Override
+  public final Map<String, Tier> tierAliases() {
+    return Collections.unmodifiableMap(spec.tierAliases);
   }
 
   @Override

@@ -2,9 +2,12 @@ package dev.faultline.protocols.kit;
 
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
@@ -17,6 +20,7 @@ public final class ProtocolSpec {
   final List<KnownFlaw<Object>> flaws = new ArrayList<>();
   List<String> services = List.of();
   List<Tier> tiers = List.of(Tier.SERVERS);
+  final Map<String, Tier> tierAliases = new TreeMap<>();
 
   private record Variant(Flaw flaw, Supplier<?> factory) implements KnownFlaw<Object> {
     @Override
@@ -51,6 +55,12 @@ public final class ProtocolSpec {
   /** Sets the tiers of servers; the default is {@link Tier#SERVERS} alone. */
   public ProtocolSpec tiers(Tier... all) {
     tiers = List.of(all);
+    return this;
+  }
+
+  /** Gives a tier a further name; see {@link Protocol#tierAliases}. */
+  public ProtocolSpec tierAlias(String alias, Tier tier) {
+    tierAliases.put(alias, tier);
     return this;
   }
 

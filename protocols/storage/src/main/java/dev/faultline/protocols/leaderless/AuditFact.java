@@ -9,6 +9,7 @@ import dev.faultline.protocols.leaderless.data.Version;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.trace.SilentFact;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.util.List;
 
 /** The details that checks and meters need. An {@code id} names one attempt of a coordinator. */
@@ -80,7 +81,8 @@ public sealed interface AuditFact extends SilentFact {
   }
 
   /** A server has started with this state. */
-  record Recovered(int generation, RingState ring, List<KeyedRow> rows, List<Hint> hints)
+  record Recovered(
+      int generation, RingState ring, List<KeyedRow> rows, List<Hint> hints, Semantics semantics)
       implements AuditFact {
     public Recovered {
       rows = List.copyOf(rows);

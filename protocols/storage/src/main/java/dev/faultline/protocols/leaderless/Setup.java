@@ -6,6 +6,7 @@ import dev.faultline.protocols.leaderless.data.Row;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.util.List;
 
 /**
@@ -18,8 +19,8 @@ public record Setup(QuorumConfig config, List<NodeId> members, QuorumRules rules
     members = List.copyOf(members);
   }
 
-  public TokenRing initialRing(Topology topology) {
-    return new TokenRing(RingState.initial(members, topology), config);
+  public TokenRing initialRing(Topology topology, Semantics semantics) {
+    return new TokenRing(RingState.initial(members, topology), config, semantics);
   }
 
   public Row merge(Row one, Row other) {

@@ -15,6 +15,7 @@ import dev.faultline.protocols.sharded.placement.ShardMap;
 import dev.faultline.protocols.sharded.table.Preloaded;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -108,6 +109,13 @@ public final class ShardedCluster {
     return cell.value().isPresent() ? valueBytes() : 0;
   }
 
+  /** Returns the topology by which a node places shards. */
+  public static Topology topology(Context<?> node) {
+    return node.semantics().isAtLeast(Semantics.V6)
+        ? node.topology()
+        : new ZonesOnly(node.topology());
+  }
+
   public List<Shard> initialShards(Topology topology) {
     return layout(topology).shards();
   }
@@ -155,7 +163,7 @@ public final class ShardedCluster {
   }
 
   public ServerStarted started(Context<?> server) {
-    return new ServerStarted(
-        initialShards(server.topology()), server.topology().locality(server.self()));
+    Topology topology = topology(server);
+    return new ServerStarted(initialShards(topology), topology.locality(server.self()));
   }
 }

@@ -29,6 +29,7 @@ public final class MqttProtocol extends DeclaredProtocol<MqttConfig> {
                 "Publish and subscribe through a broker, with QoS 0, 1 and 2, sessions and keep-alive (OASIS MQTT 3.1.1).")
             .services(TelemetryService.NAME)
             .tiers(SUBSCRIBERS, BROKERS)
+            .tierAlias(Tier.SERVERS.name(), BROKERS)
             .flaws(MqttFlaw.values(), MqttFlaw::flaw, MqttFlaw::rules));
   }
 

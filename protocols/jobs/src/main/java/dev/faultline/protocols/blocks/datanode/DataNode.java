@@ -43,7 +43,7 @@ public final class DataNode implements Node<BlockMessage> {
   public DataNode(Context<BlockMessage> context, BlockCluster cluster) {
     this.context = context;
     config = cluster.hdfs();
-    layout = cluster.layout(context.topology());
+    layout = cluster.layout(context);
     volume =
         ((SimulatedDisk) context.disk())
             .volume(

@@ -59,7 +59,7 @@ public final class NameNode implements Node<BlockMessage> {
   public NameNode(Context<BlockMessage> context, BlockCluster cluster) {
     this.context = context;
     this.cluster = cluster;
-    layout = cluster.layout(context.topology());
+    layout = cluster.layout(context);
     firstBoot = DiskStateAtStart.next(context.disk()) == DiskStateAtStart.FIRST;
     ReplicaMap replicas = new ReplicaMap(layout, firstBoot ? cluster.preloadedBlocks() : 0);
     namespace = new Namespace(cluster, new NamespaceEvents());

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.system;
 
+import dev.faultline.network.Topology;
 import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockRules;
 import dev.faultline.protocols.blocks.PreloadedFile;
@@ -116,5 +117,13 @@ public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
     return preloadedBytes == 0
         ? List.of()
         : List.of(new PreloadedFile(BlockStoreConfig.PRELOADED_PATH, preloadedBytes));
+  }
+
+  @Override
+  public List<List<NodeId>> replicaSets(
+      BlockStoreConfig config, List<NodeId> nodes, Topology topology) {
+    return ((BlockStoreDeployment) deploy(config, nodes, Optional.empty()))
+        .cluster()
+        .replicaSets(topology);
   }
 }

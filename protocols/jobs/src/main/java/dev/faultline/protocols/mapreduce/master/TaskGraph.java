@@ -29,7 +29,7 @@ final class TaskGraph {
   TaskGraph(Context<?> context, MapReduceCluster cluster, List<LocatedBlock> input) {
     this.context = context;
     this.storage = cluster.storage();
-    this.racks = storage.layout(context.topology()).policy().racks();
+    this.racks = storage.layout(context).policy().racks();
     this.input = input;
     for (Stage plan : cluster.plan().stages()) {
       StageState stage =

@@ -61,7 +61,7 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
         roles(cluster)
             .client(context -> new JobClient(context, cluster))
             .format((server, disk) -> DiskStateAtStart.format(disk))
-            .leaders(storage.nameNodes())
+            .leaders(cluster.masterHosts())
             .contended()
             .guarantees()
             .invariants(() ->

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.system;
 
+import dev.faultline.network.Topology;
 import dev.faultline.protocols.blocks.config.BlockTiers;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -47,6 +48,7 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
                 MapReduceTiers.RESOURCE_MANAGERS,
                 BlockTiers.NAME_NODES,
                 BlockTiers.JOURNAL_NODES)
+            .tierAlias(BlockTiers.DATA_NODES.name(), MapReduceTiers.WORKERS)
             .flaws(MapReduceFlaw.values(), MapReduceFlaw::flaw, MapReduceFlaw::rules));
     this.jobs = new JobRegistry(custom);
   }
@@ -123,5 +125,14 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
         MapReduceTiers.WORKERS.among(nodes).size(),
         jobs,
         rules::functions);
+  }
+
+  @Override
+  public List<List<NodeId>> replicaSets(
+      MapReduceConfig config, List<NodeId> nodes, Topology topology) {
+    return ((MapReduceDeployment) deploy(config, nodes, Optional.empty()))
+        .cluster()
+        .storage()
+        .replicaSets(topology);
   }
 }

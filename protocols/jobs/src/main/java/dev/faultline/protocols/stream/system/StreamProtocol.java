@@ -1,5 +1,6 @@
 package dev.faultline.protocols.stream.system;
 
+import dev.faultline.network.Topology;
 import dev.faultline.protocols.kafka.config.ClusterPlan;
 import dev.faultline.protocols.kafka.producer.RecordsService;
 import dev.faultline.protocols.kit.DeclaredProtocol;
@@ -13,6 +14,7 @@ import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.flawed.StreamFlaw;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -106,5 +108,13 @@ public final class StreamProtocol extends DeclaredProtocol<StreamConfig> {
   @Override
   public Deployment<?> deploy(StreamConfig config, List<NodeId> nodes, Optional<String> flaw) {
     return new StreamDeployment(Setup.of(config, nodes, rules(flaw, StreamRules::new)));
+  }
+
+  @Override
+  public List<List<NodeId>> replicaSets(
+      StreamConfig config, List<NodeId> nodes, Topology topology) {
+    return ReplicaSet.of(deploy(config, nodes, Optional.empty())).stream()
+        .map(ReplicaSet::servers)
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.system;
 
+import dev.faultline.network.Topology;
 import dev.faultline.protocols.kafka.KafkaRules;
 import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.ClusterPlan;
@@ -14,6 +15,7 @@ import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -92,5 +94,12 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
 
   private static Deployment<?> deploy(KafkaConfig config, List<NodeId> nodes, KafkaRules rules) {
     return new KafkaDeployment(new Setup(new ClusterLayout(ClusterPlan.of(config, nodes)), rules));
+  }
+
+  @Override
+  public List<List<NodeId>> replicaSets(KafkaConfig config, List<NodeId> nodes, Topology topology) {
+    return ReplicaSet.of(deploy(config, nodes, Optional.empty())).stream()
+        .map(ReplicaSet::servers)
+        .toList();
   }
 }

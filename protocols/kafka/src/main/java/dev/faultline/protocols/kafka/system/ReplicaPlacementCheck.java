@@ -2,10 +2,8 @@ package dev.faultline.protocols.kafka.system;
 
 import dev.faultline.network.Placement;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
-import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.kit.FailureDomains;
 import dev.faultline.simulation.Misfit;
-import dev.faultline.values.NodeId;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,30 +11,19 @@ import java.util.Optional;
 final class ReplicaPlacementCheck {
   private ReplicaPlacementCheck() {}
 
-  static Optional<Misfit> of(ClusterLayout layout, List<Placement.Site> sites) {
-    List<Placement.Site> withBrokers =
-        sites.stream()
-            .filter(site -> !Collections.disjoint(site.servers(), layout.plan().brokers()))
-            .toList();
-    for (Placement.Site site : withBrokers) {
-      long peers = withBrokers.stream().filter(other -> other.extent() == site.extent()).count();
-      for (TopicPartition partition : layout.partitions()) {
-        List<NodeId> replicas = layout.replicas(partition);
-        long inSite = replicas.stream().filter(site.servers()::contains).count();
-        if (inSite > Math.ceilDiv(replicas.size(), peers)) {
-          return Optional.of(
-              new Misfit(
-                  "topics",
-                  partition
-                      + " has "
-                      + inSite
-                      + " replicas in "
-                      + site.name()
-                      + ", which broker.rack would avoid; replicas are spread evenly only if as many zones as replicas take the brokers in turn, the same number each",
-                  false));
-        }
-      }
-    }
-    return Optional.empty();
+  static Optional<Misfit> of(ClusterLayout layout, List<Placement.Site> all) {
+    List<Placement.Site> sites = FailureDomains.sitesOf(layout.plan().brokers(), all);
+    return layout.partitions().stream()
+        .flatMap(partition ->
+            FailureDomains.crowded(layout.replicas(partition), sites)
+                .map(crowded -> partition + " has " + crowded)
+                .stream())
+        .findFirst()
+        .map(problem ->
+            new Misfit(
+                "topics",
+                problem
+                    + ", which broker.rack would avoid; replicas are spread evenly only if as many zones as replicas take the brokers in turn, the same number each",
+                false));
   }
 }

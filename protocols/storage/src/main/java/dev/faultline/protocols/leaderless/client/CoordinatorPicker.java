@@ -28,14 +28,14 @@ final class CoordinatorPicker {
   CoordinatorPicker(Context<?> context, Setup setup) {
     this.context = context;
     this.config = setup.config();
-    this.ring = setup.initialRing(context.topology());
+    this.ring = setup.initialRing(context.topology(), context.semantics());
     this.proximity =
         new Proximity(context.topology(), context.topology().locality(context.self()).region());
   }
 
   void learn(RingState state) {
     if (state.epoch() > ring.epoch()) {
-      ring = new TokenRing(state, config);
+      ring = new TokenRing(state, config, context.semantics());
     }
   }
 

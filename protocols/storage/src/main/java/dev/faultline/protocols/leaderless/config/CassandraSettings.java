@@ -22,11 +22,12 @@ import java.util.TreeMap;
     advice =
         "for NetworkTopologyStrategy write replication: { dc1: 3, dc2: 3 }, with the names of network.regions and unquoted numbers; for SimpleStrategy write replication_factor: 3 in place of replication")
 public record CassandraSettings(
-    @About("Cassandra: the number of replicas of each key, wherever they are (SimpleStrategy).")
+    @About(
+            "Cassandra: the number of replicas of each key in the whole cluster; class says where they go.")
         @Spelled("replication_factor")
         int replicationFactor,
     @About(
-            "Cassandra: the number of replicas in each region, spread over its zones and racks (NetworkTopologyStrategy). Omit the class that CQL needs.")
+            "Cassandra: the number of replicas in each region, spread over its zones and racks (NetworkTopologyStrategy). ")
         SortedMap<String, Integer> replication,
     @About("Cassandra: the consistency level of reads that state none.")
         ConsistencyLevel readConsistency,
@@ -44,7 +45,11 @@ public record CassandraSettings(
         @Spelled("gc_grace_seconds")
         int gcGraceSeconds,
     @About("Cassandra: how often each server runs a full repair; by default never.")
-        Optional<Duration> repairInterval) {
+        Optional<Duration> repairInterval,
+    @About(
+            "Cassandra: the replication strategy. SimpleStrategy ignores failure domains; if omitted, replicas are spread over regions, zones and racks.")
+        @Spelled("class")
+        Optional<Strategy> strategy) {
   public static final CassandraSettings DEFAULT =
       new CassandraSettings(
           3,
@@ -55,7 +60,15 @@ public record CassandraSettings(
           SpeculativeRetry.parse("99p"),
           Duration.ofHours(3),
           864_000,
+          Optional.empty(),
           Optional.empty());
+
+  public enum Strategy {
+    @Spelled("SimpleStrategy")
+    SIMPLE,
+    @Spelled("NetworkTopologyStrategy")
+    NETWORK_TOPOLOGY
+  }
 
   public enum ReadRepair {
     @Spelled("BLOCKING")
@@ -68,6 +81,10 @@ public record CassandraSettings(
     Require.between("replication_factor", replicationFactor, 1, Limits.SERVERS);
     replication.forEach(
         (region, factor) -> Require.between("replication." + region, factor, 1, Limits.SERVERS));
+    if (!replication.isEmpty() && strategy.equals(Optional.of(Strategy.SIMPLE))) {
+      throw new IllegalArgumentException(
+          "class: a replication factor for each region needs NetworkTopologyStrategy");
+    }
     readConsistency.requireReadable("readConsistency");
     Require.notNegative("max_hint_window", maxHintWindow);
     Require.atLeast(0, "gc_grace_seconds", gcGraceSeconds);

@@ -11,6 +11,7 @@ import dev.faultline.values.DataSize;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
+import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -96,6 +97,15 @@ public record QuorumConfig(
   /** Returns the replication factor of each region; empty if placement ignores regions. */
   public SortedMap<String, Integer> replicasByRegion() {
     return isDynamo() ? Collections.emptySortedMap() : cassandra.replication();
+  }
+
+  /** Returns whether a replication factor for the whole cluster honours failure domains. */
+  public boolean spreadsReplicas(Semantics semantics) {
+    return cassandra
+        .strategy()
+        .filter(strategy -> !isDynamo())
+        .map(strategy -> strategy == CassandraSettings.Strategy.NETWORK_TOPOLOGY)
+        .orElse(semantics.isAtLeast(Semantics.V6));
   }
 
   /** Returns the number of replicas of a key in all regions together. */

@@ -83,7 +83,8 @@ record QuorumConfigGenerator(QuorumConfig base, int servers, SeededRandom random
         pick("gc_grace_seconds", List.of(0, 1, 3, 864_000, 864_000)),
         chance("repairs", 0.6)
             ? Optional.of(millis("repairInterval", 500, 5000))
-            : Optional.empty());
+            : Optional.empty(),
+        base.cassandra().strategy().filter(strategy -> regions.isEmpty()));
   }
 
   private SortedMap<String, Integer> replication() {

@@ -91,6 +91,7 @@ public final class Auditor {
       case RepairServed repair -> antiEntropy.onServed(node, repair);
       case Recovered recovered -> {
         generations.onStarted(recovered.generation(), sighting);
+        cluster.semantics = recovered.semantics();
         cluster.learn(recovered.ring());
         replicas.onRecovered(node, recovered);
         hints.onRecovered(node, recovered.hints());

@@ -5,6 +5,7 @@ import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +26,9 @@ final class ClusterHistory {
   private final NavigableMap<Long, TokenRing> rings = new TreeMap<>();
   private final Set<NodeId> allMembers = new TreeSet<>();
 
+  /** The rings depend on it. Each server reports it before any ring. */
+  Semantics semantics = Semantics.CURRENT;
+
   ClusterHistory(QuorumConfig config, Findings findings) {
     this.config = config;
     this.findings = findings;
@@ -41,7 +45,7 @@ final class ClusterHistory {
 
   void learn(RingState state) {
     allMembers.addAll(state.nodes());
-    rings.computeIfAbsent(state.epoch(), epoch -> new TokenRing(state, config));
+    rings.computeIfAbsent(state.epoch(), epoch -> new TokenRing(state, config, semantics));
   }
 
   TokenRing ring(long epoch) {

@@ -64,7 +64,7 @@ final class Storage {
   Storage(Context<?> context, Setup setup) {
     this.context = context;
     this.setup = setup;
-    this.ring = setup.initialRing(context.topology());
+    this.ring = setup.initialRing(context.topology(), context.semantics());
     this.log =
         new DurableState<>(
             context.disk(), setup.config().server().compactEvery(), this::apply, this::snapshot);
@@ -79,7 +79,8 @@ final class Storage {
     log.commit(
         new Started(generation + 1),
         () -> {
-          context.report(new Recovered(generation, ring.state(), rows(), hints()));
+          context.report(
+              new Recovered(generation, ring.state(), rows(), hints(), context.semantics()));
           ready.run();
         });
   }
@@ -200,7 +201,8 @@ final class Storage {
   private void apply(Change change) {
     switch (change) {
       case Started started -> generation = started.generation();
-      case AdoptRing adopted -> ring = new TokenRing(adopted.ring(), setup.config());
+      case AdoptRing adopted ->
+          ring = new TokenRing(adopted.ring(), setup.config(), context.semantics());
       case MergeRow(String key, Row row) -> replace(key, setup.merge(row(key), row));
       case PurgeRow(String key, Row tombstone) -> {
         if (rows.remove(key, tombstone)) {

@@ -131,6 +131,23 @@ final class QuorumWarnings {
             regionProblem(region, factor, servers)
                 .ifPresent(
                     problem -> misfits.add(new Misfit("replication." + region, problem, true))));
+    if (!config.isDynamo()
+        && config.replicasByRegion().isEmpty()
+        && servers.size() > 1
+        && config
+            .cassandra()
+            .strategy()
+            .equals(Optional.of(CassandraSettings.Strategy.NETWORK_TOPOLOGY))) {
+      misfits.add(
+          new Misfit(
+              "class",
+              "with several regions, NetworkTopologyStrategy needs a factor for each, as in replication: { "
+                  + servers.firstKey()
+                  + ": 3, "
+                  + servers.lastKey()
+                  + ": 3 }",
+              true));
+    }
     BiConsumer<String, ConsistencyLevel> check =
         (setting, level) ->
             levelProblem(level, config, servers.size())

@@ -5,9 +5,11 @@ import static dev.faultline.protocols.primarybackup.system.PrimaryBackupProtocol
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.LostWrites;
 import dev.faultline.disk.DiskSettings;
+import dev.faultline.network.Placement;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.protocols.kit.FailureDomains;
 import dev.faultline.protocols.primarybackup.Layout;
 import dev.faultline.protocols.primarybackup.Mode;
 import dev.faultline.protocols.primarybackup.PrimaryBackupClient;
@@ -21,7 +23,10 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupNode;
 import dev.faultline.protocols.primarybackup.Setup;
 import dev.faultline.protocols.primarybackup.invariants.PrimaryBackupInvariants;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Tier;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -143,5 +148,27 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
         bound,
         BATCH_ROUND_TRIP.dividedBy(config.batch()),
         nodes - groups.stream().mapToInt(this::mayStop).min().orElseThrow());
+  }
+
+  @Override
+  public List<Misfit> misfits(RunSettings run) {
+    List<Placement.Site> sites =
+        FailureDomains.sitesOf(Tier.SERVERS.among(run.nodes()), run.placement().sites());
+    return layout
+        .groups()
+        .boxed()
+        .filter(group -> config.groups() > 1)
+        .flatMap(group ->
+            FailureDomains.crowded(layout.members(group), sites)
+                .map(crowded -> "group" + group + " has " + crowded)
+                .stream())
+        .limit(1)
+        .map(problem ->
+            new Misfit(
+                "groups",
+                problem
+                    + "; groups take the servers in order, so put consecutive servers in different failure domains",
+                false))
+        .toList();
   }
 }

@@ -38,7 +38,8 @@ public final class DirectoryNode implements Node<ShardMessage>, LeaderProgram {
   public DirectoryNode(Context<ShardMessage> context, ShardedCluster cluster) {
     this.context = context;
     this.cluster = cluster;
-    directory = new Directory(cluster, context.topology(), context::report, this::drive);
+    directory =
+        new Directory(cluster, ShardedCluster.topology(context), context::report, this::drive);
     LogContext inner =
         new LogContext(
             context,

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.sharded.invariants;
 
+import dev.faultline.network.Domain.Extent;
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.hashing.Member;
 import dev.faultline.protocols.hashing.Ring;
@@ -7,7 +8,7 @@ import dev.faultline.protocols.sharded.config.Partitioning;
 import dev.faultline.protocols.sharded.placement.Shard;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,16 +57,21 @@ final class Balance {
       List<Locality> others =
           shard.replicas().stream()
               .filter(other -> !other.equals(replica))
-              .map(this::zone)
+              .map(localities)
               .toList();
-      int sharing = Collections.frequency(others, zone(replica));
+      int[] sharing = sharing(replica, others);
       for (NodeId candidate : candidates) {
-        int wouldShare = Collections.frequency(others, zone(candidate));
-        if (wouldShare < sharing) {
+        int[] wouldShare = sharing(candidate, others);
+        int level = Arrays.mismatch(wouldShare, sharing);
+        if (level >= 0 && wouldShare[level] < sharing[level]) {
           return Optional.of(
-              candidate + " in place of " + replica + " would spread it better over the zones");
+              candidate
+                  + " in place of "
+                  + replica
+                  + " would spread it better over the "
+                  + Extent.values()[level].plural());
         }
-        if (balancesReplicas && wouldShare == sharing && isUneven(held, replica, candidate)) {
+        if (balancesReplicas && level < 0 && isUneven(held, replica, candidate)) {
           return Optional.of(replica + " holds at least two shards more than " + candidate);
         }
       }
@@ -95,8 +101,17 @@ final class Balance {
     return counts.getOrDefault(more, 0) > counts.getOrDefault(fewer, 0) + 1;
   }
 
-  private Locality zone(NodeId server) {
+  /** Counts the locations that share a server's region, its zone, and its rack. */
+  private int[] sharing(NodeId server, List<Locality> others) {
     Locality at = localities.apply(server);
-    return new Locality(at.region(), at.zone(), "");
+    int[] counts = new int[Extent.values().length];
+    for (Locality other : others) {
+      if (other.region().equals(at.region())) {
+        counts[0]++;
+        counts[1] += other.zone().equals(at.zone()) ? 1 : 0;
+        counts[2] += other.equals(at) ? 1 : 0;
+      }
+    }
+    return counts;
   }
 }

@@ -6,20 +6,13 @@ import dev.faultline.protocols.hashing.Member;
 import dev.faultline.protocols.hashing.Modulo;
 import dev.faultline.protocols.hashing.Placement;
 import dev.faultline.protocols.hashing.Ring;
+import dev.faultline.protocols.kit.FailureDomains;
 import dev.faultline.protocols.sharded.config.Partitioning;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** Decides which of a given set of servers should hold each shard. */
@@ -29,14 +22,16 @@ public final class PlacementPlanner {
 
   private final ShardedConfig config;
   private final List<NodeId> servers;
-  private final List<Locality> zones;
+  private final List<Locality> locations;
+  private final FailureDomains domains;
   private final Placement placement;
 
   /** Creates a planner for at least as many servers as a shard has replicas. */
   public PlacementPlanner(ShardedConfig config, Collection<NodeId> members, Topology topology) {
     this.config = config;
-    servers = alternatingZones(members, topology);
-    zones = servers.stream().map(server -> zone(server, topology)).toList();
+    servers = alternatingDomains(members, topology);
+    locations = servers.stream().map(topology::locality).toList();
+    domains = FailureDomains.of(locations);
     placement =
         config.partitioning() == Partitioning.CONSISTENT_HASH
             ? new Ring(
@@ -44,22 +39,15 @@ public final class PlacementPlanner {
             : new Modulo(servers.size());
   }
 
-  /** Lists the first server of each zone, then the second, so that neighbours can be replicas. */
-  private static List<NodeId> alternatingZones(Collection<NodeId> members, Topology topology) {
-    Map<Locality, Integer> seen = new HashMap<>();
-    SortedMap<NodeId, Integer> ranks = new TreeMap<>();
-    for (NodeId server : new TreeSet<>(members)) {
-      ranks.put(server, seen.merge(zone(server, topology), 1, Integer::sum));
-    }
-    return ranks.entrySet().stream()
-        .sorted(Map.Entry.comparingByValue())
-        .map(Map.Entry::getKey)
+  /** Lists servers of different failure domains in turn, so that neighbours can be replicas. */
+  private static List<NodeId> alternatingDomains(Collection<NodeId> members, Topology topology) {
+    List<NodeId> sorted = members.stream().distinct().sorted().toList();
+    Placement inOrder = new Modulo(sorted.size());
+    return FailureDomains.of(sorted.stream().map(topology::locality).toList())
+        .choose(sorted.size(), eligible -> inOrder.first(0, eligible))
+        .stream()
+        .map(sorted::get)
         .toList();
-  }
-
-  private static Locality zone(NodeId server, Topology topology) {
-    Locality at = topology.locality(server);
-    return new Locality(at.region(), at.zone(), "");
   }
 
   /** Returns the moves that balance all shards of the table; after them it returns none. */
@@ -76,7 +64,10 @@ public final class PlacementPlanner {
 
   /** Returns the replicas of a hash slot, or the initial ones of a range. */
   List<NodeId> replicasOf(int shardId) {
-    return preferenceList(placement instanceof Ring ? Hash.mix(shardId) : shardId - 1);
+    long key = placement instanceof Ring ? Hash.mix(shardId) : shardId - 1;
+    return domains.choose(config.replicas(), eligible -> placement.first(key, eligible)).stream()
+        .map(servers::get)
+        .toList();
   }
 
   private List<List<NodeId>> balanced(List<Shard> shards) {
@@ -84,27 +75,9 @@ public final class PlacementPlanner {
         shards.stream()
             .map(shard -> shard.replicas().stream().mapToInt(servers::indexOf).toArray())
             .toList();
-    RangeBalancer.balance(ranges, zones);
+    RangeBalancer.balance(ranges, locations);
     return ranges.stream()
         .map(replicas -> IntStream.of(replicas).mapToObj(servers::get).toList())
         .toList();
-  }
-
-  /** Takes servers in the key's order of preference, each from a zone with the fewest replicas. */
-  private List<NodeId> preferenceList(long key) {
-    List<Integer> chosen = new ArrayList<>();
-    List<Locality> used = new ArrayList<>();
-    for (int round = 1; round <= config.replicas(); round++) {
-      int perZone = round;
-      IntPredicate eligible =
-          server ->
-              !chosen.contains(server) && Collections.frequency(used, zones.get(server)) < perZone;
-      while (chosen.size() < config.replicas()
-          && IntStream.range(0, servers.size()).anyMatch(eligible)) {
-        chosen.add(placement.first(key, eligible));
-        used.add(zones.get(chosen.getLast()));
-      }
-    }
-    return chosen.stream().map(servers::get).toList();
   }
 }

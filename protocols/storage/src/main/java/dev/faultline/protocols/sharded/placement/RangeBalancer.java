@@ -1,34 +1,34 @@
 package dev.faultline.protocols.sharded.placement;
 
 import dev.faultline.network.Locality;
-import java.util.Collections;
+import dev.faultline.protocols.kit.FailureDomains;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Spreads each range over the zones. Then evens out the number of replicas per server by replacing
- * single replicas, which copies little, and then the leaders among each range's replicas, which
- * copies nothing. Servers are indexes.
+ * Spreads each range over the failure domains. Then evens out the number of replicas per server by
+ * replacing single replicas, which copies little, and then the leaders among each range's replicas,
+ * which copies nothing. Servers are indexes.
  */
 final class RangeBalancer {
   private static final int REMOVED = -1;
 
-  private final List<Locality> zones;
+  private final List<Locality> locations;
   private final List<int[]> ranges;
   private final int[] held;
   private final int[] led;
 
-  private RangeBalancer(List<int[]> ranges, List<Locality> zones) {
+  private RangeBalancer(List<int[]> ranges, List<Locality> locations) {
     this.ranges = ranges;
-    this.zones = zones;
-    held = new int[zones.size()];
-    led = new int[zones.size()];
+    this.locations = locations;
+    held = new int[locations.size()];
+    led = new int[locations.size()];
   }
 
   /** Changes the replicas of each range in place; -1 stands for a server that was removed. */
-  static void balance(List<int[]> ranges, List<Locality> zones) {
-    new RangeBalancer(ranges, zones).run();
+  static void balance(List<int[]> ranges, List<Locality> locations) {
+    new RangeBalancer(ranges, locations).run();
   }
 
   private void run() {
@@ -37,8 +37,8 @@ final class RangeBalancer {
         .filter(server -> server != REMOVED)
         .forEach(server -> held[server]++);
     ranges.forEach(this::replaceRemoved);
-    if (zones.stream().distinct().count() > 1) {
-      ranges.forEach(this::spreadOverZones);
+    if (locations.stream().distinct().count() > 1) {
+      ranges.forEach(this::spread);
     }
     evenOut(held, this::shedReplica);
     ranges.forEach(replicas -> led[replicas[0]]++);
@@ -82,19 +82,13 @@ final class RangeBalancer {
     }
   }
 
-  private void spreadOverZones(int[] replicas) {
+  private void spread(int[] replicas) {
     for (int place = 0; place < replicas.length; place++) {
       int best = bestServer(replicas, place);
-      if (inZoneOf(best, replicas) + 1 < inZoneOf(replicas[place], replicas)) {
+      if (fewestSharedWith(others(replicas, place)).compare(best, replicas[place]) < 0) {
         replace(replicas, place, best);
       }
     }
-  }
-
-  private long inZoneOf(int server, int[] replicas) {
-    return IntStream.of(replicas)
-        .filter(other -> zones.get(other).equals(zones.get(server)))
-        .count();
   }
 
   private void replace(int[] replicas, int place, int server) {
@@ -134,21 +128,26 @@ final class RangeBalancer {
     return true;
   }
 
-  /** Returns the least loaded server in the zones that have the fewest of the other replicas. */
+  /** Returns the least loaded server that shares the fewest domains with the other replicas. */
   private int bestServer(int[] replicas, int place) {
-    List<Integer> others =
-        IntStream.range(0, replicas.length)
-            .filter(i -> i != place && replicas[i] != REMOVED)
-            .mapToObj(i -> replicas[i])
-            .toList();
-    List<Locality> used = others.stream().map(zones::get).toList();
+    List<Integer> others = others(replicas, place);
     return IntStream.range(0, held.length)
         .boxed()
         .filter(server -> !others.contains(server))
-        .min(
-            Comparator.<Integer>comparingInt(
-                    server -> Collections.frequency(used, zones.get(server)))
-                .thenComparingInt(server -> held[server]))
+        .min(fewestSharedWith(others).thenComparingInt(server -> held[server]))
         .orElseThrow();
+  }
+
+  private static List<Integer> others(int[] replicas, int place) {
+    return IntStream.range(0, replicas.length)
+        .filter(i -> i != place && replicas[i] != REMOVED)
+        .mapToObj(i -> replicas[i])
+        .toList();
+  }
+
+  private Comparator<Integer> fewestSharedWith(List<Integer> servers) {
+    return Comparator.comparing(
+        locations::get,
+        FailureDomains.fewestSharedWith(servers.stream().map(locations::get).toList()));
   }
 }

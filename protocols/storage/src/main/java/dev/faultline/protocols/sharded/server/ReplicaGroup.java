@@ -52,7 +52,9 @@ final class ReplicaGroup implements LeaderProgram {
     this.context = context;
     this.cluster = cluster;
     List<Shard> initial =
-        cluster.initialReplicaSets(context.topology()).getOrDefault(replicas, List.of());
+        cluster
+            .initialReplicaSets(ShardedCluster.topology(context))
+            .getOrDefault(replicas, List.of());
     store = new ShardStore(cluster, initial, context::report, this::resized);
     log =
         new ReplicaLog<>(

@@ -48,7 +48,8 @@ public final class StorageNode implements Node<ShardMessage> {
       context.report(new FoundDamage(0));
       return;
     }
-    for (List<NodeId> replicas : cluster.initialReplicaSets(context.topology()).keySet()) {
+    for (List<NodeId> replicas :
+        cluster.initialReplicaSets(ShardedCluster.topology(context)).keySet()) {
       if (replicas.getFirst().equals(context.self())) {
         open(replicas, true);
       }

@@ -67,7 +67,10 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster clust
                 context -> new DirectoryNode(context, cluster))
             .client(context ->
                 new TableClient(
-                    context, config, directory, cluster.initialRoutes(context.topology())))
+                    context,
+                    config,
+                    directory,
+                    cluster.initialRoutes(ShardedCluster.topology(context))))
             .leaders(directory)
             .contended()
             .invariants(() -> ShardInvariants.of(cluster))

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.sharded.system;
 
+import dev.faultline.network.Topology;
 import dev.faultline.protocols.cache.flawed.CacheFlaw;
 import dev.faultline.protocols.cache.system.Caching;
 import dev.faultline.protocols.kit.DeclaredProtocol;
@@ -95,5 +96,12 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
     ShardedCluster cluster = new ShardedCluster(config, nodes, rules(flaw, ShardRules::new));
     ConfigValidator.checkServers(config, cluster.servers());
     return ShardedDeployment.of(cluster);
+  }
+
+  @Override
+  public List<List<NodeId>> replicaSets(
+      ShardedConfig config, List<NodeId> nodes, Topology topology) {
+    return List.copyOf(
+        new ShardedCluster(config, nodes, new ShardRules()).initialReplicaSets(topology).keySet());
   }
 }

@@ -34,6 +34,7 @@ import dev.faultline.protocols.leaderless.data.Version;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,7 @@ class AuditorTest {
   }
 
   private void restartEmpty(String node) {
-    see(node, new Recovered(++generation, ring, List.of(), List.of()));
+    see(node, new Recovered(++generation, ring, List.of(), List.of(), Semantics.CURRENT));
   }
 
   private void store(String node, Version version) {
@@ -191,7 +192,7 @@ class AuditorTest {
     Hint hint = storeHint(ServerSettings.CommitLogSync.BATCH);
     Version later = write(Edit.Kind.PUT, "n1", "n2");
     Hint extended = new Hint(hint.target(), "k", Row.of(later), 1);
-    see("n4", new Recovered(++generation, ring, List.of(), List.of(extended)));
+    see("n4", new Recovered(++generation, ring, List.of(), List.of(extended), Semantics.CURRENT));
     store("n3", later);
     restartEmpty("n4");
     assertThat(found).isEmpty();
@@ -223,7 +224,7 @@ class AuditorTest {
   @Test
   void aServerMustNotReuseItsGeneration() {
     begin();
-    Recovered again = new Recovered(generation, ring, List.of(), List.of());
+    Recovered again = new Recovered(generation, ring, List.of(), List.of(), Semantics.CURRENT);
     see("n2", again);
     assertThat(found).isEmpty();
     see("n1", again);

@@ -7,6 +7,7 @@ import dev.faultline.protocols.leaderless.Configs;
 import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,7 +33,7 @@ class TokenRingTest {
       new RingState(0, RingState.Phase.STABLE, MEMBERS, MEMBERS);
   private static final List<String> KEYS = IntStream.range(0, 100).mapToObj(i -> "k" + i).toList();
 
-  private final TokenRing ring = new TokenRing(STABLE, CONFIG);
+  private final TokenRing ring = new TokenRing(STABLE, CONFIG, Semantics.CURRENT);
 
   private static Endpoint in(String node, String region, String rack) {
     return new Endpoint(NodeId.of(node), new Locality(region, "", rack));
@@ -56,8 +57,8 @@ class TokenRingTest {
   @Test
   void writesReachOldAndNewReplicasWhileReadsSwitch() {
     RingState leaving = STABLE.movingTo(MEMBERS.subList(1, MEMBERS.size()));
-    TokenRing streaming = new TokenRing(leaving, CONFIG);
-    TokenRing switching = new TokenRing(leaving.advanced(), CONFIG);
+    TokenRing streaming = new TokenRing(leaving, CONFIG, Semantics.CURRENT);
+    TokenRing switching = new TokenRing(leaving.advanced(), CONFIG, Semantics.CURRENT);
     for (String key : KEYS) {
       assertThat(streaming.replicas(key)).isEqualTo(ring.replicas(key));
       assertThat(switching.replicas(key)).doesNotContain(NodeId.of("n1"));

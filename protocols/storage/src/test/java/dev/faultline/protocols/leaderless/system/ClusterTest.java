@@ -34,6 +34,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.testkit.Story;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +67,7 @@ class ClusterTest {
 
     String replica(int index) {
       return new Setup(config, servers(), rules)
-          .initialRing(Topology.FLAT)
+          .initialRing(Topology.FLAT, Semantics.CURRENT)
           .replicas("k")
           .get(index)
           .name();

@@ -12,6 +12,7 @@ import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.protocols.kit.FailureDomains;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.transactions.BankService;
 import dev.faultline.protocols.transactions.Translation;
@@ -36,6 +37,7 @@ import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -127,11 +129,25 @@ record TwoPhaseDeployment(
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    return workflow
-        .filter(own -> !run.replayed())
-        .map(
-            own -> WorkflowConfigWarnings.ofSlowSteps(own.plan(), own.stepTimeout(), "stepTimeout"))
-        .orElse(List.of());
+    List<Misfit> misfits =
+        new ArrayList<>(
+            workflow
+                .filter(own -> !run.replayed())
+                .map(own ->
+                    WorkflowConfigWarnings.ofSlowSteps(
+                        own.plan(), own.stepTimeout(), "stepTimeout"))
+                .orElse(List.of()));
+    FailureDomains.crowded(
+            coordinators, FailureDomains.sitesOf(run.nodes(), run.placement().sites()))
+        .map(crowded ->
+            new Misfit(
+                "replicas",
+                "the coordinator has "
+                    + crowded
+                    + "; it runs on the first servers, so put those in different failure domains",
+                false))
+        .ifPresent(misfits::add);
+    return misfits;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.twophase.system;
 
+import dev.faultline.network.Topology;
 import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -135,5 +136,11 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
               + nodes.size());
     }
     return TwoPhaseDeployment.of(config, nodes, rules);
+  }
+
+  @Override
+  public List<List<NodeId>> replicaSets(
+      TwoPhaseConfig config, List<NodeId> nodes, Topology topology) {
+    return List.of(List.copyOf(nodes.subList(0, config.coordinators())));
   }
 }
