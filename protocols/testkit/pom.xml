@@ -11,15 +11,14 @@
 
   <artifactId>testkit</artifactId>
   <name>Faultline: protocols/testkit</name>
-  <description>Fakes, harnesses and small protocols that the tests of several modules share.</description>
+  <description>Fakes, harnesses and small protocols that the tests of several modules share, and the conformance test for protocols.</description>
 
   <properties>
-    <!-- Test code: it is checked as such, is skipped with the tests, and is not published. -->
+    <!-- Test code: it is checked as such, and is skipped with the tests. -->
     <faultline.mainChecks>${faultline.testChecks}</faultline.mainChecks>
     <forbiddenapis.skip>true</forbiddenapis.skip>
     <maven.test.skip>false</maven.test.skip>
     <maven.main.skip>${maven.test.skip}</maven.main.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
   </properties>

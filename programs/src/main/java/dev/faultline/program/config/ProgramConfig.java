@@ -4,6 +4,7 @@ import dev.faultline.program.wire.FailureKind;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.ExternalProcesses;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
@@ -39,6 +40,7 @@ public record ProgramConfig(
             "The time after which a process that has exited by itself starts again; if omitted, such an exit is a violation.")
         Optional<Duration> restartAfter,
     @About("The time within which clients must succeed again after the faults.")
+        @Alias("recoverWithin")
         Duration recoversWithin,
     @About(
             "Prefixes of the methods that are not simulated and throw, so that the program can fall back.")

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 public record Quantity(BigDecimal number, String unit) {
   private static final Pattern FORM =
       Pattern.compile(
-          "([-+]?[0-9]{0,18}\\.?[0-9]{1,18}) *(ns|us|µs|ms|s|m|h|/s|/m|/min|/h|%|x|ppm|)");
+          "([-+]?[0-9]{0,18}\\.?[0-9]{1,18}) *(ns|us|µs|ms|s|m|h|d|/s|/m|/min|/h|%|x|ppm|)");
 
   /** The number of significant digits in the step between two values of a range. */
   private static final int STEP_DIGITS = 4;
@@ -29,7 +29,7 @@ public record Quantity(BigDecimal number, String unit) {
   /** Converts a time to milliseconds and a rate to per second, the units of tables. */
   public Quantity standard() {
     return switch (unit) {
-      case "ns", "us", "µs", "s", "m", "h" -> in("ms");
+      case "ns", "us", "µs", "s", "m", "h", "d" -> in("ms");
       case "/m", "/min", "/h" -> in("/s");
       default -> this;
     };
@@ -64,7 +64,7 @@ public record Quantity(BigDecimal number, String unit) {
   /** Returns the size of a unit as a multiple of the smallest unit of its kind. */
   private static long size(String unit) {
     return switch (unit) {
-      case "us", "µs", "ms", "s", "m", "h" -> Durations.parseNanos("1" + unit);
+      case "us", "µs", "ms", "s", "m", "h", "d" -> Durations.parseNanos("1" + unit);
       case "/m", "/min" -> 60;
       case "/s" -> 3600;
       default -> 1;

@@ -14,6 +14,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
+import dev.faultline.values.DeclaredKeys;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.Varied;
@@ -23,9 +24,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -77,14 +80,23 @@ public final class Glossary {
 
   /** Returns the settings of a protocol under {@code system.config}. */
   public static <C extends Record> List<Setting> configuration(Protocol<C> protocol) {
-    return configuration("", NetworkDefaults.defaults(protocol, Optional.empty()));
+    return configuration("", NetworkDefaults.defaults(protocol, Optional.empty()), new TreeMap<>());
   }
 
   /**
    * Lists the settings of a configuration record. Each nested section is followed by its own keys,
    * with the defaults that apply when the section is enabled.
+   *
+   * @param aliases collects the other names of each path
    */
-  private static List<Setting> configuration(String prefix, Record defaults) {
+  private static List<Setting> configuration(
+      String prefix, Record defaults, Map<String, List<String>> aliases) {
+    for (DeclaredKeys.Spelling spelling : DeclaredKeys.of(defaults.getClass()).aliases()) {
+      String alias = spelling.alias();
+      aliases
+          .computeIfAbsent(prefix + spelling.setting(), first -> new ArrayList<>())
+          .add(alias.startsWith(DeclaredKeys.TOP) ? alias.substring(1) : prefix + alias);
+    }
     Tree.Mapping written = (Tree.Mapping) codecs().record(defaults).write(defaults);
     RecordShape shape = RecordShape.of(defaults.getClass());
     List<RecordComponent> components = shape.components();
@@ -98,10 +110,14 @@ public final class Glossary {
           written
               .find(key)
               .map(entry -> section.isPresent() ? "{}" : TreePrinter.inLine(entry.value()));
-      settings.add(new Setting(name, usual, about == null ? "" : about.value()));
+      String others = String.join(", ", aliases.getOrDefault(name, List.of()));
+      String text =
+          (about == null ? "" : about.value()) + (others.isEmpty() ? "" : " Also: " + others + ".");
+      settings.add(new Setting(name, usual, text));
       shape
           .sectionDefaults(i)
-          .ifPresent(own -> settings.addAll(configuration(name + ".", section.orElse(own))));
+          .ifPresent(
+              own -> settings.addAll(configuration(name + ".", section.orElse(own), aliases)));
     }
     return settings;
   }
@@ -159,8 +175,8 @@ public final class Glossary {
   }
 
   private static String difference(Record usual, Record variant) {
-    List<Setting> changed = configuration("", variant);
-    changed.removeAll(configuration("", usual));
+    List<Setting> changed = configuration("", variant, new TreeMap<>());
+    changed.removeAll(configuration("", usual, new TreeMap<>()));
     return changed.stream()
         .map(setting -> setting.name() + ": " + setting.usual().orElse(""))
         .collect(Collectors.joining(", "));

@@ -31,12 +31,20 @@ final class MisplacedKeys {
 
   private final Map<String, RecordCodec<?>> records = new TreeMap<>();
 
-  private MisplacedKeys(Optional<Record> config, LanguageExtensions language, Codecs codecs) {
+  private final Optional<String> protocol;
+  private final Protocols protocols;
+
+  private MisplacedKeys(Optional<String> protocol, Protocols protocols, Codecs codecs) {
+    this.protocol = protocol;
+    this.protocols = protocols;
+    LanguageExtensions language = protocols.language();
     RecordCodec<Scenario> top = codecs.record(Scenario.class);
     add("", top, MAX_DEPTH);
     sections.put("", Stream.concat(top.names().stream(), language.sectionKeys().stream()).toList());
     sections.put("system.", SystemCodec.KNOWN);
-    config.ifPresent(own -> add(CONFIG, codecs.record(own.getClass()), 0));
+    protocol
+        .map(name -> NetworkDefaults.defaults(protocols.guarded(name), Optional.empty()))
+        .ifPresent(own -> add(CONFIG, codecs.record(own.getClass()), 0));
     sections.put("workload.", codecs.record(WorkloadSection.class).names());
     sections.put("network.", codecs.record(NetworkSection.class).names());
     sections.put("measure.", codecs.record(MeasureSection.class).names());
@@ -59,10 +67,8 @@ final class MisplacedKeys {
     if (KubernetesManifests.isOne(root.tree())) {
       throw root.error("expected a scenario, got a manifest; " + KubernetesManifests.ADVICE);
     }
-    Optional<Record> config =
-        ProtocolOverrideAdapter.protocol(root.tree(), protocols)
-            .map(name -> NetworkDefaults.defaults(protocols.guarded(name), Optional.empty()));
-    new MisplacedKeys(config, protocols.language(), codecs).check("", "", root.tree());
+    new MisplacedKeys(ProtocolOverrideAdapter.protocol(root.tree(), protocols), protocols, codecs)
+        .check("", "", root.tree());
   }
 
   /** Checks a mapping; {@code path} is its {@code section} with the user's names filled in. */
@@ -78,7 +84,7 @@ final class MisplacedKeys {
       } else if (known != null && known.contains(current(section, key))) {
         check(section + key + ".", path + key + ".", entry.value());
       } else if (known != null && !hasHint(section, key)) {
-        advice(section, key, known)
+        advice(section, entry, known)
             .map(advice -> advice.replace(" " + section, " " + path))
             .ifPresent(advice -> {
               throw new InputException(entry.place(), path + key + ": unknown key" + advice);
@@ -89,7 +95,10 @@ final class MisplacedKeys {
 
   private boolean hasHint(String section, String key) {
     RecordCodec<?> codec = records.get(section);
-    return codec != null && (codec.isPropertySection() || codec.hint(key).isPresent());
+    return codec != null
+        && (codec.isPropertySection()
+            || codec.hint(key).isPresent()
+            || codec.declared().ignores(key));
   }
 
   private String current(String section, String key) {
@@ -97,13 +106,18 @@ final class MisplacedKeys {
     return codec == null ? key : codec.renamed().current(key);
   }
 
-  private Optional<String> advice(String section, String key, List<String> known) {
-    String hint = Spelling.hint(key, known);
+  private Optional<String> advice(String section, Tree.Entry entry, List<String> known) {
+    String key = entry.key();
+    RecordCodec<?> codec = records.get(section);
+    List<String> others = codec == null ? List.of() : codec.declared().otherKeys();
+    String hint = Spelling.hint(key, Stream.concat(known.stream(), others.stream()).toList());
+    Optional<OtherProtocolKeys> elsewhere =
+        protocol
+            .filter(name -> section.equals(CONFIG))
+            .map(name -> new OtherProtocolKeys(name, protocols));
     List<String> locations =
         sections.entrySet().stream()
-            .filter(other ->
-                mayBeConfused(other.getKey(), section)
-                    && other.getValue().contains(current(other.getKey(), key)))
+            .filter(other -> mayBeConfused(other.getKey(), section) && has(other.getKey(), key))
             .map(other ->
                 other.getKey().isEmpty()
                     ? "the top level"
@@ -112,10 +126,30 @@ final class MisplacedKeys {
     if (!locations.isEmpty()) {
       return Optional.of(" here, it belongs at " + Words.either(locations) + hint);
     }
-    if (!hint.isEmpty() || !section.startsWith(CONFIG)) {
-      return Optional.empty();
+    Optional<String> equivalent = elsewhere.flatMap(keys -> keys.equivalent(entry));
+    if (equivalent.isPresent() || !section.startsWith(CONFIG)) {
+      return equivalent.map(pointer -> "; " + pointer);
     }
-    // Other systems have longer names for the same setting, such as outlier_detection.
+    Optional<String> nested = hint.isEmpty() ? nestedHint(section, key) : Optional.empty();
+    return elsewhere
+        .flatMap(keys -> keys.owners(key))
+        .map(owners ->
+            "; "
+                + owners
+                + nested.orElse(hint.isEmpty() ? "; expected " + Words.either(known) : hint))
+        .or(() -> nested);
+  }
+
+  private boolean has(String section, String key) {
+    RecordCodec<?> codec = records.get(section);
+    return sections.getOrDefault(section, List.of()).contains(current(section, key))
+        || (codec != null
+            && (codec.declared().isAlias(key)
+                || (codec.isPropertySection() && codec.declared().ignores(key))));
+  }
+
+  /** Other systems have longer names for the same setting, such as outlier_detection. */
+  private Optional<String> nestedHint(String section, String key) {
     return Stream.concat(Stream.of(key), Stream.of(key.split("[_-]")))
         .map(word -> similarNestedKeys(section, word))
         .filter(near -> !near.isEmpty())

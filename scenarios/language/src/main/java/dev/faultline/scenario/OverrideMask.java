@@ -131,16 +131,16 @@ public final class OverrideMask {
       return Use.READ;
     }
     String dotted = String.join(".", steps.stream().takeWhile(s -> !s.startsWith("[")).toList());
-    if (section.names().contains(dotted)) {
+    if (section.names().contains(dotted) || section.declared().isAlias(dotted)) {
       return Use.READ;
     }
     if (section.isPropertySection()) {
-      Use other = section.ignores(dotted) ? Use.IGNORED : Use.UNKNOWN;
+      Use other = section.declared().ignores(dotted) ? Use.IGNORED : Use.UNKNOWN;
       return dotted.equals(PropertySection.FILE) ? Use.READ : other;
     }
     String key = section.renamed().current(steps.getFirst());
     if (!section.names().contains(key)) {
-      return Use.UNKNOWN;
+      return section.declared().ignores(key) ? Use.IGNORED : Use.UNKNOWN;
     }
     List<String> rest = steps.subList(1, steps.size());
     return section

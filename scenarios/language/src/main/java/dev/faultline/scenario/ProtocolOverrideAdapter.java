@@ -6,6 +6,7 @@ import dev.faultline.scenario.form.Words;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Overrides;
 import dev.faultline.scenario.tree.Tree;
+import dev.faultline.values.DeclaredKeys;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.Shared;
@@ -205,9 +206,8 @@ public record ProtocolOverrideAdapter(
   }
 
   private static boolean hasKey(String protocol, String key, Protocols protocols) {
-    return components(protocol, protocols)
-        .map(RecordShape::key)
-        .anyMatch(renamed(protocol, protocols).former(key)::equals);
+    return DeclaredKeys.of(defaults(protocol, protocols).getClass())
+        .accepts(renamed(protocol, protocols).former(key));
   }
 
   private static boolean definesWork(String protocol, String key, Protocols protocols) {

@@ -19,16 +19,20 @@ import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings.Bounds;
+import dev.faultline.simulation.TierNames;
 import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.Drift;
 import dev.faultline.values.Extensions;
+import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -86,8 +90,11 @@ record ScenarioGrammar(
     Protocol<?> protocol = protocols.guarded(system.protocol());
     Deployment<?> deployment = PreparedRunBuilder.deploy(protocol, system);
     int clients = workload.map(WorkloadSettings::clients).orElse(0);
+    Map<String, List<NodeId>> tiers = new LinkedHashMap<>();
+    TierNames.of(protocol).forEach((name, tier) -> tiers.put(name, tier.among(system.nodes())));
     Roster roster =
-        new Roster(system.servers(), Roster.numbered("c", clients), deployment.groups());
+        new Roster(system.servers(), Roster.numbered("c", clients), deployment.groups())
+            .withTiers(tiers);
     GeographyCodecs geography =
         new GeographyCodecs(
             folder, roster.with(OrchestratedNames.of(deployment)), domains.apply(roster));

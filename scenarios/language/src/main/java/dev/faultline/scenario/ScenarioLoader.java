@@ -122,10 +122,21 @@ public final class ScenarioLoader {
                 new Place(source, 1, 1), "expected a scenario, got an empty document"));
   }
 
-  /** Applies an override, which may use either name of a renamed key. */
+  /** Applies an override, which may use any name of a key. */
   static Tree override(String override, Tree tree, Protocols protocols) {
     Optional<Protocol<?>> protocol =
         ProtocolOverrideAdapter.protocol(tree, protocols).map(protocols::guarded);
+    Tree changed = override(override, tree, protocol);
+    String[] pathAndValue = override.split("=", 2);
+    if (protocol.isPresent() && pathAndValue[1].strip().matches("null|~")) {
+      for (String other : KeyAliases.otherNames(pathAndValue[0], changed, protocol.get())) {
+        changed = override(other + "=null", changed, protocol);
+      }
+    }
+    return changed;
+  }
+
+  private static Tree override(String override, Tree tree, Optional<Protocol<?>> protocol) {
     return Overrides.apply(
         override,
         tree,

@@ -50,10 +50,11 @@ record ScenarioReader(Protocols protocols, Path folder) {
   }
 
   /** Like {@link #read}, but does not require that this machine can run the scenario. */
-  Scenario decode(Value root, String name) {
-    if (!(root.tree() instanceof Mapping)) {
-      throw root.expected("a scenario, which has a system and more");
+  Scenario decode(Value written, String name) {
+    if (!(written.tree() instanceof Mapping)) {
+      throw written.expected("a scenario, which has a system and more");
     }
+    Value root = KeyAliases.resolve(written, protocols);
     Codecs codecs = formsWithoutNodes();
     MisplacedKeys.refuse(root, protocols, codecs);
     Keys keys = topLevelKeys(root, codecs);

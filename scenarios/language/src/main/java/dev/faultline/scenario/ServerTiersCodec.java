@@ -8,7 +8,9 @@ import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -42,7 +44,7 @@ record ServerTiersCodec(List<Tier> tiers) implements Codec<List<NodeId>> {
 
   @Override
   public List<NodeId> read(Value value) {
-    if (tiers.size() == 1 || !(value.tree() instanceof Tree.Mapping)) {
+    if (!(value.tree() instanceof Tree.Mapping)) {
       return sized(count(tiers.getFirst()).read(value));
     }
     Keys keys = Keys.of(value, tiers.stream().map(Tier::name).toList(), this);
@@ -61,18 +63,22 @@ record ServerTiersCodec(List<Tier> tiers) implements Codec<List<NodeId>> {
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    ObjectNode first = count(tiers.getFirst()).schema(schemas);
-    if (tiers.size() == 1) {
-      return first;
-    }
+    return schema(schemas, Map.of());
+  }
+
+  /** Returns the schema in which the tiers also have these names. */
+  ObjectNode schema(Schemas schemas, Map<String, Tier> names) {
+    Map<String, Tier> all = new LinkedHashMap<>();
+    tiers.forEach(tier -> all.put(tier.name(), tier));
+    all.putAll(names);
     ObjectNode each = schemas.object();
-    for (Tier tier : tiers) {
-      schemas.addProperty(
-          each,
-          tier.name(),
-          "The number of servers, named " + tier.letter() + "1 onwards.",
-          count(tier));
-    }
-    return schemas.anyOf(List.of(first, schemas.closedObject(each, List.of())));
+    all.forEach((name, tier) ->
+        schemas.addProperty(
+            each,
+            name,
+            "The number of servers, named " + tier.letter() + "1 onwards.",
+            count(tier)));
+    return schemas.anyOf(
+        List.of(count(tiers.getFirst()).schema(schemas), schemas.closedObject(each, List.of())));
   }
 }

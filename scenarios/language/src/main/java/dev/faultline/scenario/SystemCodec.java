@@ -15,6 +15,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
+import dev.faultline.simulation.TierNames;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -214,7 +215,8 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
     given.set("protocol", schemas.words(List.of(protocol.name())));
     ObjectNode then = schemas.object();
     ObjectNode config = config(protocol, Roster.numbered("n", 1)).schema(schemas);
-    then.set("nodes", new ServerTiersCodec(protocol.tiers()).schema(schemas));
+    then.set(
+        "nodes", new ServerTiersCodec(protocol.tiers()).schema(schemas, TierNames.of(protocol)));
     then.set("config", config);
     then.set("upgrade", config.deepCopy());
     then.set("flaw", flaws(protocol).schema(schemas));

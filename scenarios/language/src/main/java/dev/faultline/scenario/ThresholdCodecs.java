@@ -11,7 +11,7 @@ public final class ThresholdCodecs {
       threshold(
           Unit.DURATION,
           "a duration with a comparison such as \"< 800ms\"",
-          "[0-9]*\\.?[0-9]+ *(ns|us|µs|ms|s|m|h)");
+          "[0-9]*\\.?[0-9]+ *(ns|us|µs|ms|s|m|h|d)");
 
   public static final Codec<Threshold> NUMBER =
       threshold(Unit.NUMBER, "a number with a comparison such as \"< 9\"", "[0-9]*\\.?[0-9]+");

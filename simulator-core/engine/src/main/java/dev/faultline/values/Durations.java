@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** Reads and prints lengths of virtual time: {@code 150ms}, {@code 1.5s}, {@code 2m}. */
 public final class Durations {
   private static final Pattern SYNTAX =
-      Pattern.compile("([0-9]*\\.?[0-9]+)\\s*(ns|us|µs|ms|s|m|h)");
+      Pattern.compile("([0-9]*\\.?[0-9]+)\\s*(ns|us|µs|ms|s|m|h|d)");
   private static final String EXPECTED = "a duration with a unit such as 150ms, 2s or 1m";
 
   /** The longest duration a scenario may name: 10 000 hours, far from any overflow. */
@@ -21,7 +21,7 @@ public final class Durations {
   private Durations() {}
 
   /**
-   * Parses a number followed by one of the units ns, us, ms, s, m and h.
+   * Parses a number followed by one of the units ns, us, ms, s, m, h and d.
    *
    * @throws IllegalArgumentException when the unit is missing or the text has another form
    */
@@ -84,7 +84,8 @@ public final class Durations {
       case "ms" -> 1_000_000L;
       case "s" -> 1_000_000_000L;
       case "m" -> 60_000_000_000L;
-      default -> 3_600_000_000_000L;
+      case "h" -> 3_600_000_000_000L;
+      default -> 86_400_000_000_000L;
     };
   }
 }

@@ -12,6 +12,8 @@ public interface PropertySection {
   /** The key that names the properties file. */
   String FILE = "file";
 
-  /** Describes the keys of the real system that this record does not have. */
-  PropertyCatalog catalog();
+  /** Describes the keys of other sections; {@link NotSimulated} lists the real system's others. */
+  default PropertyCatalog catalog() {
+    return new PropertyCatalog() {};
+  }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 /** Precondition checks for the constructors of settings. Each throws a one-line error message. */
 public final class Require {
   private static final Duration DAY = Duration.ofDays(1);
+  private static final Duration YEAR = Duration.ofDays(365);
 
   private Require() {}
 
@@ -41,6 +42,15 @@ public final class Require {
               + ", got "
               + Durations.format(value));
     }
+  }
+
+  /** Requires the period of maintenance such as repair: from {@code least} to a year. */
+  public static void withinAYear(Duration least, String what, Duration value) {
+    if (value.compareTo(YEAR) > 0) {
+      throw new IllegalArgumentException(
+          what + " must be at most 365d, got " + Durations.format(value));
+    }
+    atLeast(least, what, value.compareTo(DAY) > 0 ? DAY : value);
   }
 
   /** Requires a number in a range; both bounds are inclusive. */

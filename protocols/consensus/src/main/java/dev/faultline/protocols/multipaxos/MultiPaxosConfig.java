@@ -7,6 +7,7 @@ import dev.faultline.protocols.replicated.ElectionSettings;
 import dev.faultline.protocols.replicated.Lease;
 import dev.faultline.protocols.replicated.ReadMode;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
@@ -51,7 +52,9 @@ public record MultiPaxosConfig(
         boolean preVote,
     @About("Whether a leader steps down after an election timeout without a quorum.")
         boolean checkQuorum,
-    @About("The maximum number of batches in flight to one server; at least 1.") int pipeline,
+    @About("The maximum number of batches in flight to one server; at least 1.")
+        @Alias("maxInflight")
+        int pipeline,
     @About(
             "The number of slots that a server executes between snapshots, each of which"
                 + " compacts the log; 0 for no snapshots.")

@@ -4,6 +4,7 @@ import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.quorum.Quorum;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
@@ -31,12 +32,13 @@ public record PaxosConfig(
     @About(
             "How long a proposer waits after a refusal before its next ballot, randomized"
                 + " each time; each of the next three refusals doubles it; a range at least 5ms wide. On a slow network the default is two round trips wide.")
+        @Alias("backoff")
         DurationRange backOff,
     @About(
             "How long a client waits for a response before it tries another proposer;"
                 + " above 0. On a slow network the default is four round trips.")
         Duration clientRetry,
-    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
+    @About(SharedSettings.COMPACT_EVERY) @Alias("snapshotEvery") Optional<Integer> compactEvery) {
 
   /** The defaults: all servers play all roles, with majority quorums. */
   public static final PaxosConfig DEFAULT =

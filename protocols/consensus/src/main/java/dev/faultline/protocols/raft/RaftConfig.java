@@ -6,6 +6,7 @@ import dev.faultline.protocols.replicated.ElectionSettings;
 import dev.faultline.protocols.replicated.Lease;
 import dev.faultline.protocols.replicated.ReadMode;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
@@ -53,6 +54,7 @@ public record RaftConfig(
     @About("Whether a leader steps down after an election timeout without a majority.")
         boolean checkQuorum,
     @About("The maximum number of messages with new entries in flight to one follower; at least 1.")
+        @Alias("maxInflight")
         int pipeline,
     @About(
             "The number of entries that a server applies between snapshots, each of which"

@@ -5,6 +5,7 @@ import dev.faultline.protocols.coordination.EnsembleConfig;
 import dev.faultline.protocols.logs.LogKind;
 import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
@@ -31,6 +32,7 @@ public record DiscoveryConfig(
         Duration checkEvery,
     @About(
             "How long a client waits for the response of an instance; at least 1ms. On a slow network the default is three round trips.")
+        @Alias("attemptTimeout")
         Duration callTimeout) {
   public static final DiscoveryConfig DEFAULT = fitting(Duration.ZERO);
 

@@ -3,6 +3,7 @@ package dev.faultline.protocols.timedlock;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
@@ -16,6 +17,7 @@ public record TimedLockConfig(
         Duration lease,
     @About(
             "How long a client waits before it retries a lock that it did not get; drawn at random for each retry.")
+        @Alias("backoff")
         DurationRange backOff,
     @About(
             "How long a client waits for a response before it retries; at least 1ms. On a slow network the default is three round trips.")
@@ -23,7 +25,7 @@ public record TimedLockConfig(
     @About(
             "What a holder does with work that would extend into the last quarter of the lease: refuse it (the default), or begin it, although the lock may expire during the work.")
         Optional<LongWork> longWork,
-    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
+    @About(SharedSettings.COMPACT_EVERY) @Alias("snapshotEvery") Optional<Integer> compactEvery) {
   public static final TimedLockConfig DEFAULT = fitting(Duration.ZERO);
 
   /** What a holder does with work that would not fit into its lease. */

@@ -3,7 +3,10 @@ package dev.faultline.protocols.coap;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NotSimulated;
+import dev.faultline.values.PlainUnit;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
@@ -11,8 +14,14 @@ import java.util.Collections;
 import java.util.List;
 
 /** The transmission parameters of §4.8, and the times that §4.8.2 derives from them. */
+@NotSimulated("DEFAULT_LEISURE PROBING_RATE NON_LIFETIME PROCESSING_DELAY")
+@NotSimulated(value = "EXCHANGE_LIFETIME MAX_RTT", see = "MAX_LATENCY")
+@NotSimulated(value = "MAX_TRANSMIT_SPAN MAX_TRANSMIT_WAIT", see = "MAX_RETRANSMIT")
 public record CoapConfig(
-    @Spelled("ACK_TIMEOUT") @About("The shortest wait for the first acknowledgement; at least 1ms.")
+    @Spelled("ACK_TIMEOUT")
+        @About("The shortest wait for the first acknowledgement; at least 1ms.")
+        @PlainUnit("seconds")
+        @Alias("timeout")
         Duration ackTimeout,
     @Spelled("ACK_RANDOM_FACTOR")
         @About("The first timeout is drawn between ACK_TIMEOUT and this multiple of it; 1 to 10.")
@@ -22,10 +31,12 @@ public record CoapConfig(
         int maxRetransmit,
     @Spelled("NSTART")
         @About("The most outstanding requests from one client to one server; 1 to 65536.")
+        @Alias("maxInflight")
         int nstart,
     @Spelled("MAX_LATENCY")
         @About(
             "The longest time that a datagram is assumed to take. EXCHANGE_LIFETIME includes it twice.")
+        @PlainUnit("seconds")
         Duration maxLatency,
     @About(
             "The width of a message ID; 1 to 16. CoAP has 16 bits; with fewer, IDs wrap around in a short run.")

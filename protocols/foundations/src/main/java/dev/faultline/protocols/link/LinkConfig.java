@@ -7,6 +7,7 @@ import dev.faultline.protocols.link.checksum.Checksum;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import java.time.Duration;
@@ -21,6 +22,7 @@ public record LinkConfig(
     @About("The width of sequence numbers, from 1 to 30 bits.") int sequenceBits,
     @About(
             "The most outstanding frames, up to 4096. By default, as many as the sequence numbers allow, up to 128.")
+        @Alias("maxInflight")
         Optional<Integer> window,
     @About(
             "The time to transmit one data frame; at least 1us. Acknowledgements take no time to transmit.")

@@ -3,9 +3,12 @@ package dev.faultline.protocols.mqtt;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NotSimulated;
+import dev.faultline.values.PlainUnit;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -13,6 +16,12 @@ import java.util.Collections;
 import java.util.List;
 
 /** The settings of the broker and of all its clients. */
+@NotSimulated(MosquittoKeys.ALL)
+@NotSimulated(value = "max_inflight_messages", see = "maxInflight")
+@NotSimulated(value = "max_keepalive keepalive_interval", see = "keepAlive")
+@NotSimulated(value = "max_qos", see = "qos")
+@NotSimulated(value = "persistence cleansession local_cleansession", see = "cleanSession")
+@NotSimulated(value = "restart_timeout", see = "reconnectBackoff")
 public record MqttConfig(
     @About("The QoS at which devices publish: 0, 1 or 2.") int qos,
     @About(
@@ -25,10 +34,13 @@ public record MqttConfig(
         int maxInflight,
     @About(
             "The idle time after which a client pings; 100ms to 65535s. The broker disconnects it after 1.5 times this.")
+        @PlainUnit("seconds")
         Duration keepAlive,
-    @About("How long a client waits for CONNACK; 10ms to 24h.") Duration connectTimeout,
+    @About("How long a client waits for CONNACK; 10ms to 24h.") @PlainUnit("seconds")
+        Duration connectTimeout,
     @About(
             "The first and the longest wait before a client reconnects; 1ms to 24h. Each failed attempt doubles the wait.")
+        @Alias("backoff")
         DurationRange reconnectBackoff,
     @About(
             "The largest share by which a wait before reconnecting is shortened at random; 100% is full jitter.")

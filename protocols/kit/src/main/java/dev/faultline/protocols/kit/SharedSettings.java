@@ -2,6 +2,7 @@ package dev.faultline.protocols.kit;
 
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Inline;
 import dev.faultline.values.Require;
 import java.time.Duration;
@@ -19,6 +20,7 @@ public record SharedSettings(
     @About("How long a client waits for a reply before it retries; at least 1ms.")
         Duration clientRetry,
     @About("How many records a server logs between two snapshots; 0 for no compaction.")
+        @Alias("snapshotEvery")
         int compactEvery) {
   /** Retries after 100 ms, and a snapshot every 1 000 records. */
   public static final SharedSettings DEFAULT = new SharedSettings(Duration.ofMillis(100), 1000);

@@ -7,6 +7,7 @@ import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.logs.LogKind;
 import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.DurationRange;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,6 +22,7 @@ public record CounterConfig(
     @About(LogSettings.SNAPSHOTS) int snapshotEvery,
     @About(
             "How often a server gossips; at least 1ms. On a slow network the default is four round trips.")
+        @Alias("gossipInterval")
         Duration round,
     @About("How many peers a server gossips to in each round; at least 1.") int fanOut,
     @About(

@@ -7,9 +7,11 @@ import dev.faultline.protocols.detector.PhiSettings;
 import dev.faultline.protocols.detector.Suspicion;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Drift;
 import dev.faultline.values.Durations;
+import dev.faultline.values.PlainUnit;
 import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,6 +23,7 @@ public record PrimaryBackupConfig(
         Mode mode,
     @About(
             "The number of groups over which the keys are sharded. Each has its own primary, and the servers are divided among them in order.")
+        @Alias("shards")
         int groups,
     @About(
             "The minimum number of in-sync servers in a group, including the primary. The default is half of the group, rounded up, and more than acknowledgements if that is above 1.")
@@ -41,12 +44,16 @@ public record PrimaryBackupConfig(
         Duration lease,
     @About("Whether and when the first server of a group becomes its primary again.")
         Failback failback,
-    @About("The maximum number of writes in one message between servers; 1 to 100000.") int batch,
+    @About("The maximum number of writes in one message between servers; 1 to 100000.")
+        @Alias("entriesPerAppend")
+        int batch,
     @About(
             "The minimum number of writes that a server retains for lagging backups; 1 to 1000000. A backup that is further behind gets a snapshot.")
         int logLength,
     @About(
             "The size in bytes of a write, and of a key in a snapshot, on links with a bandwidth; 0 to 100000000.")
+        @PlainUnit("bytes")
+        @Alias("valueSize")
         int writeBytes,
     @About(
             "How long a client waits for a response before it retries; above 0. On a slow network the default is four round trips.")

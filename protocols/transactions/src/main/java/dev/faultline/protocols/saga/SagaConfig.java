@@ -7,6 +7,7 @@ import dev.faultline.protocols.business.WorkflowConfig;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
@@ -28,13 +29,14 @@ public record SagaConfig(
     @About(
             "The orchestrator's backoff before it retries a request, first..longest; above 0, and doubled with each retry. On a slow network the default begins with three round"
                 + " trips.")
+        @Alias("backoff")
         DurationRange retry,
     @About(WorkflowConfig.ABOUT_ATTEMPTS) int attempts,
     @About(
             "How long a client waits for a response before it retries; above 0. On a slow"
                 + " network the default is twenty round trips.")
         Duration clientRetry,
-    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery)
+    @About(SharedSettings.COMPACT_EVERY) @Alias("snapshotEvery") Optional<Integer> compactEvery)
     implements WorkflowConfig {
   public static final SagaConfig DEFAULT = fitting(Duration.ZERO);
 

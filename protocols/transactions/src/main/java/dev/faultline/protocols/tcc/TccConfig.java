@@ -6,6 +6,7 @@ import dev.faultline.protocols.business.WorkflowConfig;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
@@ -30,6 +31,7 @@ public record TccConfig(
     @About(
             "The coordinator's backoff before it retries a request, first..longest; above 0, and doubled with each retry. On a slow network the default begins with three round"
                 + " trips.")
+        @Alias("backoff")
         DurationRange retry,
     @About(
             "How long a service holds a reservation before it asks for the outcome of the"
@@ -40,7 +42,7 @@ public record TccConfig(
             "How long a client waits for a response before it retries; above 0. On a slow"
                 + " network the default is twelve round trips.")
         Duration clientRetry,
-    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery)
+    @About(SharedSettings.COMPACT_EVERY) @Alias("snapshotEvery") Optional<Integer> compactEvery)
     implements WorkflowConfig {
   public static final TccConfig DEFAULT = fitting(Duration.ZERO);
 

@@ -5,6 +5,7 @@ import dev.faultline.protocols.detector.Heartbeats;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.transactions.commitment.LockPolicy;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import java.time.Duration;
@@ -29,12 +30,13 @@ public record ThreePhaseConfig(
                 + " too short, five heartbeats.")
         Duration silence,
     @About("How long a client backs off before it retries an aborted transaction.")
+        @Alias("backoff")
         DurationRange backOff,
     @About(
             "How long a client waits for a response before it tries the next server; above 0."
                 + " On a slow network the default is eight round trips.")
         Duration clientRetry,
-    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
+    @About(SharedSettings.COMPACT_EVERY) @Alias("snapshotEvery") Optional<Integer> compactEvery) {
   public static final ThreePhaseConfig DEFAULT =
       new ThreePhaseConfig(
           LockPolicy.WAIT_DIE,

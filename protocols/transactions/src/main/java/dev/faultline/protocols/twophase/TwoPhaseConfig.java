@@ -7,6 +7,7 @@ import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.transactions.commitment.LockPolicy;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
@@ -42,12 +43,13 @@ public record TwoPhaseConfig(
                 + " because a participant that is asked before it has voted aborts.")
         Duration inquiry,
     @About("How long a client backs off before it retries an aborted transaction.")
+        @Alias("backoff")
         DurationRange backOff,
     @About(
             "How long a client waits for a response before it retries; above 0. On a slow"
                 + " network the default is six round trips.")
         Duration clientRetry,
-    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery,
+    @About(SharedSettings.COMPACT_EVERY) @Alias("snapshotEvery") Optional<Integer> compactEvery,
     @About(
             "The isolation level: serializable locks what it reads and writes; snapshot-isolation"
                 + " reads a snapshot and allows write skew; read-committed also allows lost updates"

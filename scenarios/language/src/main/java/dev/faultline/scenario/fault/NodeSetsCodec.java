@@ -42,7 +42,9 @@ record NodeSetsCodec(Codecs codecs) implements Codec<List<List<NodeId>>> {
     if (item.tree() instanceof Tree.Scalar word
         && (codecs.roster().groupsAndClients().containsKey(word.text())
             || word.text().matches("[a-z][a-z-].*"))) {
-      codecs.group().read(item);
+      if (codecs.roster().tier(item).isEmpty()) {
+        codecs.group().read(item);
+      }
       return new Value(new Tree.Sequence(List.of(word), word.place()), item.path());
     }
     return item;

@@ -32,7 +32,10 @@ record RandomNodeSetsCodec(Codecs codecs, List<Site> sites) implements Codec<Tar
         .isPresent();
   }
 
-  /** Returns the node sets for the name of a domain level or a site; empty for any other value. */
+  /**
+   * Returns the node sets for the name of a domain level, a site or a tier; empty for any other
+   * value.
+   */
   private List<List<NodeId>> named(Value of) {
     String word = of.tree() instanceof Tree.Scalar scalar ? scalar.text() : "";
     List<List<NodeId>> sets = new ArrayList<>();
@@ -43,6 +46,7 @@ record RandomNodeSetsCodec(Codecs codecs, List<Site> sites) implements Codec<Tar
         sets.add(site.servers());
       }
     }
+    codecs.roster().tier(of).ifPresent(tier -> tier.forEach(server -> sets.add(List.of(server))));
     return sets;
   }
 

@@ -37,8 +37,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Codec for a fault's target: {@code n3}, {@code [n1, n2]}, {@code leader}, {@code { random: 2 }},
- * a group name, or {@code { random: 1, of: participants }}. A region, a zone or a rack means its
- * servers.
+ * a group name, or {@code { random: 1, of: participants }}. A tier, a region, a zone or a rack
+ * means its servers.
  *
  * @param schema the name of the definition in the JSON Schema
  */
@@ -59,7 +59,10 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
   private static TargetCodec servers(Codecs codecs, OrchestratedNames orchestrated) {
     Roster all = codecs.roster();
     return new TargetCodec(
-        codecs.with(new Roster(all.servers(), List.of(), all.groups()).with(orchestrated)),
+        codecs.with(
+            new Roster(all.servers(), List.of(), all.groups())
+                .with(orchestrated)
+                .withTiers(all.tierNames())),
         all.sites(),
         "ServerTarget");
   }
@@ -68,7 +71,9 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
     Roster all = codecs.roster();
     return new TargetCodec(
         codecs.with(
-            new Roster(all.servers(), all.clients(), all.groups()).with(all.orchestrated())),
+            new Roster(all.servers(), all.clients(), all.groups())
+                .with(all.orchestrated())
+                .withTiers(all.tierNames())),
         all.sites(),
         "Target");
   }
@@ -125,13 +130,17 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
     boolean known =
         Stream.concat(roster.servers().stream(), roster.clients().stream())
             .anyMatch(node -> node.name().equals(word));
-    if (known || word.contains("..") || roster.orchestrated().find(word).isPresent()) {
+    if (known
+        || roster.tier(value).isPresent()
+        || word.contains("..")
+        || roster.orchestrated().find(word).isPresent()) {
       return new Named(codecs.nodes().read(value));
     }
     List<String> words =
         Stream.of(
                 roles().words().keySet(),
                 roster.groupsAndClients().keySet(),
+                roster.tierNames().keySet(),
                 roster.orchestrated().words())
             .flatMap(Collection::stream)
             .toList();

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 
 /** The codecs for the types that scenarios and configurations consist of. */
 public final class Codecs {
-  private static final String A_DURATION = "[0-9]*\\.?[0-9]+ *(ns|us|µs|ms|s|m|h)";
+  private static final String A_DURATION = "[0-9]*\\.?[0-9]+ *(ns|us|µs|ms|s|m|h|d)";
   private static final String A_NUMBER = "[+]?[0-9]*\\.?[0-9]+([eE][+-]?[0-9]+)?";
 
   static final String A_RATE = "^" + A_NUMBER + " */ *(s|m|min|h)$";
@@ -141,7 +141,7 @@ public final class Codecs {
 
   /** Returns the codec for an entry of a server list: a name, a range or a group. */
   public Codec<List<NodeId>> serverRange() {
-    return new NodeRangeCodec(oneServer(), roster.groups());
+    return new NodeRangeCodec(oneServer(), roster.groups(), roster);
   }
 
   public Codec<NodeId> node() {
@@ -166,7 +166,7 @@ public final class Codecs {
 
   /** Returns the codec for an entry of a node list: a name, a range or a group. */
   public Codec<List<NodeId>> nodeRange() {
-    return new NodeRangeCodec(oneNode(), roster.groupsAndClients());
+    return new NodeRangeCodec(oneNode(), roster.groupsAndClients(), roster);
   }
 
   /** Returns the codec for the name of a server group, or {@code clients}. */

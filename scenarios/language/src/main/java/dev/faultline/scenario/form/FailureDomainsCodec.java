@@ -83,7 +83,7 @@ record FailureDomainsCodec(Extent extent, Roster roster, List<String> parts)
   private NodeRangeCodec member() {
     SequencedMap<String, List<NodeId>> groups = roster.groupsAndClients();
     parts.forEach(part -> groups.put(part, List.of()));
-    return new NodeRangeCodec(new NodeCodec(roster.servers(), roster.clients()), groups);
+    return new NodeRangeCodec(new NodeCodec(roster.servers(), roster.clients()), groups, roster);
   }
 
   @Override

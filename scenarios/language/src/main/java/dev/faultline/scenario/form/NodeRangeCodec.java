@@ -5,12 +5,15 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Codec for an entry of a node list: a name, a range such as {@code c1..c30}, or a group. */
-record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups)
+/**
+ * Codec for an entry of a node list: a name, a range such as {@code c1..c30}, a group or a tier.
+ */
+record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups, Roster roster)
     implements Codec<List<NodeId>> {
   static final String TO = "..";
 
@@ -27,6 +30,10 @@ record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups)
     int middle = text.indexOf(TO);
     if (groups.containsKey(text)) {
       return groups.get(text);
+    }
+    Optional<List<NodeId>> tier = roster.tier(value);
+    if (tier.isPresent()) {
+      return tier.get();
     }
     if (middle < 0) {
       return List.of(node.find(text).orElseThrow(() -> value.unknownWord(what(), words())));

@@ -33,7 +33,9 @@ record PerNodeValueCodec<T>(List<NodeId> servers, Codec<T> item)
       Value given = value.get(name).orElseThrow();
       if (name.contains(NodeRangeCodec.TO)) {
         T shared = item.read(given);
-        for (NodeId member : new NodeRangeCodec(server, new LinkedHashMap<>()).read(key)) {
+        for (NodeId member :
+            new NodeRangeCodec(server, new LinkedHashMap<>(), new Roster(List.of(), List.of()))
+                .read(key)) {
           if (inRanges.put(member, shared) != null) {
             throw key.error("expected ranges that do not overlap, got " + member + " in two");
           }

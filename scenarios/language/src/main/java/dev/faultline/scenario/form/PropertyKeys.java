@@ -6,6 +6,7 @@ import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.scenario.tree.Tree.Scalar;
+import dev.faultline.values.DeclaredKeys;
 import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param own the keys of the record
  */
-record PropertyKeys(List<String> own, PropertyCatalog catalog, Path folder) {
+record PropertyKeys(List<String> own, DeclaredKeys declared, PropertyCatalog catalog, Path folder) {
   /** A key in a file that is further than this from every known key is taken for a plugin's. */
   private static final int MAX_TYPO_EDITS = 3;
 
@@ -92,22 +92,18 @@ record PropertyKeys(List<String> own, PropertyCatalog catalog, Path folder) {
     if (own.contains(key)) {
       return true;
     }
-    boolean isIgnored = ignores(key);
+    boolean isIgnored = declared.ignores(key);
     if (!isIgnored && (!inFile || isMistake(key))) {
       throw new InputException(entry.place(), section.child(key) + ": unknown key" + advice(key));
     }
-    // What does not look like a key may be the rest of a secret whose line lost its backslash.
-    String shown = isIgnored || looksLikeProperty(entry) ? key : "line " + entry.place().line();
-    section
-        .files()
-        .ifPresent(files -> files.ignore(section.path(), isIgnored ? shown : shown + " (unknown)"));
+    if (isIgnored) {
+      UnsimulatedKeys.report(section, key, declared);
+    } else {
+      // What does not look like a key may be the rest of a secret whose line lost its backslash.
+      String shown = looksLikeProperty(entry) ? key : "line " + entry.place().line();
+      section.files().ifPresent(files -> files.ignore(section.path(), shown + " (unknown)"));
+    }
     return false;
-  }
-
-  /** Returns whether a key that the record lacks is accepted, because the real system has it. */
-  boolean ignores(String key) {
-    return catalog.ignoredKeys().contains(key)
-        || catalog.ignoredPrefixes().stream().anyMatch(key::startsWith);
   }
 
   private boolean isMistake(String key) {
@@ -134,7 +130,7 @@ record PropertyKeys(List<String> own, PropertyCatalog catalog, Path folder) {
   }
 
   private List<String> known() {
-    return Stream.of(own, catalog.ignoredKeys(), List.of(PropertySection.FILE))
+    return Stream.of(own, declared.otherKeys(), List.of(PropertySection.FILE))
         .flatMap(List::stream)
         .toList();
   }
@@ -150,7 +146,7 @@ record PropertyKeys(List<String> own, PropertyCatalog catalog, Path folder) {
         && !value.text().isEmpty();
   }
 
-  /** Extends the schema of the record by the file and the ignored keys. */
+  /** Extends the schema of the record by the file. */
   ObjectNode addTo(ObjectNode record, Schemas schemas) {
     ObjectNode name = schemas.types(List.of("string"));
     ObjectNode properties = record.withObjectProperty("properties");
@@ -158,18 +154,6 @@ record PropertyKeys(List<String> own, PropertyCatalog catalog, Path folder) {
         PropertySection.FILE,
         schemas.described(
             "A properties file, relative to the scenario; the other keys override it.", name));
-    String ignored =
-        Stream.concat(
-                catalog.ignoredKeys().stream().map(key -> key + "$"),
-                catalog.ignoredPrefixes().stream())
-            .collect(Collectors.joining("|", "^(", ")"))
-            .replace(".", "\\.");
-    if (!catalog.ignoredKeys().isEmpty() || !catalog.ignoredPrefixes().isEmpty()) {
-      record
-          .putObject("patternProperties")
-          .putObject(ignored)
-          .put("description", "Accepted, but not simulated.");
-    }
     return schemas.anyOf(List.of(name, record));
   }
 }

@@ -1,14 +1,18 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
+import dev.faultline.values.DeclaredKeys;
 import dev.faultline.values.KeyHint;
+import dev.faultline.values.PlainUnit;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.RecordShape;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,26 +128,41 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
 
   /** Checks a mapping for unknown keys, and gives renamed keys their current names. */
   public Keys keys(Value value) {
-    Value resolved = propertyKeys().map(keys -> keys.resolve(value)).orElse(value);
+    Value resolved =
+        propertyKeys()
+            .map(keys -> keys.resolve(value))
+            .orElseGet(() -> UnsimulatedKeys.without(value, declared()));
     List<String> known = new ArrayList<>(names());
     known.addAll(otherKeys);
-    return Keys.of(renamed().normalize(resolved), known, this, this::hint);
+    return Keys.of(
+        renamed().normalize(resolved),
+        known,
+        this,
+        key ->
+            hint(key).or(() -> nearestOtherKey(key).map(near -> "did you mean '" + near + "'?")));
   }
 
   public boolean isPropertySection() {
     return PropertySection.class.isAssignableFrom(type);
   }
 
-  /** Returns whether this is a property section that accepts a key and drops its value. */
-  public boolean ignores(String key) {
-    return !names().contains(key) && propertyKeys().filter(keys -> keys.ignores(key)).isPresent();
+  public DeclaredKeys declared() {
+    return DeclaredKeys.of(type);
+  }
+
+  /** Returns the alias or unsimulated key that an unknown key is closer to than to any setting. */
+  public Optional<String> nearestOtherKey(String key) {
+    List<String> others = declared().otherKeys();
+    return Spelling.nearest(key, Stream.concat(names().stream(), others.stream()).toList())
+        .filter(others::contains);
   }
 
   Optional<PropertyKeys> propertyKeys() {
     return isPropertySection()
         ? RecordShape.defaults(type)
             .map(usual ->
-                new PropertyKeys(names(), ((PropertySection) usual).catalog(), codecs.folder()))
+                new PropertyKeys(
+                    names(), declared(), ((PropertySection) usual).catalog(), codecs.folder()))
         : Optional.empty();
   }
 
@@ -298,7 +317,13 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   private Codec<?> defaultCodec(RecordComponent component) {
     Codec<?> codec = codecs.of(valueType(component));
     if (!isSection(component)) {
-      return isPropertySection() ? propertyCodec(component, codec) : codec;
+      if (isPropertySection()) {
+        return propertyCodec(component, codec);
+      }
+      PlainUnit unit = component.getAnnotation(PlainUnit.class);
+      return unit == null
+          ? codec
+          : new PlainUnitCodec<>(codec, valueClass(component) == Duration.class, unit.value());
     }
     RecordCodec<?> keys =
         unwrap(defaults.get(key(component))) instanceof Record inherited

@@ -3,10 +3,13 @@ package dev.faultline.scenario.form;
 import dev.faultline.fault.Target;
 import dev.faultline.network.Domains;
 import dev.faultline.network.Placement;
+import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.NodeId;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,18 +21,31 @@ import java.util.stream.Stream;
  * @param groups the system's server groups, then the servers of each region, zone and rack
  * @param sites the regions, zones and racks
  * @param orchestrated the further names of a system that runs containers
+ * @param tierNames the servers of each tier by all its names, which apply where nothing else has
+ *     them
  */
 public record Roster(
     List<NodeId> servers,
     List<NodeId> clients,
     SequencedMap<String, List<NodeId>> groups,
     List<Placement.Site> sites,
-    OrchestratedNames orchestrated) {
+    OrchestratedNames orchestrated,
+    Map<String, List<NodeId>> tierNames) {
   public Roster {
+    tierNames = Collections.unmodifiableMap(new LinkedHashMap<>(tierNames));
     servers = List.copyOf(servers);
     clients = List.copyOf(clients);
     sites = List.copyOf(sites);
     groups = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(groups));
+  }
+
+  public Roster(
+      List<NodeId> servers,
+      List<NodeId> clients,
+      SequencedMap<String, List<NodeId>> groups,
+      List<Placement.Site> sites,
+      OrchestratedNames orchestrated) {
+    this(servers, clients, groups, sites, orchestrated, Map.of());
   }
 
   public Roster(
@@ -56,12 +72,38 @@ public record Roster(
     placed.stream()
         .filter(site -> !site.servers().isEmpty())
         .forEach(site -> all.put(site.name(), site.servers()));
-    return new Roster(servers, clients, all, placed, orchestrated);
+    return new Roster(servers, clients, all, placed, orchestrated, tierNames);
   }
 
   /** Returns a copy that also has the names of a system that runs containers. */
   public Roster with(OrchestratedNames names) {
-    return new Roster(servers, clients, groups, sites, names);
+    return new Roster(servers, clients, groups, sites, names, tierNames);
+  }
+
+  /** Returns a copy that has these names of tiers. */
+  public Roster withTiers(Map<String, List<NodeId>> names) {
+    return new Roster(servers, clients, groups, sites, orchestrated, names);
+  }
+
+  /**
+   * Returns the servers of the tier that a word names, unless a group, site or service has that
+   * name.
+   *
+   * @throws dev.faultline.scenario.tree.InputException if the tier has no servers
+   */
+  public Optional<List<NodeId>> tier(Value word) {
+    String name = word.tree() instanceof Tree.Scalar scalar ? scalar.text() : "";
+    List<NodeId> nodes = tierNames.get(name);
+    if (nodes == null
+        || groups.containsKey(name)
+        || orchestrated.isService(name)
+        || sites.stream().anyMatch(site -> site.name().equals(name))) {
+      return Optional.empty();
+    }
+    if (nodes.isEmpty()) {
+      throw word.error("there is no server in " + name + "; set system.nodes." + name);
+    }
+    return Optional.of(nodes);
   }
 
   /** Returns the server groups, the sites including their clients, and {@code clients} if any. */

@@ -3,6 +3,7 @@ package dev.faultline.scenario.form;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.values.About;
+import dev.faultline.values.DeclaredKeys;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.HashMap;
@@ -34,8 +35,30 @@ public final class Schemas {
           ObjectNode schema =
               closedObject(properties, codec.names().stream().filter(codec::isRequired).toList());
           codec.renamed().addTo(schema);
+          addAliases(schema, codec);
+          UnsimulatedKeys.addTo(schema, codec.declared());
           return codec.propertyKeys().map(keys -> keys.addTo(schema, this)).orElse(schema);
         });
+  }
+
+  private void addAliases(ObjectNode schema, RecordCodec<?> record) {
+    for (DeclaredKeys.Spelling spelling : record.declared().aliases()) {
+      List<String> steps = record.declared().steps(spelling.setting());
+      if (!steps.isEmpty() && spelling.alias().matches("\\w+")) {
+        RecordCodec<?> section = record;
+        for (String step : steps.subList(0, steps.size() - 1)) {
+          section = section.nested(step).orElseThrow();
+        }
+        ObjectNode values =
+            spelling.unit().isEmpty()
+                ? section.codec(section.renamed().current(steps.getLast())).schema(this)
+                : types(List.of("number", "string"));
+        schema
+            .withObjectProperty("properties")
+            .set(
+                spelling.alias(), described("Another name of " + spelling.setting() + ".", values));
+      }
+    }
   }
 
   /** Defines a shared schema under a name, and returns a reference to it. */

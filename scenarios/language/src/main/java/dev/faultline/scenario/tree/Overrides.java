@@ -94,6 +94,11 @@ public final class Overrides {
     return new Overrides(place, targets.apply(steps), value, aliases).descend(tree, 0);
   }
 
+  /** Returns whether an override set an entry, or a key inside it. */
+  public static boolean isOverride(Entry entry) {
+    return entry.place().origin().startsWith(OPTION);
+  }
+
   private Tree descend(Tree tree, int step) {
     if (step == steps.size()) {
       return value;
@@ -158,7 +163,7 @@ public final class Overrides {
         aliases
             .apply(steps.subList(0, step + 1))
             .flatMap(mapping::find)
-            .filter(entry -> isRemoval() || !entry.place().origin().startsWith(OPTION));
+            .filter(entry -> isRemoval() || !isOverride(entry));
     if (alias.isEmpty() || mapping.find(key).isPresent()) {
       return mapping;
     }

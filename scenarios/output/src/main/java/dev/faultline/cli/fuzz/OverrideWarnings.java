@@ -5,6 +5,7 @@ import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.values.DeclaredKeys;
 import dev.faultline.values.RecordShape;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Finds a {@code --set} whose value a campaign replaces, for all seeds or for some. */
 public final class OverrideWarnings {
@@ -90,15 +92,24 @@ public final class OverrideWarnings {
     if (!override.startsWith(CONFIG)) {
       return Optional.empty();
     }
-    String key = override.substring(CONFIG.length()).split("[.=\\[]", 2)[0];
+    String written = override.substring(CONFIG.length()).split("[.=\\[]", 2)[0];
     Record config = with.system().config();
+    DeclaredKeys declared = DeclaredKeys.of(config.getClass());
+    List<String> keys =
+        Stream.concat(
+                Stream.of(RenamedKeys.of(config.getClass()).former(written)),
+                declared.aliases().stream()
+                    .filter(spelling -> spelling.alias().equals(written))
+                    .flatMap(spelling -> declared.steps(spelling.setting()).stream().limit(1)))
+            .toList();
     RecordShape shape = RecordShape.of(config.getClass());
     boolean varied =
         drawn.stream()
             .flatMap(each -> shape.differing(config, each.system().config()).stream())
-            .anyMatch(setting ->
-                shape.key(setting).equals(RenamedKeys.of(config.getClass()).former(key)));
-    return varied ? Optional.of(RenamedKeys.of(config.getClass()).current(key)) : Optional.empty();
+            .anyMatch(setting -> keys.contains(shape.key(setting)));
+    return varied
+        ? Optional.of(RenamedKeys.of(config.getClass()).current(written))
+        : Optional.empty();
   }
 
   private static Optional<String> variedSize(String override, Scenario with, List<Scenario> drawn) {

@@ -7,6 +7,7 @@ import dev.faultline.protocols.blocks.placement.FailTogether;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The configuration of the protocol {@code block-store}. */
+@Alias(value = "heartbeat", of = "hdfs.dfs.heartbeat.interval")
 public record BlockStoreConfig(
     @Inline @About("The name nodes, data nodes and clients.") StorageConfig storage,
     @About(

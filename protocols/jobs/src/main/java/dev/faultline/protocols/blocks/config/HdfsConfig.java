@@ -3,8 +3,8 @@ package dev.faultline.protocols.blocks.config;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PlainUnit;
-import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
@@ -13,6 +13,9 @@ import java.util.Collections;
 import java.util.List;
 
 /** The settings that have the keys and defaults of {@code hdfs-default.xml}. */
+@NotSimulated(HdfsKeys.ALL)
+@NotSimulated(value = "dfs.block.replicator.classname", see = "placement")
+@NotSimulated(value = "dfs.datanode.balance.bandwidthPerSec", see = "copyBandwidth")
 public record HdfsConfig(
     @Spelled("dfs.replication") @About("The number of replicas of each block; 1 to 16.")
         int replication,
@@ -183,10 +186,5 @@ public record HdfsConfig(
   /** Returns how long a data node must be silent to be stale. */
   public Duration staleAfter() {
     return Collections.max(List.of(staleInterval, heartbeatInterval.multipliedBy(3)));
-  }
-
-  @Override
-  public PropertyCatalog catalog() {
-    return new HdfsCatalog();
   }
 }

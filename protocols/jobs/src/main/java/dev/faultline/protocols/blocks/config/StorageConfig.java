@@ -4,6 +4,7 @@ import dev.faultline.network.Bandwidth;
 import dev.faultline.protocols.blocks.placement.Placement;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The settings of a block store, whether it runs alone or under another system. */
+@Alias(value = "replicas", of = "hdfs.dfs.replication")
 public record StorageConfig(
     @About("The settings of HDFS, with its keys and defaults.") HdfsConfig hdfs,
     @About(
@@ -29,6 +31,7 @@ public record StorageConfig(
         Optional<Integer> maxCopies,
     @About(
             "A standby name node takes over when a majority of journal nodes have not heard from the active one for this time.")
+        @Alias("failureTimeout")
         Duration failoverTimeout,
     @About(
             "Another writer may take over a file whose lease is not renewed for this time. Writers renew after half of it.")
@@ -37,6 +40,7 @@ public record StorageConfig(
             "When an operator makes a restarted name node leave safe mode although blocks are missing.")
         Duration leaveSafeModeAfter,
     @About("How long a node waits for a response before it sends a request again.")
+        @Alias("clientRetry")
         Duration rpcRetry) {
 
   /** The most data nodes of a cluster. */

@@ -5,6 +5,7 @@ import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.Stage;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
@@ -13,6 +14,12 @@ import dev.faultline.values.Spelled;
 import java.time.Duration;
 
 /** The settings that have the keys and defaults of Hadoop MapReduce and YARN. */
+@NotSimulated(HadoopKeys.ALL)
+@NotSimulated(value = "mapreduce.job.maps", see = "job.input")
+@NotSimulated(
+    value =
+        "mapreduce.map.memory.mb mapreduce.map.cpu.vcores mapreduce.reduce.memory.mb mapreduce.reduce.cpu.vcores",
+    see = "slots")
 public record HadoopConfig(
     @Spelled(MAP_ATTEMPTS)
         @About("The job fails when a task that reads no shuffle has failed this often; 1 to 100.")

@@ -9,6 +9,7 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
@@ -27,6 +28,7 @@ public record MapReduceConfig(
             "How long a runnable task waits for a worker that has its input, and then again for one in the same rack.")
         Duration localityWait,
     @About("The time between heartbeats, which carry progress and the locations of outputs.")
+        @Alias("heartbeat")
         Duration heartbeatInterval,
     @About(
             "The number of files over which each task of the last stage spreads its output; 1 to 100.")

@@ -4,13 +4,12 @@ import dev.faultline.values.DataSize;
 import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.ValueSyntax;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The options of Flink that are accepted without effect, and Flink's syntax for values. */
+/** Flink's former names of options, and its syntax for values. */
 final class FlinkCatalog implements PropertyCatalog {
   private static final Map<Class<?>, ValueSyntax> SYNTAX =
       Map.of(
@@ -33,50 +32,6 @@ final class FlinkCatalog implements PropertyCatalog {
                   match -> match.group(1) == null ? "none" : match.group(1) + "-delay"));
 
   @Override
-  public List<String> ignoredKeys() {
-    return List.of(
-        "execution.checkpointing.dir",
-        "execution.checkpointing.externalized-checkpoint-retention",
-        "execution.checkpointing.incremental",
-        "execution.checkpointing.num-retained",
-        "execution.checkpointing.savepoint-dir",
-        "execution.checkpointing.storage",
-        "pipeline.max-parallelism",
-        "pipeline.name",
-        "pipeline.object-reuse",
-        "taskmanager.bind-host",
-        "taskmanager.host",
-        "taskmanager.memory.flink.size",
-        "taskmanager.memory.process.size");
-  }
-
-  @Override
-  public List<String> ignoredPrefixes() {
-    return List.of(
-        "akka.",
-        "blob.",
-        "classloader.",
-        "env.",
-        "fs.",
-        "high-availability.",
-        "historyserver.",
-        "io.",
-        "jobmanager.",
-        "kubernetes.",
-        "metrics.",
-        "pekko.",
-        "rest.",
-        "s3.",
-        "security.",
-        "state.",
-        "table.",
-        "taskmanager.memory.managed.",
-        "taskmanager.memory.network.",
-        "web.",
-        "yarn.");
-  }
-
-  @Override
   public String currentName(String key) {
     return switch (key) {
       case "restart-strategy", "high-availability" -> key + ".type";
@@ -93,11 +48,6 @@ final class FlinkCatalog implements PropertyCatalog {
     return current.equals(key)
         ? Optional.empty()
         : Optional.of("under its current name " + current);
-  }
-
-  @Override
-  public boolean hasEffectElsewhere(String key) {
-    return placeOf(key).isPresent();
   }
 
   @Override

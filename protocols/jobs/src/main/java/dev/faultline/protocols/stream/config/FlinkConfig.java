@@ -4,6 +4,7 @@ import dev.faultline.values.About;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
@@ -12,6 +13,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Flink's options, with the keys and defaults of release 1.20. */
+@NotSimulated(FlinkKeys.ALL)
+@NotSimulated(value = "execution.checkpointing.incremental", see = "uploadTime")
 public record FlinkConfig(
     @Spelled("parallelism.default") @About("The number of subtasks of each operator.")
         int parallelism,

@@ -8,6 +8,7 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
@@ -17,6 +18,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** The settings of a stream job and of the Kafka cluster that it reads and writes. */
+@Alias(value = "replicas", of = "broker.default.replication.factor")
+@Alias(value = "minInSync", of = "broker.min.insync.replicas")
+@Alias(value = "shards", of = "broker.num.partitions")
+@Alias(value = "heartbeat", of = "flink.heartbeat.interval")
+@Alias(value = "failureTimeout", of = "flink.heartbeat.timeout")
+@Alias(value = "maxInflight", of = "producer.max.in.flight.requests.per.connection")
+@Alias(value = "slots", of = "flink.taskmanager.numberOfTaskSlots")
 public record StreamConfig(
     @About("Flink's options, or the name of a file with one 'key: value' on each line.")
         FlinkConfig flink,

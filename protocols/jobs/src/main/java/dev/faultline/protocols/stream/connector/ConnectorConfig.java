@@ -11,8 +11,10 @@ import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.PlainUnit;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
@@ -32,7 +34,8 @@ public record ConnectorConfig(
         IsolationLevel downstreamIsolation,
     @About("How old an event is when a client sends it; the variation puts events out of order.")
         Distribution eventDelay,
-    @About("The size of each record in Kafka.") int recordBytes,
+    @About("The size of each record in Kafka.") @PlainUnit("bytes") @Alias("valueSize")
+        int recordBytes,
     @About("The topics that the job reads and writes.") Topics topics,
     @About("The settings of brokers and controllers, or the name of their properties file.")
         BrokerConfig broker,

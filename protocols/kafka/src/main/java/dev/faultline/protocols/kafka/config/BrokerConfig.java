@@ -2,6 +2,7 @@ package dev.faultline.protocols.kafka.config;
 
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
@@ -10,6 +11,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The settings of all brokers and controllers, and the feature levels of the cluster. */
+@NotSimulated({
+  KafkaKeys.BROKER,
+  KafkaKeys.COMMON,
+  KafkaKeys.FORMER_BROKER,
+  KafkaKeys.AUTHORIZER,
+  KafkaKeys.BROKER_PREFIXES
+})
 public record BrokerConfig(
     @Spelled("num.partitions") @About("The partitions of a topic that states none.")
         int numPartitions,

@@ -3,6 +3,7 @@ package dev.faultline.protocols.kafka.config;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Inline;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
@@ -12,6 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** The settings of a consumer. */
+@NotSimulated({
+  KafkaKeys.CONSUMER,
+  KafkaKeys.CLIENT,
+  KafkaKeys.COMMON,
+  KafkaKeys.FORMER_CLIENT,
+  KafkaKeys.CLIENT_PREFIXES
+})
 public record ConsumerConfig(
     @Spelled("group.id")
         @About("The name of the only group if the scenario lists no groups; app if omitted.")

@@ -2,6 +2,7 @@ package dev.faultline.protocols.kafka.config;
 
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Spelled;
@@ -10,6 +11,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** The settings of {@link ConsumerConfig} that one group states for itself. */
+@NotSimulated({
+  KafkaKeys.CONSUMER,
+  KafkaKeys.CLIENT,
+  KafkaKeys.COMMON,
+  KafkaKeys.FORMER_CLIENT,
+  KafkaKeys.CLIENT_PREFIXES
+})
 public record ConsumerOverrides(
     @Spelled("group.protocol") @About(ABOUT) Optional<GroupProtocol> groupProtocol,
     @Spelled("partition.assignment.strategy") @About(ABOUT)

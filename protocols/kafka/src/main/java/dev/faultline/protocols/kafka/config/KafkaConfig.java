@@ -4,7 +4,9 @@ import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.PlainUnit;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -14,6 +16,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The settings of a Kafka cluster and of the applications that use it. */
+@Alias(value = "replicas", of = "broker.default.replication.factor")
+@Alias(value = "minInSync", of = "broker.min.insync.replicas")
+@Alias(value = "shards", of = "broker.num.partitions")
+@Alias(value = "heartbeat", of = "broker.broker.heartbeat.interval.ms")
+@Alias(value = "failureTimeout", of = "broker.broker.session.timeout.ms")
+@Alias(value = "maxInflight", of = "producer.max.in.flight.requests.per.connection")
 public record KafkaConfig(
     @About("The settings of brokers and controllers, or the name of their properties file.")
         BrokerConfig broker,
@@ -25,7 +33,7 @@ public record KafkaConfig(
         SortedMap<String, TopicConfig> topics,
     @About("The consumer groups by name; if there are none, all consumers form one group.")
         SortedMap<String, GroupConfig> groups,
-    @About("The size of each record.") int recordBytes,
+    @About("The size of each record.") @PlainUnit("bytes") @Alias("valueSize") int recordBytes,
     @About("How often the operating system syncs dirty pages.") Duration writeback,
     @About("The time that a broker needs to apply a change of leaders.") Distribution leaderChange,
     @About("How long a transactional producer keeps a transaction open.") Duration commitInterval,

@@ -2,6 +2,14 @@ package dev.faultline.protocols.kafka.config;
 
 /** The names of all settings of Kafka 4.3.0, separated by white space. */
 final class KafkaKeys {
+  static final String CLIENT_PREFIXES = "config.providers.* metrics.context.*";
+
+  static final String BROKER_PREFIXES =
+      """
+      listener.name.* config.providers.* metrics.context.* rsm.config.* rlmm.config.* zookeeper.*
+      password.encoder.*
+      """;
+
   /** Brokers and clients have these. */
   static final String COMMON =
       """

@@ -3,6 +3,7 @@ package dev.faultline.protocols.kafka.config;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Inline;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
@@ -13,6 +14,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** The settings of a producer. */
+@NotSimulated({
+  KafkaKeys.PRODUCER,
+  KafkaKeys.CLIENT,
+  KafkaKeys.COMMON,
+  KafkaKeys.FORMER_CLIENT,
+  KafkaKeys.CLIENT_PREFIXES
+})
 public record ProducerConfig(
     @About(
             "Who has a record when it is acknowledged: nobody (0), the leader (1), or all in-sync replicas (all, -1).")

@@ -1,7 +1,9 @@
 package dev.faultline.protocols.kafka.config;
 
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
@@ -10,11 +12,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The settings of one topic; omitted ones are the broker's. */
+@NotSimulated({KafkaKeys.TOPIC, KafkaKeys.FORMER_TOPIC})
 public record TopicConfig(
-    @About("Overrides num.partitions.") Optional<Integer> partitions,
-    @Spelled("replication.factor") @About("Overrides default.replication.factor.")
+    @About("Overrides num.partitions.") @Alias("shards") Optional<Integer> partitions,
+    @Spelled("replication.factor")
+        @About("Overrides default.replication.factor.")
+        @Alias("replicas")
         Optional<Integer> replicationFactor,
-    @Spelled("min.insync.replicas") @About("Overrides the broker's min.insync.replicas.")
+    @Spelled("min.insync.replicas")
+        @About("Overrides the broker's min.insync.replicas.")
+        @Alias("minInSync")
         Optional<Integer> minInsyncReplicas,
     @Spelled("unclean.leader.election.enable")
         @About("Overrides the broker's unclean.leader.election.enable.")

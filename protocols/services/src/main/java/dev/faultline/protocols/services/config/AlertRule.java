@@ -4,6 +4,7 @@ import dev.faultline.callgraph.CallGraph;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.KeyHint;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import dev.faultline.values.Spelled;
@@ -16,9 +17,8 @@ import java.util.Optional;
     advice =
         "there is no PromQL: write a metric and a threshold, as in { metric: error-ratio, above: 1% }")
 @KeyHint(keys = "threshold", advice = "write above: 1%")
-@KeyHint(
-    keys = {"labels", "annotations"},
-    advice = "omit it; the only label is the key severity: page or ticket")
+@NotSimulated(value = "labels", see = "severity")
+@NotSimulated("annotations")
 public record AlertRule(
     @About(
             "error-ratio: failed requests; slow-ratio: successful requests slower than slowerThan; targets-down: failed scrapes; unavailable-replicas: replicas that are not ready.")

@@ -2,6 +2,7 @@ package dev.faultline.protocols.services.config;
 
 import dev.faultline.values.About;
 import dev.faultline.values.KeyHint;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.Require;
 import java.util.Optional;
 
@@ -19,7 +20,7 @@ import java.util.Optional;
 @KeyHint(
     keys = "averageValue",
     advice = "write the target for the busy threads of a pod, as busyThreads: 10")
-@KeyHint(keys = "scaleTargetRef", advice = "omit it: an autoscaler scales its own service")
+@NotSimulated("scaleTargetRef")
 public record AutoscalerSpec(
     @About("The lowest number of replicas; 1 if omitted.") Optional<Integer> minReplicas,
     @About("The highest number of replicas.") int maxReplicas,

@@ -1,11 +1,11 @@
 package dev.faultline.protocols.services.config;
 
 import dev.faultline.values.About;
-import dev.faultline.values.KeyHint;
+import dev.faultline.values.NotSimulated;
 import java.util.Optional;
 
 /** A pod disruption budget. Percentages are rounded up. */
-@KeyHint(keys = "selector", advice = "omit it: a budget covers its own service")
+@NotSimulated("selector")
 public record DisruptionBudget(
     @About("How many pods must stay ready.") Optional<PodCount> minAvailable,
     @About("How many of the replicas may be unready.") Optional<PodCount> maxUnavailable) {

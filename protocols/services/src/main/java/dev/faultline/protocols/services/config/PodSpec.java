@@ -2,6 +2,7 @@ package dev.faultline.protocols.services.config;
 
 import dev.faultline.values.About;
 import dev.faultline.values.KeyHint;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
@@ -9,37 +10,18 @@ import java.util.List;
 import java.util.Optional;
 
 /** The settings of a service's pods. A pod has one container. */
-@KeyHint(keys = "lifecycle", advice = "write the sleep of the preStop hook as preStop: 5s")
 @KeyHint(
     keys = {"apiVersion", "kind", "metadata", "spec", "template", "containers"},
     advice =
         "write resources and probes directly under the service, or convert the manifest with faultline import kubernetes")
-@KeyHint(
-    keys = {
-      "name",
-      "image",
-      "command",
-      "args",
-      "env",
-      "envFrom",
-      "ports",
-      "labels",
-      "selector",
-      "volumes",
-      "volumeMounts",
-      "securityContext",
-      "serviceAccountName",
-      "nodeSelector"
-    },
-    advice = "omit it, as it is not simulated")
-@KeyHint(keys = "initContainers", advice = "add the time that they take to startupTime")
-@KeyHint(
-    keys = "affinity",
-    advice =
-        "write required anti-affinity as podAntiAffinity: kubernetes.io/hostname; other affinities are not simulated")
-@KeyHint(
-    keys = "tolerations",
-    advice = "write how long a pod stays on an unreachable host as tolerationSeconds: 300")
+@NotSimulated(value = "lifecycle", see = "preStop")
+@NotSimulated(value = "initContainers", see = "startupTime")
+@NotSimulated(value = "affinity", see = "podAntiAffinity")
+@NotSimulated(value = "tolerations", see = "tolerationSeconds")
+@NotSimulated({
+  "name image command args env envFrom ports labels selector volumes volumeMounts",
+  "securityContext serviceAccountName nodeSelector priorityClassName imagePullSecrets"
+})
 public record PodSpec(
     @About("The CPU and memory of a pod.") Resources resources,
     @About("Suspends the other probes until it succeeds; if it fails, the container is restarted.")

@@ -2,15 +2,12 @@ package dev.faultline.protocols.services.config;
 
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
-import dev.faultline.values.KeyHint;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.Require;
 import java.util.Optional;
 
 /** A probe of the kubelet. */
-@KeyHint(
-    keys = {"httpGet", "tcpSocket", "grpc", "exec", "path", "port"},
-    advice =
-        "omit it: a serving process passes the probe, unless endpoint names one of the service's endpoints to request")
+@NotSimulated(value = "httpGet tcpSocket grpc exec path port", see = "endpoint")
 public record Probe(
     @About("How long after the start of the container the first probe may be sent.")
         int initialDelaySeconds,

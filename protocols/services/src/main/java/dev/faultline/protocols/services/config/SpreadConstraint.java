@@ -2,14 +2,12 @@ package dev.faultline.protocols.services.config;
 
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
-import dev.faultline.values.KeyHint;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 
 /** A topology spread constraint. It selects all pods of its own service. */
-@KeyHint(
-    keys = {"labelSelector", "matchLabelKeys"},
-    advice = "omit it: a constraint selects all pods of its own service")
+@NotSimulated("labelSelector matchLabelKeys")
 public record SpreadConstraint(
     @About("By how many pods a domain may exceed the emptiest one.") int maxSkew,
     @About("Whether the domains are hosts or zones.") TopologyKey topologyKey,

@@ -38,14 +38,9 @@ class BadSettingsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          readinessProbe: { httpGet: { path: /healthz } } | readinessProbe.httpGet: unknown key; omit it: a serving process passes the probe, unless endpoint names
-          livenessProbe: { tcpSocket: { port: 80 } }      | livenessProbe.tcpSocket: unknown key; omit it
-          startupProbe: { exec: { command: [ls] } }       | startupProbe.exec: unknown key; omit it
-          lifecycle: { preStop: {} }                      | lifecycle: unknown key; write the sleep of the preStop hook as preStop: 5s
           containers: [{ name: api }]                     | or convert the manifest with faultline import kubernetes
           hpa: {}                                         | hpa: unknown key; write autoscaler: { maxReplicas: 10, cpuUtilization: 70 }
           autoscaler: { averageUtilization: 70 }          | as cpuUtilization: 70
-          topologySpreadConstraints: [{ labelSelector: {} }] | [0].labelSelector: unknown key; omit it
           minAvailable: 1                                 | unknown key here, it belongs at system.config.services.api.disruptionBudget.minAvailable
           strategy: { maxSurge: 1 }                       | it belongs at system.config.services.api.strategy.rollingUpdate.maxSurge
           calls: [db]                                     | it belongs at system.config.services.api.endpoints.NAME.calls

@@ -1,7 +1,10 @@
 package dev.faultline.protocols.leaderless.config;
 
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.KeyHint;
+import dev.faultline.values.NotSimulated;
+import dev.faultline.values.PlainUnit;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
@@ -17,14 +20,21 @@ import java.util.TreeMap;
 @KeyHint(
     keys = {"consistency", "consistency_level"},
     advice = "set readConsistency and writeConsistency")
-@KeyHint(
-    keys = {"replication.class", "replication.replication_factor"},
-    advice =
-        "for NetworkTopologyStrategy write replication: { dc1: 3, dc2: 3 }, with the names of network.regions and unquoted numbers; for SimpleStrategy write replication_factor: 3 in place of replication")
+@NotSimulated({CassandraKeys.YAML, CassandraKeys.FORMER, CassandraKeys.CQL})
+@NotSimulated(value = "concurrent_reads concurrent_writes", see = "workers")
+@NotSimulated(value = "default_keyspace_rf", see = "replicas")
+@NotSimulated(
+    value = "endpoint_snitch initial_location_provider",
+    see = "network.regions, zones and racks")
+@NotSimulated(value = "auto_repair", see = "repairInterval")
+@NotSimulated(
+    value = "request_timeout request_timeout_in_ms",
+    see = "read_request_timeout and write_request_timeout")
 public record CassandraSettings(
     @About(
             "Cassandra: the number of replicas of each key in the whole cluster; class says where they go.")
         @Spelled("replication_factor")
+        @Alias({"replicas", "replication.replication_factor"})
         int replicationFactor,
     @About(
             "Cassandra: the number of replicas in each region, spread over its zones and racks (NetworkTopologyStrategy). ")
@@ -40,15 +50,19 @@ public record CassandraSettings(
         SpeculativeRetry speculativeRetry,
     @About("Cassandra: no hints are stored for a server that has been marked down for longer.")
         @Spelled("max_hint_window")
+        @PlainUnit("ms")
+        @Alias("max_hint_window_in_ms")
         Duration maxHintWindow,
     @About("Cassandra: the age at which tombstones are purged and hints expire.")
         @Spelled("gc_grace_seconds")
+        @PlainUnit("seconds")
         int gcGraceSeconds,
     @About("Cassandra: how often each server runs a full repair; by default never.")
         Optional<Duration> repairInterval,
     @About(
             "Cassandra: the replication strategy. SimpleStrategy ignores failure domains; if omitted, replicas are spread over regions, zones and racks.")
         @Spelled("class")
+        @Alias("replication.class")
         Optional<Strategy> strategy) {
   public static final CassandraSettings DEFAULT =
       new CassandraSettings(
@@ -88,7 +102,7 @@ public record CassandraSettings(
     readConsistency.requireReadable("readConsistency");
     Require.notNegative("max_hint_window", maxHintWindow);
     Require.atLeast(0, "gc_grace_seconds", gcGraceSeconds);
-    repairInterval.ifPresent(interval -> Limits.interval("repairInterval", interval));
+    repairInterval.ifPresent(interval -> Limits.repairInterval("repairInterval", interval));
     replication = Collections.unmodifiableSortedMap(new TreeMap<>(replication));
   }
 

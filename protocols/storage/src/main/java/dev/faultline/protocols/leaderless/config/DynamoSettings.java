@@ -2,12 +2,13 @@ package dev.faultline.protocols.leaderless.config;
 
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Require;
 import java.time.Duration;
 
 /** The settings that apply only in the mode {@code dynamo}. */
 public record DynamoSettings(
-    @About("Dynamo: the number of replicas of each key.") int n,
+    @About("Dynamo: the number of replicas of each key.") @Alias("replicas") int n,
     @About("Dynamo: the responses that a read waits for; 1 to n.") int r,
     @About("Dynamo: the acknowledgements that a write waits for; 1 to n.") int w,
     @About(
@@ -35,7 +36,7 @@ public record DynamoSettings(
     Require.atLeast(1, "r", r);
     Require.atLeast(1, "w", w);
     Limits.interval("fallbackAfter", fallbackAfter);
-    Limits.interval("antiEntropyInterval", antiEntropyInterval);
+    Limits.repairInterval("antiEntropyInterval", antiEntropyInterval);
   }
 
   static DynamoSettings fitting(Duration roundTrip) {

@@ -15,6 +15,10 @@ final class Limits {
     Require.atLeast(Duration.ofMillis(1), setting, value);
   }
 
+  static void repairInterval(String setting, Duration value) {
+    Require.withinAYear(Duration.ofMillis(1), setting, value);
+  }
+
   static void size(String setting, DataSize value) {
     if (value.bytes() < 1 || value.bytes() > 1L << 30) {
       throw new IllegalArgumentException(setting + ": expected 1B to 1GiB, got " + value);

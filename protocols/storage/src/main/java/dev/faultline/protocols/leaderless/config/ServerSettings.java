@@ -2,7 +2,9 @@ package dev.faultline.protocols.leaderless.config;
 
 import dev.faultline.network.Bandwidth;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.DataSize;
+import dev.faultline.values.PlainUnit;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
@@ -14,24 +16,33 @@ public record ServerSettings(
         int numTokens,
     @About("How long a coordinator waits for the replicas of a read.")
         @Spelled("read_request_timeout")
+        @PlainUnit("ms")
+        @Alias("read_request_timeout_in_ms")
         Duration readRequestTimeout,
     @About("How long a coordinator waits for the replicas of a write.")
         @Spelled("write_request_timeout")
+        @PlainUnit("ms")
+        @Alias("write_request_timeout_in_ms")
         Duration writeRequestTimeout,
     @About("Whether writes that a replica missed are stored elsewhere and delivered later.")
         @Spelled("hinted_handoff_enabled")
         boolean hintedHandoffEnabled,
     @About("The bytes of hints per second that all other servers together send to one.")
         @Spelled("hinted_handoff_throttle")
+        @Alias(value = "hinted_handoff_throttle_in_kb", unit = "KiB")
         DataSize hintedHandoffThrottle,
     @About("How often a server delivers its hints.") Duration hintReplayInterval,
     @About(
             "Whether a replica acknowledges a write before it is synced (periodic) or after (batch).")
         @Spelled("commitlog_sync")
         CommitLogSync commitLogSync,
-    @About("How often a periodic commit log is synced.") @Spelled("commitlog_sync_period")
+    @About("How often a periodic commit log is synced.")
+        @Spelled("commitlog_sync_period")
+        @PlainUnit("ms")
+        @Alias("commitlog_sync_period_in_ms")
         Duration commitLogSyncPeriod,
     @About("The number of commit log records after which a snapshot replaces them.")
+        @Alias("snapshotEvery")
         int compactEvery,
     @About("How often a server gossips.") Duration gossipInterval,
     @About(
@@ -40,6 +51,7 @@ public record ServerSettings(
         double phiConvictThreshold,
     @About("The rate at which a server streams rows for range movements and repairs.")
         @Spelled("stream_throughput_outbound")
+        @Alias(value = "stream_throughput_outbound_megabits_per_sec", unit = "Mbit/s")
         Bandwidth streamThroughputOutbound,
     @About("How many reads and writes a replica works on at once; see workload.work.")
         int workers) {

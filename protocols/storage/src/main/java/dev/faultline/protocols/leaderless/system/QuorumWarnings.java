@@ -57,6 +57,10 @@ final class QuorumWarnings {
                 movesRanges || config.repairInterval().isPresent(),
                 "anti-entropy, or a server that is added or removed",
                 "stream_throughput_outbound"),
+            unless(
+                config.isDynamo() || !run.placement().sites().isEmpty(),
+                "regions, zones or racks in network",
+                "class"),
             unless(hasWork(run), "workload.work", "workers"),
             unless(config.usesVectorClocks(), "mode: dynamo with vector clocks", "A11"),
             unless(!config.isDynamo(), "mode: cassandra", "A13"),
@@ -68,7 +72,8 @@ final class QuorumWarnings {
   private static Stream<InactiveSetting> inactiveInDynamo(QuorumConfig config, RunSettings run) {
     boolean hasFallbacks = Tier.SERVERS.among(run.servers()).size() > config.replicas();
     return Stream.of(
-            unless(false, "mode: cassandra", keys(CassandraSettings.class)),
+            unless(false, "mode: cassandra", keys(CassandraSettings.class))
+                .filter(setting -> isNotSetByReplicas(setting, config)),
             unless(
                 !config.dynamo().sloppyQuorum() || (config.isSloppy() && hasFallbacks),
                 "hinted_handoff_enabled: true and more than n servers",
@@ -84,7 +89,8 @@ final class QuorumWarnings {
 
   private static Stream<InactiveSetting> inactiveInCassandra(QuorumConfig config) {
     return Stream.of(
-            unless(false, "mode: dynamo", keys(DynamoSettings.class)),
+            unless(false, "mode: dynamo", keys(DynamoSettings.class))
+                .filter(setting -> isNotSetByReplicas(setting, config)),
             unless(
                 config.replicasByRegion().isEmpty(),
                 "a configuration without replication",
@@ -94,6 +100,12 @@ final class QuorumWarnings {
                 "hinted_handoff_enabled: true",
                 "max_hint_window"))
         .flatMap(Function.identity());
+  }
+
+  /** The alias replicas sets the factors of both modes, and the one that applies is equal. */
+  private static boolean isNotSetByReplicas(InactiveSetting setting, QuorumConfig config) {
+    return config.dynamo().n() != config.cassandra().replicationFactor()
+        || !List.of("n", "replication_factor").contains(setting.name());
   }
 
   private static String[] keys(Class<? extends Record> settings) {

@@ -9,6 +9,7 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** The configuration of the protocol {@code sharded-store}. */
+@Alias(value = "valueSize", of = "table.valueSize")
+@Alias(value = "maxCopies", of = "moves.concurrency")
 public record ShardedConfig(
     @About(
             "How the table is divided: into key ranges, into hash slots that are placed modulo the number of servers or on a ring, or into column groups with key ranges in each.")
@@ -42,6 +45,7 @@ public record ShardedConfig(
             "After this time, a query returns the answers that it has and names what is missing; at least 1ms.")
         Optional<Duration> partialAfter,
     @About("The time that a worker spends on a request, drawn for each attempt; none by default.")
+        @Alias({"/workload.work", "attemptWork"})
         Optional<Distribution> work,
     @About("The number of workers of each server; 1 to 10000.") int workers,
     @About(LogSettings.ELECTION_TIMEOUT) DurationRange electionTimeout,

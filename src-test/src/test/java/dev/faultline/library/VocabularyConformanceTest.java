@@ -1,0 +1,189 @@
+package dev.faultline.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.network.Locality;
+import dev.faultline.network.Topology;
+import dev.faultline.protocols.hashing.Modulo;
+import dev.faultline.protocols.kit.FailureDomains;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.Tier;
+import dev.faultline.testkit.ProbeProtocol;
+import dev.faultline.testkit.VocabularyConformance;
+import dev.faultline.values.Alias;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NotSimulated;
+import dev.faultline.values.PlainUnit;
+import dev.faultline.values.Require;
+import dev.faultline.values.Spelled;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** The installed protocols conform, and a protocol that breaks any one rule does not. */
+class VocabularyConformanceTest {
+  private static class Own<C extends Record> implements Protocol<C> {
+    private final C defaults;
+
+    Own(C defaults) {
+      this.defaults = defaults;
+    }
+
+    @Override
+    public String name() {
+      return "own";
+    }
+
+    @Override
+    public String about() {
+      return "A protocol of a user.";
+    }
+
+    @Override
+    public C defaults() {
+      return defaults;
+    }
+
+    @Override
+    public List<String> services() {
+      return new ProbeProtocol().services();
+    }
+
+    @Override
+    public Deployment<?> deploy(C config, List<NodeId> nodes, Optional<String> flaw) {
+      ProbeProtocol probe = new ProbeProtocol();
+      return probe.deploy(probe.defaults(), nodes, flaw);
+    }
+  }
+
+  private record Empty() {}
+
+  private record Replicated(@Alias("replicas") int replicationFactor) {}
+
+  private static List<String> violations(Record config) {
+    return VocabularyConformance.violations(new Own<>(config));
+  }
+
+  private static List<String> violationsOfPlacementBy(UnaryOperator<Locality> seen) {
+    return VocabularyConformance.violations(
+        new Own<>(new Replicated(3)) {
+          @Override
+          public List<List<NodeId>> replicaSets(
+              Replicated config, List<NodeId> nodes, Topology topology) {
+            return List.of(
+                FailureDomains.of(nodes.stream().map(topology::locality).map(seen).toList())
+                    .choose(
+                        config.replicationFactor(),
+                        eligible -> new Modulo(nodes.size()).first(0, eligible))
+                    .stream()
+                    .map(nodes::get)
+                    .toList());
+          }
+        });
+  }
+
+  @Test
+  void everyInstalledProtocolConforms() {
+    VocabularyConformance.assertInstalledProtocolsConform();
+  }
+
+  @Test
+  void aSettingWithACommonMeaningMustAcceptTheCommonKey() {
+    record Without(Duration heartbeatInterval) {}
+    record With(@Alias("heartbeat") Duration heartbeatInterval) {}
+
+    assertThat(violations(new Without(Duration.ZERO)))
+        .containsExactly(
+            "own: heartbeatInterval is called heartbeat in other protocols; add @Alias(\"heartbeat\")");
+    assertThat(violations(new With(Duration.ZERO))).isEmpty();
+  }
+
+  @Test
+  void anAliasMustBeOfAnExistingSetting() {
+    @Alias(value = "size", of = "batch.size")
+    record Dangling(int batch) {}
+
+    assertThat(violations(new Dangling(1))).singleElement().asString().contains("the alias size");
+  }
+
+  @Test
+  void everyTierMustBeAFaultTarget() {
+    Protocol<Empty> protocol =
+        new Own<>(new Empty()) {
+          @Override
+          public List<Tier> tiers() {
+            return List.of(Tier.SERVERS, new Tier("leader", 'l', 1, 1));
+          }
+
+          @Override
+          public Map<String, Tier> tierAliases() {
+            return Map.of("brokers", new Tier("hosts", 'h', 1, 1));
+          }
+        };
+
+    assertThat(VocabularyConformance.violations(protocol))
+        .hasSize(2)
+        .anyMatch(line -> line.contains("the tier leader cannot be a fault target"))
+        .anyMatch(line -> line.contains("the tier alias brokers"));
+  }
+
+  @Test
+  void aProtocolWithAReplicationFactorMustSayWhereReplicasGo() {
+    assertThat(violations(new Replicated(3)))
+        .singleElement()
+        .asString()
+        .contains("Protocol.replicaSets");
+  }
+
+  @Test
+  void replicasMustBeSpreadOverEachLevelAndRegionsComeFirst() {
+    assertThat(violationsOfPlacementBy(at -> at)).isEmpty();
+    assertThat(violationsOfPlacementBy(at -> Locality.NOWHERE)).hasSize(3);
+    assertThat(violationsOfPlacementBy(at -> new Locality("", at.zone(), at.rack())))
+        .singleElement()
+        .asString()
+        .contains("in one region");
+    assertThat(violationsOfPlacementBy(at -> new Locality(at.region(), at.zone(), "")))
+        .singleElement()
+        .asString()
+        .contains("in one rack");
+  }
+
+  @Test
+  void aModelOfARealSystemMustListTheKeysThatItLacks() {
+    record Without(@Spelled("num_tokens") int tokens) {}
+    @NotSimulated("cluster_name")
+    record With(@Spelled("num_tokens") int tokens) {}
+
+    assertThat(violations(new Without(1))).singleElement().asString().contains("@NotSimulated");
+    assertThat(violations(new With(1))).isEmpty();
+  }
+
+  @Test
+  void aKeyThatNamesItsUnitMustTakeAPlainNumber() {
+    record Without(Duration tickMs) {}
+    record With(@PlainUnit("ms") Duration tickMs) {}
+
+    assertThat(violations(new Without(Duration.ZERO)))
+        .singleElement()
+        .asString()
+        .contains("@PlainUnit");
+    assertThat(violations(new With(Duration.ZERO))).isEmpty();
+  }
+
+  @Test
+  void aRepairMayBeWeekly() {
+    record Daily(Duration repairInterval) {
+      Daily {
+        Require.withinADay("repairInterval", repairInterval);
+      }
+    }
+
+    assertThat(violations(new Daily(Duration.ZERO)))
+        .containsExactly("own: repairInterval must allow a weekly repair, 7d");
+  }
+}
