@@ -279,7 +279,7 @@ class ShardedFuzzTest extends Sharding {
       textBlock =
           """
           (?s)"ranges".* | ''                   | truncated
-          "passed" : 2   | "passed" : 1         | contradict each other
+          "passed" : 2   | "passed" : 1         | are inconsistent
           "passed" : 2,  | ''                   | not the JSON that a shard writes
           "first" : \\d  | "first" : 9          | its seeds are not those of shard 1/2
           "--no-canary"  | "--classpath=other"  | it was not written by a command with --shard
