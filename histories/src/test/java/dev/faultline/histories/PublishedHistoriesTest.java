@@ -43,7 +43,7 @@ class PublishedHistoriesTest {
           "elle/rw-checker-test-initial-state.jsonl", "fractured-read");
 
   @TestFactory
-  Stream<DynamicTest> linearizability() throws IOException {
+  Stream<DynamicTest> linearizabilityVerdictsAreThePublishedOnes() throws IOException {
     return cases(
         "index-linearizability.jsonl",
         119,
@@ -59,7 +59,7 @@ class PublishedHistoriesTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> isolation() throws IOException {
+  Stream<DynamicTest> isolationVerdictsAreThePublishedOnes() throws IOException {
     return cases(
         "index-elle.jsonl",
         32,
