@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A published bug that can be enabled. Each protocol has an enum of them, whose constants are named
- * by the bugs' ids.
+ * A published bug that can be enabled. A protocol has an enum of them, whose constants are named by
+ * the bugs' ids, or declares each with {@code ProtocolSpec.flaw}.
  *
  * @param <R> the protocol's rules, one of which the bug breaks
  */

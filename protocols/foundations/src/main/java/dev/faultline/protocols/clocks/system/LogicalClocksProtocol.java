@@ -50,12 +50,12 @@ public final class LogicalClocksProtocol extends DeclaredProtocol<ClocksConfig> 
 
   public LogicalClocksProtocol() {
     super(
-        ProtocolSpec.named(
-                NAME,
-                "Lamport, vector and hybrid logical clocks beside wall clocks, checked against the true causality of the run.")
-            .services(TimestampsService.NAME)
-            .tiers(new Tier(Tier.SERVERS.name(), 'n', 3, MIN_SERVERS))
-            .flaws(ClockFlaw.values(), ClockFlaw::flaw, ClockFlaw::rules));
+        ClockFlaws.addTo(
+            ProtocolSpec.named(
+                    NAME,
+                    "Lamport, vector and hybrid logical clocks beside wall clocks, checked against the true causality of the run.")
+                .services(TimestampsService.NAME)
+                .tiers(new Tier(Tier.SERVERS.name(), 'n', 3, MIN_SERVERS))));
   }
 
   @Override
@@ -83,9 +83,7 @@ public final class LogicalClocksProtocol extends DeclaredProtocol<ClocksConfig> 
 
   @Override
   public List<InactiveSetting> inactiveSettings(ClocksConfig config, RunSettings run) {
-    return InactiveSetting.unless(
-            run.servers().size() > 2, "at least 3 servers", ClockFlaw.V02.name())
-        .toList();
+    return InactiveSetting.unless(run.servers().size() > 2, "at least 3 servers", "V02").toList();
   }
 
   @Override

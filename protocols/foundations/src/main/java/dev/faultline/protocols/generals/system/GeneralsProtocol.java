@@ -26,12 +26,12 @@ public final class GeneralsProtocol extends DeclaredProtocol<GeneralsConfig> {
 
   public GeneralsProtocol() {
     super(
-        ProtocolSpec.named(
-                NAME,
-                "Byzantine agreement in synchronous rounds, with oral or signed messages (Lamport, Shostak and Pease, 1982).")
-            .services(AgreementService.NAME)
-            .tiers(new Tier("servers", 'n', 4, 1))
-            .flaws(GeneralsFlaw.values(), GeneralsFlaw::flaw, GeneralsFlaw::rules));
+        GeneralsFlaws.addTo(
+            ProtocolSpec.named(
+                    NAME,
+                    "Byzantine agreement in synchronous rounds, with oral or signed messages (Lamport, Shostak and Pease, 1982).")
+                .services(AgreementService.NAME)
+                .tiers(new Tier("servers", 'n', 4, 1))));
   }
 
   @Override

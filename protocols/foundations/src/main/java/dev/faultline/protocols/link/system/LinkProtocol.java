@@ -77,12 +77,12 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
 
   public LinkProtocol() {
     super(
-        ProtocolSpec.named(
-                NAME,
-                "A reliable link from checksums, acknowledgements and retransmission: stop-and-wait, go-back-N or selective repeat.")
-            .services(LinkService.NAME)
-            .tiers(new Tier("servers", 'n', 1, 1))
-            .flaws(LinkFlaw.values(), LinkFlaw::flaw, LinkFlaw::rules));
+        LinkFlaws.addTo(
+            ProtocolSpec.named(
+                    NAME,
+                    "A reliable link from checksums, acknowledgements and retransmission: stop-and-wait, go-back-N or selective repeat.")
+                .services(LinkService.NAME)
+                .tiers(new Tier("servers", 'n', 1, 1))));
   }
 
   @Override

@@ -24,13 +24,13 @@ public final class MqttProtocol extends DeclaredProtocol<MqttConfig> {
 
   public MqttProtocol() {
     super(
-        ProtocolSpec.named(
-                NAME,
-                "Publish and subscribe through a broker, with QoS 0, 1 and 2, sessions and keep-alive (OASIS MQTT 3.1.1).")
-            .services(TelemetryService.NAME)
-            .tiers(SUBSCRIBERS, BROKERS)
-            .tierAlias(Tier.SERVERS.name(), BROKERS)
-            .flaws(MqttFlaw.values(), MqttFlaw::flaw, MqttFlaw::rules));
+        MqttFlaws.addTo(
+            ProtocolSpec.named(
+                    NAME,
+                    "Publish and subscribe through a broker, with QoS 0, 1 and 2, sessions and keep-alive (OASIS MQTT 3.1.1).")
+                .services(TelemetryService.NAME)
+                .tiers(SUBSCRIBERS, BROKERS)
+                .tierAlias(Tier.SERVERS.name(), BROKERS)));
   }
 
   @Override

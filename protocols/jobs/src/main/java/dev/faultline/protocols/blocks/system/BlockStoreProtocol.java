@@ -7,7 +7,7 @@ import dev.faultline.protocols.blocks.PreloadedFile;
 import dev.faultline.protocols.blocks.config.BlockStoreConfig;
 import dev.faultline.protocols.blocks.config.BlockTiers;
 import dev.faultline.protocols.blocks.files.FileService;
-import dev.faultline.protocols.blocks.flawed.BlockFlaw;
+import dev.faultline.protocols.blocks.flawed.BlockFlaws;
 import dev.faultline.protocols.blocks.placement.Placement;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -29,12 +29,12 @@ public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
 
   public BlockStoreProtocol() {
     super(
-        ProtocolSpec.named(
-                NAME,
-                "Files as replicated blocks on data nodes, with a name node that places and repairs them (after GFS, Ghemawat and others, 2003, and HDFS).")
-            .services(FileService.NAME)
-            .tiers(BlockTiers.DATA_NODES, BlockTiers.NAME_NODES, BlockTiers.JOURNAL_NODES)
-            .flaws(BlockFlaw.values(), BlockFlaw::flaw, BlockFlaw::rules));
+        BlockFlaws.addTo(
+            ProtocolSpec.named(
+                    NAME,
+                    "Files as replicated blocks on data nodes, with a name node that places and repairs them (after GFS, Ghemawat and others, 2003, and HDFS).")
+                .services(FileService.NAME)
+                .tiers(BlockTiers.DATA_NODES, BlockTiers.NAME_NODES, BlockTiers.JOURNAL_NODES)));
   }
 
   @Override
@@ -66,11 +66,8 @@ public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
     return Stream.of(
             config.storage().inactiveSettings(),
             InactiveSetting.unless(
-                config.storage().placement() == Placement.COPYSETS,
-                "placement: copysets",
-                BlockFlaw.A16.name()),
-            InactiveSetting.unless(
-                appends, "append in workload.mix", "appendSize", BlockFlaw.J03.name()),
+                config.storage().placement() == Placement.COPYSETS, "placement: copysets", "A16"),
+            InactiveSetting.unless(appends, "append in workload.mix", "appendSize", "J03"),
             InactiveSetting.unless(
                 performs(run, "write") || (appends && config.appendSize().isEmpty()),
                 "write in workload.mix",

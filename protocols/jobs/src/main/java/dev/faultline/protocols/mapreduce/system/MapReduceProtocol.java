@@ -10,7 +10,7 @@ import dev.faultline.protocols.mapreduce.client.JobsService;
 import dev.faultline.protocols.mapreduce.config.HadoopConfig;
 import dev.faultline.protocols.mapreduce.config.MapReduceConfig;
 import dev.faultline.protocols.mapreduce.config.MapReduceTiers;
-import dev.faultline.protocols.mapreduce.flawed.MapReduceFlaw;
+import dev.faultline.protocols.mapreduce.flawed.MapReduceFlaws;
 import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.JobPlan;
 import dev.faultline.protocols.mapreduce.job.JobRegistry;
@@ -38,18 +38,18 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
 
   private MapReduceProtocol(List<MapReduceJob> custom) {
     super(
-        ProtocolSpec.named(
-                NAME,
-                "Batch jobs on a block store, with locality, backup tasks, recomputation and atomic commit (after Dean and Ghemawat, 2004, and Hadoop).")
-            .services(JobsService.NAME)
-            .tiers(
-                MapReduceTiers.WORKERS,
-                MapReduceTiers.MASTERS,
-                MapReduceTiers.RESOURCE_MANAGERS,
-                BlockTiers.NAME_NODES,
-                BlockTiers.JOURNAL_NODES)
-            .tierAlias(BlockTiers.DATA_NODES.name(), MapReduceTiers.WORKERS)
-            .flaws(MapReduceFlaw.values(), MapReduceFlaw::flaw, MapReduceFlaw::rules));
+        MapReduceFlaws.addTo(
+            ProtocolSpec.named(
+                    NAME,
+                    "Batch jobs on a block store, with locality, backup tasks, recomputation and atomic commit (after Dean and Ghemawat, 2004, and Hadoop).")
+                .services(JobsService.NAME)
+                .tiers(
+                    MapReduceTiers.WORKERS,
+                    MapReduceTiers.MASTERS,
+                    MapReduceTiers.RESOURCE_MANAGERS,
+                    BlockTiers.NAME_NODES,
+                    BlockTiers.JOURNAL_NODES)
+                .tierAlias(BlockTiers.DATA_NODES.name(), MapReduceTiers.WORKERS)));
     this.jobs = new JobRegistry(custom);
   }
 
@@ -89,16 +89,14 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
     return Stream.of(
             config.inactiveSettings(plan).stream(),
             InactiveSetting.unless(
-                config.hadoop().masterAttempts() > 1,
-                "mapreduce.am.max-attempts above 1",
-                MapReduceFlaw.J01.name()),
+                config.hadoop().masterAttempts() > 1, "mapreduce.am.max-attempts above 1", "J01"),
             InactiveSetting.unless(
                 !run.actions().isEmpty()
                     || !run.rules().isEmpty()
                     || !run.network().link().loss().isNone(),
                 "a fault that silences a worker, because a running task always reports progress",
                 "hadoop." + HadoopConfig.TASK_TIMEOUT),
-            InactiveSetting.unless(shuffles, "a job with a shuffle", MapReduceFlaw.J02.name()))
+            InactiveSetting.unless(shuffles, "a job with a shuffle", "J02"))
         .flatMap(settings -> settings)
         .toList();
   }

@@ -11,7 +11,7 @@ import dev.faultline.protocols.stream.config.CheckpointingMode;
 import dev.faultline.protocols.stream.config.FlinkConfig;
 import dev.faultline.protocols.stream.config.RestartStrategy;
 import dev.faultline.protocols.stream.config.StreamConfig;
-import dev.faultline.protocols.stream.flawed.StreamFlaw;
+import dev.faultline.protocols.stream.flawed.StreamFlaws;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.ReplicaSet;
@@ -28,16 +28,16 @@ public final class StreamProtocol extends DeclaredProtocol<StreamConfig> {
 
   public StreamProtocol() {
     super(
-        ProtocolSpec.named(
-                NAME,
-                "A stream job on Kafka: keyed event-time windows, back pressure, checkpoints and transactional output (after Apache Flink).")
-            .services(RecordsService.NAME)
-            .tiers(
-                StreamConfig.TASK_MANAGERS,
-                StreamConfig.JOB_MANAGERS,
-                ClusterPlan.BROKERS,
-                ClusterPlan.CONTROLLERS)
-            .flaws(StreamFlaw.values(), StreamFlaw::flaw, StreamFlaw::rules));
+        StreamFlaws.addTo(
+            ProtocolSpec.named(
+                    NAME,
+                    "A stream job on Kafka: keyed event-time windows, back pressure, checkpoints and transactional output (after Apache Flink).")
+                .services(RecordsService.NAME)
+                .tiers(
+                    StreamConfig.TASK_MANAGERS,
+                    StreamConfig.JOB_MANAGERS,
+                    ClusterPlan.BROKERS,
+                    ClusterPlan.CONTROLLERS)));
   }
 
   @Override

@@ -1,0 +1,39 @@
+package dev.faultline.protocols.blocks.flawed;
+
+import dev.faultline.protocols.blocks.BlockRules;
+import dev.faultline.protocols.blocks.placement.Placement;
+import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.simulation.Flaw;
+
+/** The injectable bugs of the protocol {@code block-store}. */
+public final class BlockFlaws {
+  private BlockFlaws() {}
+
+  public static ProtocolSpec addTo(ProtocolSpec spec) {
+    spec.flaw(
+        new Flaw(
+            "A16",
+            "Copysets are configured but replicas are placed at random, so almost any simultaneous failure of enough nodes loses a block.",
+            "Cidon and others, Copysets, USENIX ATC 2013"),
+        () ->
+            new BlockRules() {
+              @Override
+              public Placement placement(Placement configured) {
+                return configured == Placement.COPYSETS ? Placement.RANDOM : configured;
+              }
+            });
+    spec.flaw(
+        new Flaw(
+            "J03",
+            "A replica that missed an append is counted and served again, because nobody compares generation stamps.",
+            "the failure that section 4.5 of The Google File System, SOSP 2003, prevents"),
+        () ->
+            new BlockRules() {
+              @Override
+              public boolean isStale(long replicaStamp, long committedStamp) {
+                return false;
+              }
+            });
+    return spec;
+  }
+}
