@@ -1,5 +1,4 @@
 import type { ReportData } from './anomalies/data.ts';
-import type { LogData } from './log/data.ts';
 import type { MeasurementsData } from './measurements/data.ts';
 import type { CallGraphData } from './services/data.ts';
 
@@ -77,8 +76,6 @@ export interface RunData {
   load?: LoadData;
   /** The data of the views that only one family has. */
   families?: { callGraph?: CallGraphData };
-  /** Null unless the system is a partitioned log. */
-  log?: LogData | null;
   /** Present if the system has meters of its own. */
   measurements?: MeasurementsData | null;
   /** JSON of `NodeLogsData`, packed like `details`; null unless the nodes run programs. */

@@ -25,7 +25,7 @@ export function FaultList({ data, view }: { data: RunData; view: View }) {
                   ? `skipped: ${fault.skipped}`
                   : `for ${duration(fault.to - fault.from)}`}
               </span>
-              {consequences(fault, Boolean(data.log)).map((effect) => (
+              {consequences(fault, data.measurements?.lostOperations).map((effect) => (
                 <span key={effect} class="effect">
                   <Words text={effect} nodes={data.nodes} values={[]} />
                 </span>

@@ -10,10 +10,8 @@ export function percent(part: number, whole: number): string {
 /** Returns lines that describe a fault's impact on clients and servers. */
 export function consequences(
   { impact = [], effects }: Pick<FaultData, 'impact' | 'effects'>,
-  isOfLog = false,
+  fate = 'lost',
 ): string[] {
-  // Beside the lost records of a log, "lost" would read as data loss.
-  const fate = isOfLog ? 'unserved' : 'lost';
   return [...impact.map((each) => impactText(each, fate)).filter(Boolean), ...effects];
 }
 

@@ -1,7 +1,7 @@
 import type { RunData } from './data.ts';
 import { FaultList } from './fault-list.tsx';
 import { Figures } from './figures.tsx';
-import { LogAnswers } from './log/answers.tsx';
+import { MeasuredRows } from './measurements/rows.tsx';
 import { MeasuredValues } from './measurements/values.tsx';
 import { Stacks } from './node-logs/stacks.tsx';
 import { duration } from './time.ts';
@@ -21,7 +21,7 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
       <h1 class={headline.length > 90 ? 'long' : ''}>{highlighted(headline)}</h1>
       {data.opening === 'faults' ? (
         <>
-          {data.log && <LogAnswers log={data.log} />}
+          {data.measurements && <MeasuredRows of={data.measurements} />}
           <Figures of={data.figures} />
           {data.measurements && <MeasuredValues of={data.measurements} />}
           <FaultList data={data} view={view} />
@@ -41,7 +41,7 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
           {note}
         </p>
       ))}
-      {data.log && data.opening !== 'faults' && <LogAnswers log={data.log} />}
+      {data.measurements && data.opening !== 'faults' && <MeasuredRows of={data.measurements} />}
       {data.measurements && data.opening !== 'faults' && <MeasuredValues of={data.measurements} />}
     </section>
   );

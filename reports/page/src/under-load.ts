@@ -12,7 +12,7 @@ export function hasOverview(data: RunData): boolean {
   const limits = (success?.limits.length ?? 0) + (data.load?.latencyLimits?.length ?? 0);
   return (
     isUnderLoad(data) ||
-    Boolean(data.log) ||
+    Boolean(data.measurements?.until) ||
     Boolean(data.measurements?.series.length) ||
     (success !== undefined && due > 0 && (succeeded < due || limits > 0 || outcomes.length > 1))
   );
@@ -21,8 +21,8 @@ export function hasOverview(data: RunData): boolean {
 /** Returns the end of the initial view, which omits most of a long recovery where charts matter most. */
 export function initialEnd(data: RunData): number {
   // Without a history, charts have no values for the recovery phase.
-  const recovery = data.operations.rows > 0 || data.log ? data.measured / 2 : 0;
-  return isUnderLoad(data) || data.log || data.measurements
+  const recovery = data.operations.rows > 0 || data.measurements?.until ? data.measured / 2 : 0;
+  return isUnderLoad(data) || data.measurements
     ? Math.min(data.end, data.measured + recovery)
     : data.end;
 }

@@ -7,6 +7,10 @@ import { samplePage } from './panels-samples.ts';
 const END = 3_000_000;
 const axes = { xLabel: '', xTicks: [], yTicks: [] };
 const measurements: MeasurementsData = {
+  rows: [],
+  until: 0,
+  lostOperations: 'lost',
+  leadership: 'leads term',
   values: [
     { name: 'move time', text: '>= 2 s', caveat: 'unfinished' },
     { name: 'skew', text: '-', caveat: 'one shard' },
@@ -24,7 +28,7 @@ const measurements: MeasurementsData = {
       title: 'moves',
       kinds: ['fence'],
       lanes: [{ name: 'shard 1', firstRow: 0, rows: 1 }],
-      intervals: [{ row: 0, kind: 0, from: 0, to: END, label: 'shard 1: fence' }],
+      intervals: [{ row: 0, kind: 0, from: 0, to: END, label: 'fence' }],
     },
   ],
   plots: [

@@ -2,16 +2,35 @@ import type { RunData } from '../data.ts';
 import type { Chart } from '../panels/charts/chart.ts';
 import type { PlotArea } from '../panels/charts/plot-area.ts';
 import { after } from '../run.ts';
-import type { SeriesData } from './data.ts';
+import type { SeriesData, TimelineData } from './data.ts';
+import { statesChart } from './states.ts';
 import { timelineChart } from './timeline.ts';
+
+const MAX_OVERVIEW_LANES = 4;
 
 /** Returns the charts over time of a system's own meters. */
 export function measuredCharts({ measurements, end }: RunData): Chart[] {
   if (!measurements) return [];
   return [
     ...measurements.series.map((series) => seriesChart(series, end)),
-    ...measurements.timelines.map(timelineChart),
+    ...measurements.timelines.map(anyTimelineChart),
   ];
+}
+
+/** Returns the first series and the first timeline, if that has few lanes of states. */
+export function measuredOverview({ measurements, end }: RunData): Chart[] {
+  if (!measurements) return [];
+  return [
+    ...measurements.series.slice(0, 1).map((series) => seriesChart(series, end)),
+    ...measurements.timelines
+      .slice(0, 1)
+      .filter(({ severities, lanes }) => severities && lanes.length <= MAX_OVERVIEW_LANES)
+      .map(anyTimelineChart),
+  ];
+}
+
+function anyTimelineChart(timeline: TimelineData): Chart {
+  return timeline.severities ? statesChart(timeline, timeline.severities) : timelineChart(timeline);
 }
 
 function seriesChart({ title, ticks, lines }: SeriesData, end: number): Chart {

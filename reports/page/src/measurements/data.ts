@@ -5,12 +5,20 @@ import type { Label } from '../data.ts';
  * position from 0 at the start of their axis to 1 at its end.
  */
 export interface MeasurementsData {
+  /** Worded as in the terminal. */
+  rows: { name: string; items: string[]; hasSentences: boolean }[];
   /** `caveat` says why a value is a lower bound or missing; it is empty for an exact one. */
   values: { name: string; text: string; caveat: string }[];
   notes: string[];
   series: SeriesData[];
   timelines: TimelineData[];
   plots: PlotData[];
+  /** Until when the charts have something to show; 0 if the system does not say. */
+  until: number;
+  /** The system's word for the operations that a fault kept from succeeding. */
+  lostOperations: string;
+  /** What a leader does, before the number of its term. */
+  leadership: string;
 }
 
 export interface SeriesData {
@@ -28,6 +36,8 @@ export interface SeriesData {
 export interface TimelineData {
   title: string;
   kinds: string[];
+  /** For a state timeline, the severity of each kind, from 0 for the best to 3. */
+  severities?: number[] | null;
   lanes: { name: string; firstRow: number; rows: number }[];
   /** `kind` is an index of `kinds`. The intervals of a row do not overlap. */
   intervals: { row: number; kind: number; from: number; to: number; label: string }[];

@@ -18,7 +18,8 @@ interface LaneName {
 }
 
 /** Returns a Gantt chart, whose rows get thinner if there are many. */
-export function timelineChart({ title, kinds, lanes, intervals }: TimelineData): Chart {
+export function timelineChart(timeline: TimelineData): Chart {
+  const { title, kinds, lanes, intervals } = timeline;
   const rows = lanes.reduce((sum, lane) => sum + lane.rows, 0);
   const height = Math.min(
     MAX_HEIGHT,
@@ -71,9 +72,21 @@ export function timelineChart({ title, kinds, lanes, intervals }: TimelineData):
           area.x(from) - 1 <= x &&
           x <= area.x(to) + 1,
       );
-      return found && { text: `${found.label} for ${duration(found.to - found.from)}`, event: 0 };
+      return (
+        found && {
+          text: `${labelWithLane(timeline, found)} for ${duration(found.to - found.from)}`,
+          event: 0,
+        }
+      );
     },
   };
+}
+
+export function labelWithLane(
+  { lanes }: TimelineData,
+  { row, label }: TimelineData['intervals'][0],
+): string {
+  return `${lanes.find(({ firstRow, rows }) => row < firstRow + rows)?.name}: ${label}`;
 }
 
 function namesThatFit(lanes: TimelineData['lanes'], pitch: number): LaneName[] {

@@ -3,6 +3,7 @@ import type { MeasurementsData } from './data.ts';
 
 /** A system's own figures and notes. */
 export function MeasuredValues({ of }: { of: MeasurementsData }) {
+  if (of.values.length + of.notes.length === 0) return null;
   const zeros = of.values.filter(({ text }) => /^0(?![.\d])/.test(text));
   const zero = zeros.length > 0 ? [`Zero: ${zeros.map(({ name }) => name).join(', ')}`] : [];
   return (

@@ -39,7 +39,7 @@ export function Faults({ run, show }: Props) {
                   <bdi>{fault.skipped}</bdi>
                 </p>
               )}
-              {consequences(fault, Boolean(run.data.log)).map((effect) => (
+              {consequences(fault, run.data.measurements?.lostOperations).map((effect) => (
                 <p key={effect}>
                   <bdi>{effect}</bdi>
                 </p>

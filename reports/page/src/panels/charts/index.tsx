@@ -1,8 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useAppearance } from '../../diagram/appearance.ts';
 import { useSize } from '../../diagram/size.ts';
-import { logCharts, logOverview } from '../../log/charts.ts';
-import { measuredCharts } from '../../measurements/charts.ts';
+import { measuredCharts, measuredOverview } from '../../measurements/charts.ts';
 import { MeasuredPlot } from '../../measurements/plot.tsx';
 import type { Run } from '../../run.ts';
 import type { View } from '../../view.ts';
@@ -33,7 +32,6 @@ export function chartsOf(run: Run): Chart[] {
     ...success,
     ...business,
     ...clients,
-    ...logCharts(run.data),
     ...measuredCharts(run.data),
     ...levels,
     ...curves,
@@ -53,10 +51,7 @@ export function overviewOf(run: Run): Chart[] {
   return [
     ...share,
     ...seen,
-    ...logOverview(run.data),
-    ...measuredCharts(run.data)
-      .slice(0, 1)
-      .filter((chart) => !chart.fixedHeight),
+    ...measuredOverview(run.data),
     ...maps.slice(0, 1).map(limitHeight),
     ...lanes,
   ];

@@ -68,8 +68,7 @@ export function lanesChart(run: Run): Chart | null {
 }
 
 function leadership({ data }: Run, term: number): string {
-  if (data.log) return `leads the first partition in epoch ${term}`;
-  return term > 0 ? `leads term ${term}` : 'leads';
+  return term > 0 ? `${data.measurements?.leadership ?? 'leads term'} ${term}` : 'leads';
 }
 
 function warmUpOf({ data }: Run): Span[] {

@@ -1,6 +1,6 @@
 package dev.faultline.reports;
 
-import dev.faultline.partitioned.LogAnalysis;
+import dev.faultline.figures.Section;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import java.awt.AWTError;
@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jfree.chart.JFreeChart;
 
 /** Draws the charts of a single run or of a comparison of runs. Works without a display. */
@@ -24,10 +25,10 @@ public final class Charts {
   /**
    * Writes {@code latency.png}, {@code latency.svg}, {@code availability.png} and {@code
    * availability.svg}, and {@code servers.png} and {@code servers.svg} if servers have workers. A
-   * partitioned log adds {@code partitions} and, if it has groups, {@code consumers}; a system's
-   * own panels add {@code figures}. Existing files are replaced. For a run without operations, the
-   * first two charts show only the lanes of faults, leaders and gauges, and are omitted if there
-   * are none. The same result gives the same bytes on the same machine.
+   * system's own panels add {@code figures}, and the charts of its sections their files. Existing
+   * files are replaced. For a run without operations, the first two charts show only the lanes of
+   * faults, leaders and gauges, and are omitted if there are none. The same result gives the same
+   * bytes on the same machine.
    *
    * @param scenario the scenario's name, for the title
    * @param directory created if it does not exist
@@ -53,18 +54,24 @@ public final class Charts {
           if (!result.readings().servers().isEmpty()) {
             draw("servers", new ServersChart(result, scenario, names).chart(), scenario, files);
           }
-          if (result.log().isPresent()) {
-            drawLog(result, scenario, names, files);
+          List<Subject> run = List.of(new Subject(scenario, result));
+          for (Section.Chart chart : result.measurements().charts(false)) {
+            String title = ChartLayout.joinTitle(scenario, chart.finding());
+            draw(
+                chart.file(),
+                FiguresChart.of(run, List.of(chart)).chart(title, names),
+                scenario,
+                files);
           }
-          drawFigures("figures", List.of(new Subject(scenario, result)), scenario, names, files);
+          draw("figures", FiguresChart.of(run).chart(scenario, names), scenario, files);
         },
         directory);
   }
 
   /**
    * Writes {@code comparison.png} and {@code comparison.svg}: latency and availability over time
-   * for several runs with the same faults. Runs of a partitioned log add {@code comparison-log},
-   * and those with figures of their own {@code comparison-figures}. Writes nothing if there is
+   * for several runs with the same faults. Runs with figures of their own add {@code
+   * comparison-figures}, and the charts of their sections their files. Writes nothing if there is
    * nothing to draw.
    *
    * @param title what is compared
@@ -87,45 +94,35 @@ public final class Charts {
     return write(
         files -> {
           draw("comparison", ComparisonChart.of(title, subjects, limits, names), title, files);
-          if (subjects.stream().allMatch(subject -> subject.result().log().isPresent())) {
+          for (List<Section.Chart> charts : sharedCharts(subjects)) {
             draw(
-                "comparison-log",
-                new LogComparisonChart(subjects).chart(title, names),
+                charts.getFirst().file(),
+                FiguresChart.of(subjects, charts).chart(title, names),
                 title,
                 files);
           }
-          drawFigures("comparison-figures", subjects, title, names, files);
+          draw("comparison-figures", FiguresChart.of(subjects).chart(title, names), title, files);
         },
         directory);
   }
 
-  private static void drawFigures(
-      String name, List<Subject> runs, String title, NodeNames names, Map<String, byte[]> files)
-      throws IOException {
-    Optional<ChartWithHeight> chart = new FiguresChart(runs).chart(title, names);
-    if (chart.isPresent()) {
-      draw(name, chart.get(), title, files);
-    }
+  /** Returns the comparison charts of sections that all runs have, each as a list by run. */
+  private static List<List<Section.Chart>> sharedCharts(List<Subject> runs) {
+    return runs.stream()
+        .flatMap(run -> run.result().measurements().charts(true).stream())
+        .collect(
+            Collectors.groupingBy(Section.Chart::file, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .filter(charts -> charts.size() == runs.size())
+        .toList();
   }
 
-  private static void drawLog(
-      RunResult result, String scenario, NodeNames names, Map<String, byte[]> files)
+  private static void draw(
+      String name, Optional<ChartWithHeight> chart, String title, Map<String, byte[]> files)
       throws IOException {
-    LogAnalysis log = result.log().orElseThrow();
-    LogPlots plots = LogPlots.of(List.of(log));
-    if (!log.figures().partitions().isEmpty()) {
-      draw(
-          "partitions",
-          new PartitionsChart(log, plots).chart(result, scenario, names),
-          scenario,
-          files);
-    }
-    if (!log.figures().groups().isEmpty()) {
-      draw(
-          "consumers",
-          new ConsumersChart(log, plots).chart(result, scenario, names),
-          scenario,
-          files);
+    if (chart.isPresent()) {
+      draw(name, chart.get(), title, files);
     }
   }
 

@@ -1,9 +1,11 @@
 package dev.faultline.reports;
 
+import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.Panel;
+import dev.faultline.figures.Section;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
@@ -27,6 +29,8 @@ final class FiguresChart {
   private static final int TIMELINE_HEIGHT = 420;
 
   private static final int MIN_TIMELINE_HEIGHT = 200;
+  private static final int SERIES_HEIGHT = 120;
+  private static final int SINGLE_SERIES_HEIGHT = 240;
   private static final int CURVE_HEIGHT = 300;
   private static final int BARS_HEIGHT = 160;
   private static final int ROW_HEIGHT = 14;
@@ -37,26 +41,55 @@ final class FiguresChart {
 
   private final List<Subject> runs;
 
-  FiguresChart(List<Subject> runs) {
+  /** The panels of each run. */
+  private final List<Panels> panels;
+
+  /** The metrics that a comparison shows as bars. */
+  private final List<Metric> figures;
+
+  private final TimeScale scale;
+
+  private FiguresChart(List<Subject> runs, List<Panels> panels, List<Metric> figures, long until) {
     this.runs = runs;
+    this.panels = panels;
+    this.figures = figures;
+    this.scale = TimeScale.until(until);
+  }
+
+  /** Returns the chart of the values and panels that are in no section. */
+  static FiguresChart of(List<Subject> runs) {
+    return new FiguresChart(
+        runs,
+        runs.stream().map(run -> Panels.of(run.result())).toList(),
+        runs.size() > 1 ? FigureSpread.worthShowing(measurements(runs)) : List.of(),
+        runs.stream().mapToLong(run -> visibleEnd(run.result())).max().orElse(0));
+  }
+
+  /** Returns the chart of a section, given for each run. */
+  static FiguresChart of(List<Subject> runs, List<Section.Chart> charts) {
+    return new FiguresChart(
+        runs,
+        charts.stream().map(chart -> new Panels(chart.panels())).toList(),
+        runs.size() > 1 ? ListedMetrics.of(measurements(runs)) : List.of(),
+        charts.stream().mapToLong(Section.Chart::until).max().orElse(0));
   }
 
   /** Returns the chart; empty if there is nothing to draw. */
   Optional<ChartWithHeight> chart(String title, NodeNames names) {
-    if (measurements().stream().allMatch(Measurements.NONE::equals)) {
+    if (figures.isEmpty() && panels.stream().allMatch(each -> each.all().isEmpty())) {
       return Optional.empty();
     }
     RunResult first = runs.getFirst().result();
-    TimeScale scale =
-        TimeScale.until(runs.stream().mapToLong(run -> visibleEnd(run.result())).max().orElse(0));
+    List<Violation> violations =
+        first.violations().stream().filter(each -> each.time() <= scale.end()).toList();
     RunAnnotations annotations =
         isComparison()
-            ? RunAnnotations.ofLog(first, scale, names, List.of(), scale.end())
-            : new LogPlots(scale).annotations(first, names);
+            ? RunAnnotations.ofPanels(first, scale, names, List.of(), scale.end())
+            : RunAnnotations.ofPanels(first, scale, names, violations, first.end());
     // The legend names all runs, which would not fit in the heading.
     String heading = isComparison() ? "Compared with " + runs.getFirst().name() : title;
     ChartLayout layout = new ChartLayout(heading, "seed " + first.seed(), annotations);
-    List<ChartLayout.Panel> above = new ArrayList<>(isComparison() ? figures() : List.of());
+    List<ChartLayout.Panel> above = new ArrayList<>(figureBars());
     byTitle(Panels::curves)
         .forEach((name, curves) ->
             above.addAll(
@@ -73,9 +106,12 @@ final class FiguresChart {
                     BARS_HEIGHT,
                     BarsPlot.AXIS_HEIGHT,
                     new BarsPlot(bars, this::color)::draw)));
-    TimePanels plots = new TimePanels(layout, scale);
+    Map<String, SortedMap<Integer, Panel.TimeSeries>> allSeries = byTitle(Panels::series);
+    boolean isAlone = allSeries.size() == 1 && !isComparison();
+    TimePanels plots =
+        new TimePanels(layout, scale, isAlone ? SINGLE_SERIES_HEIGHT : SERIES_HEIGHT);
     List<ChartLayout.Panel> below = new ArrayList<>();
-    byTitle(Panels::series).forEach((name, series) -> below.addAll(series(name, series, plots)));
+    allSeries.forEach((name, series) -> below.addAll(series(name, series, plots)));
     byTitle(Panels::timelines)
         .forEach((name, lanes) -> below.addAll(timelines(name, lanes, plots)));
     if (above.isEmpty() && below.isEmpty()) {
@@ -117,7 +153,7 @@ final class FiguresChart {
     return ComparisonChart.style(run, runs.size()).color();
   }
 
-  private List<Measurements> measurements() {
+  private static List<Measurements> measurements(List<Subject> runs) {
     return runs.stream().map(run -> run.result().measurements()).toList();
   }
 
@@ -126,15 +162,14 @@ final class FiguresChart {
       Function<Panels, List<P>> type) {
     Map<String, SortedMap<Integer, P>> groups = new LinkedHashMap<>();
     for (int run = 0; run < runs.size(); run++) {
-      for (P panel : type.apply(Panels.of(runs.get(run).result()))) {
+      for (P panel : type.apply(panels.get(run))) {
         groups.computeIfAbsent(panel.title(), title -> new TreeMap<>()).put(run, panel);
       }
     }
     return groups;
   }
 
-  private List<ChartLayout.Panel> figures() {
-    List<Metric> figures = FigureSpread.worthShowing(measurements());
+  private List<ChartLayout.Panel> figureBars() {
     List<ChartLayout.Panel> rows = new ArrayList<>();
     for (int from = 0; from < figures.size(); from += COLUMNS) {
       List<Metric> row = figures.subList(from, Math.min(figures.size(), from + COLUMNS));
@@ -149,7 +184,7 @@ final class FiguresChart {
     double width = area.getWidth() / COLUMNS;
     for (Metric figure : row) {
       List<FigureSpread> values =
-          measurements().stream().map(run -> FigureSpread.of(figure, List.of(run))).toList();
+          measurements(runs).stream().map(run -> FigureSpread.of(figure, List.of(run))).toList();
       new FigureBars(values, this::color)
           .draw(
               pen,
@@ -164,7 +199,7 @@ final class FiguresChart {
   private static List<ChartLayout.Panel> titled(
       String title, int height, int axisHeight, BiConsumer<ChartPainter, Rectangle2D> plot) {
     return List.of(
-        LogPlots.heading(title),
+        TimePanels.heading(title),
         PlotOverlayAnnotation.panel(
             height,
             (pen, area) ->
@@ -188,32 +223,32 @@ final class FiguresChart {
             .add(new TimePanels.Steps(line, end(run), ComparisonChart.style(run, runs.size())));
       }
     });
-    List<ChartLayout.Panel> panels = new ArrayList<>();
+    List<ChartLayout.Panel> drawn = new ArrayList<>();
     if (isComparison() && byLine.size() <= MAX_OVERLAID) {
       byLine.forEach((name, lines) -> {
-        panels.add(LogPlots.heading(title.contains(name) ? title : title + ChartStyle.DOT + name));
-        panels.add(plots.overlay(lines, axis.unit()));
+        drawn.add(TimePanels.heading(title.contains(name) ? title : title + ChartStyle.DOT + name));
+        drawn.add(plots.overlay(lines, axis.unit()));
       });
     } else {
       byRun.forEach(
-          (run, series) -> panels.addAll(plots.series(ofRun(title, run), series, axis, end(run))));
+          (run, series) -> drawn.addAll(plots.series(ofRun(title, run), series, axis, end(run))));
     }
-    return panels;
+    return drawn;
   }
 
   private List<ChartLayout.Panel> timelines(
       String title, SortedMap<Integer, Panel.Timeline> byRun, TimePanels plots) {
     List<String> kinds =
         byRun.values().stream().flatMap(each -> each.kinds().stream()).distinct().toList();
-    List<ChartLayout.Panel> panels = new ArrayList<>();
+    List<ChartLayout.Panel> drawn = new ArrayList<>();
     byRun.forEach((run, timeline) ->
-        panels.addAll(
+        drawn.addAll(
             plots.timeline(
                 ofRun(title, run),
                 timeline,
                 kinds,
                 Math.max(MIN_TIMELINE_HEIGHT, TIMELINE_HEIGHT / byRun.size()))));
-    return panels;
+    return drawn;
   }
 
   private long end(int run) {

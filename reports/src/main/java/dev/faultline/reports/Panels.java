@@ -55,6 +55,11 @@ public record Panels(List<Panel> all) {
         .toList();
   }
 
+  /** Returns the colour of one of the states of a timeline, from 0 for the best to 3. */
+  public static int severity(int state, int states) {
+    return states == 1 ? 1 : Math.round(3f * state / (states - 1));
+  }
+
   static DoubleStream values(Panel.TimeSeries series) {
     return series.lines().stream().flatMapToDouble(Panels::values);
   }

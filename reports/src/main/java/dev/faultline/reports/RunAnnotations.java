@@ -98,8 +98,8 @@ record RunAnnotations(
         result.hasHistory());
   }
 
-  /** Annotates a chart of a partitioned log, which covers the recovery even without a history. */
-  static RunAnnotations ofLog(
+  /** Annotates panels, which cover the recovery even without a history, and show no leaders. */
+  static RunAnnotations ofPanels(
       RunResult result, TimeScale scale, NodeNames names, List<Violation> violations, long end) {
     return new RunAnnotations(
         result, names, violations, end, scale, List.of(), List.of(), List.of(), 0, true);

@@ -3,16 +3,17 @@ package dev.faultline.reports;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.Panel;
 import dev.faultline.values.NumberFormats;
+import java.awt.Color;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jfree.chart.plot.SeriesRenderingOrder;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.data.xy.DefaultXYDataset;
 
 /** Draws time series and timelines over the bands of the faults. */
-record TimePanels(ChartLayout layout, TimeScale scale) {
-  private static final int SERIES_HEIGHT = 120;
+record TimePanels(ChartLayout layout, TimeScale scale, int seriesHeight) {
   private static final int LANE_HEIGHT = 14;
   private static final int STACKED_ROW_HEIGHT = 8;
   private static final double MIN_SIZE = 2.5;
@@ -71,7 +72,7 @@ record TimePanels(ChartLayout layout, TimeScale scale) {
             new StepRenderer(lines.stream().map(Steps::style).toList()));
     ChartLayout.clear(plot);
     plot.setSeriesRenderingOrder(SeriesRenderingOrder.FORWARD);
-    return layout.marked(plot, SERIES_HEIGHT);
+    return layout.marked(plot, seriesHeight);
   }
 
   private double[][] corners(Steps steps, FigureAxis axis) {
@@ -89,6 +90,13 @@ record TimePanels(ChartLayout layout, TimeScale scale) {
   List<ChartLayout.Panel> timeline(
       String title, Panel.Timeline timeline, List<String> kinds, int maxHeight) {
     TimelineLayout rows = TimelineLayout.of(timeline);
+    if (timeline.showsStates()) {
+      StateLanes states = new StateLanes(rows, kinds, scale);
+      return List.of(
+          heading(title, kinds, states::color),
+          layout.marked(
+              PlotOverlayAnnotation.panel(states.height(), states::draw).plot(), states.height()));
+    }
     int lanes = rows.lanes().size();
     int height =
         Math.min(maxHeight, Math.max(lanes * LANE_HEIGHT, rows.rows() * STACKED_ROW_HEIGHT));
@@ -122,7 +130,7 @@ record TimePanels(ChartLayout layout, TimeScale scale) {
     double[] free = new double[rows.rows()];
     for (TimelineLayout.Bar each : rows.bars()) {
       Panel.Interval interval = each.interval();
-      Rectangle2D bar = new LogPlots(scale).bar(area, interval.from(), interval.to());
+      Rectangle2D bar = scale.span(area, interval.from(), interval.to());
       // An interval gives way by a few pixels, so that it hides no short one before it.
       double left = Math.clamp(free[each.row()], bar.getX(), bar.getX() + 2 * MIN_SIZE);
       free[each.row()] = left + MIN_SIZE;
@@ -141,20 +149,31 @@ record TimePanels(ChartLayout layout, TimeScale scale) {
     pen.text(name, right - Math.min(room, pen.width(name)), y, room);
   }
 
-  /** Returns a title, followed by a key to the colours of its plot. */
+  /** Returns a line of text that introduces the plots below it. */
+  static ChartLayout.Panel heading(String title) {
+    return heading(title, List.of());
+  }
+
   private static ChartLayout.Panel heading(String title, List<String> key) {
+    return heading(title, key, i -> new LineStyle(i).color());
+  }
+
+  /** Returns a title, followed by a key to the colours of its plot. */
+  private static ChartLayout.Panel heading(
+      String title, List<String> key, IntFunction<Color> colors) {
     return PlotOverlayAnnotation.panel(
         20,
         (pen, area) -> {
           double y = area.getMaxY() - 7;
-          double titleWidth = Math.min(pen.width(title), 0.6 * area.getWidth());
+          double titleWidth =
+              Math.min(pen.width(title), (key.isEmpty() ? 1 : 0.6) * area.getWidth());
           pen.in(ChartStyle.BLACK).text(title, area.getX(), y, titleWidth);
           double x = area.getX() + titleWidth + 24;
           for (int i = 0; i < key.size(); i++) {
             double room =
                 Math.min(
                     pen.muted().width(key.get(i)), (area.getMaxX() - x) / (key.size() - i) - 14);
-            pen.in(new LineStyle(i).color()).box(x, y - 4, 10, 9);
+            pen.in(colors.apply(i)).box(x, y - 4, 10, 9);
             pen.muted().text(key.get(i), x + 14, y, room);
             x += room + 28;
           }

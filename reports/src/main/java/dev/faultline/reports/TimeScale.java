@@ -4,6 +4,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.simulation.RunResult;
+import java.awt.geom.Rectangle2D;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -108,5 +109,13 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
 
   List<AxisTicks.Tick> ticks() {
     return AxisTicks.upTo(max(), MAX_STEPS);
+  }
+
+  /** Returns the part of a plot's area that an interval covers; it is wide enough to be seen. */
+  Rectangle2D span(Rectangle2D area, long from, long to) {
+    double stretch = area.getWidth() / ChartStyle.PLOT_WIDTH;
+    double width = Math.max(2, stretch * (pixel(to) - pixel(from)));
+    return new Rectangle2D.Double(
+        area.getX() + stretch * pixel(from), area.getY(), width, area.getHeight());
   }
 }

@@ -44,7 +44,7 @@ record ImportOrder(String root, List<Rank> ranks) {
         List.of(
             core("values", "random"),
             core("trace"),
-            core("recording", "callgraph", "partitioned", "figures"),
+            core("recording", "callgraph", "figures"),
             core("engine"),
             core("clock", "disk", "network", "work"),
             core("flow"),

@@ -4,21 +4,27 @@ import static dev.faultline.reports.page.PageData.micros;
 
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Panel;
+import dev.faultline.figures.Section;
 import dev.faultline.reports.FigureAxis;
 import dev.faultline.reports.Panels;
 import dev.faultline.reports.TimelineLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A system's own figures; {@code reports/page/src/measurements/data.ts} documents each field. */
 record MeasurementsData(
+    List<Section.Row> rows,
     List<Value> values,
     List<String> notes,
     List<Series> series,
     List<Timeline> timelines,
-    List<Plot> plots) {
+    List<Plot> plots,
+    long until,
+    String lostOperations,
+    String leadership) {
   /** The size of the page's palette. */
   private static final int COLORS = 6;
 
@@ -33,6 +39,7 @@ record MeasurementsData(
   record Timeline(
       String title,
       List<String> kinds,
+      Optional<List<Integer>> severities,
       List<TimelineLayout.Lane> lanes,
       List<Interval> intervals) {}
 
@@ -48,9 +55,24 @@ record MeasurementsData(
 
   record Mark(float x, float y, String text) {}
 
+  /** Returns nothing for a system that has nothing to show. */
+  static Optional<MeasurementsData> ifAny(Measurements measured) {
+    return Optional.of(of(measured))
+        .filter(data -> !measured.isEmpty() || !data.rows().isEmpty() || data.until() > 0);
+  }
+
   static MeasurementsData of(Measurements measured) {
-    Panels panels = new Panels(measured.panels());
+    List<Section.Chart> charts = measured.charts(false);
+    Panels panels =
+        new Panels(
+            Stream.concat(
+                    charts.stream().flatMap(chart -> chart.panels().stream()),
+                    measured.panels().stream())
+                .toList());
     return new MeasurementsData(
+        measured.sectionsAt(Section.Position.SYSTEM).stream()
+            .flatMap(section -> section.rows().stream())
+            .toList(),
         measured.withoutInapplicable().values().stream()
             .map(
                 value -> new Value(value.metric().label(), value.text(), value.caveat().orElse("")))
@@ -61,7 +83,10 @@ record MeasurementsData(
         Stream.concat(
                 panels.curves().stream().map(MeasurementsData::curve),
                 panels.bars().stream().map(MeasurementsData::bars))
-            .toList());
+            .toList(),
+        micros(charts.stream().mapToLong(Section.Chart::until).max().orElse(0)),
+        measured.word(Section.Term.LOST_OPERATIONS),
+        measured.word(Section.Term.LEADERSHIP));
   }
 
   private static Series series(Panel.TimeSeries series) {
@@ -87,10 +112,13 @@ record MeasurementsData(
   }
 
   private static Timeline timeline(Panel.Timeline timeline) {
+    int kinds = timeline.kinds().size();
     TimelineLayout layout = TimelineLayout.of(timeline);
     return new Timeline(
         timeline.title(),
         timeline.kinds(),
+        Optional.of(IntStream.range(0, kinds).mapToObj(i -> Panels.severity(i, kinds)).toList())
+            .filter(any -> timeline.showsStates()),
         layout.lanes(),
         layout.bars().stream().map(bar -> interval(bar, timeline.kinds())).toList());
   }
@@ -102,7 +130,7 @@ record MeasurementsData(
         kinds.indexOf(each.kind()),
         micros(each.from()),
         micros(each.to()),
-        each.lane() + ": " + each.label());
+        each.label());
   }
 
   private static Plot curve(Panel.Curve curve) {

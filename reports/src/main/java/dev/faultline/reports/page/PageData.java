@@ -42,7 +42,6 @@ public record PageData(int format, String program, String title) {
       List<Level> levels,
       WindowedMetricsData load,
       Map<String, Record> families,
-      Optional<LogData> log,
       Optional<MeasurementsData> measurements,
       Optional<String> nodeLogs,
       List<Check> checks,

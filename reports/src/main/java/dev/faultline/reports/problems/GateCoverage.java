@@ -1,17 +1,19 @@
 package dev.faultline.reports.problems;
 
 import dev.faultline.check.Validation;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.metrics.FigureThreshold;
 import dev.faultline.metrics.ImpactThreshold;
-import dev.faultline.metrics.LogThreshold;
 import dev.faultline.metrics.OutcomeThreshold;
 import dev.faultline.metrics.ScopedThreshold;
-import dev.faultline.partitioned.KafkaMetric;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Says what the gates of a scenario cover. Any limit counts, because the user has chosen it.
@@ -30,13 +32,20 @@ record GateCoverage(List<Validation> gates, ClassCounts outcomes) {
             gate -> check.equals(AVAILABILITY) ? boundsLosses(gate) : gate.name().equals(check));
   }
 
-  /** Returns whether a gate limits this figure of a topic or group. */
-  boolean has(KafkaMetric measure, String subject) {
-    return gates.stream()
-        .anyMatch(gate ->
-            gate instanceof LogThreshold log
-                && log.measure() == measure
-                && log.subject().map(subject::equals).orElse(true));
+  /** Returns whether a gate limits this metric, or each subject's part of it that is not zero. */
+  boolean limits(Metric metric, Measurements measured) {
+    List<Metric> parts =
+        Stream.concat(measured.values().stream(), measured.aliasedValues().stream())
+            .filter(value -> value.knownAmount().orElse(0.0) != 0)
+            .map(MetricValue::metric)
+            .filter(part ->
+                !part.subject().isSystem()
+                    && part.name().equals(metric.about(part.subject()).name()))
+            .toList();
+    return has(metric.checkName())
+        || (metric.subject().isSystem()
+            && !parts.isEmpty()
+            && parts.stream().allMatch(part -> has(part.checkName())));
   }
 
   /** A limit on failures says nothing about a run whose operations timed out, and vice versa. */

@@ -5,9 +5,9 @@ import dev.faultline.check.Verdict;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricSubject;
 import dev.faultline.figures.Problem;
 import dev.faultline.history.Symptoms;
+import dev.faultline.metrics.FigureThreshold;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
@@ -38,23 +38,30 @@ public final class UncheckedProblemFinder {
   private List<UncheckedProblem> all() {
     List<Problem> own = result.measurements().problems();
     Symptoms symptoms = result.readings().symptoms();
-    Stream<UncheckedProblem> general =
-        Stream.of(
+    return Stream.of(
+            ofMeters(own, false),
+            unlessReplaced(
+                own,
                 symptom(
-                    GateCoverage.WRITES_LOST, symptoms.writesLost(), "acknowledged write", "lost"),
-                new AvailabilityProblems(result, gates).all(),
-                result.log().stream().flatMap(log -> new LogProblems(log, gates).all()),
+                    GateCoverage.WRITES_LOST, symptoms.writesLost(), "acknowledged write", "lost")),
+            unlessReplaced(own, new AvailabilityProblems(result, gates).all()),
+            ofMeters(own, true),
+            unlessReplaced(
+                own,
                 symptom(
                     GateCoverage.EXECUTED_TWICE,
                     symptoms.executedTwice(),
                     "request",
-                    "executed twice"),
-                idleFaults())
-            .flatMap(problems -> problems)
-            .filter(problem ->
-                own.stream()
-                    .noneMatch(each -> equivalentChecks(each).anyMatch(problem.kind()::equals)));
-    return Stream.concat(own.stream().flatMap(this::ofMeter), general).toList();
+                    "executed twice")),
+            idleFaults())
+        .flatMap(problems -> problems)
+        .toList();
+  }
+
+  private Stream<UncheckedProblem> unlessReplaced(
+      List<Problem> own, Stream<UncheckedProblem> general) {
+    return general.filter(
+        problem -> own.stream().flatMap(this::equivalentChecks).noneMatch(problem.kind()::equals));
   }
 
   private Stream<String> equivalentChecks(Problem problem) {
@@ -67,27 +74,24 @@ public final class UncheckedProblemFinder {
             .stream());
   }
 
-  private Stream<UncheckedProblem> ofMeter(Problem problem) {
-    String key = problem.metric().key();
-    String check = problem.metric().checkName();
-    MetricSubject subject = problem.metric().subject();
-    String of = subject.isSystem() ? "" : ", of: \"" + subject + "\"";
-    if (gates.has(check) || equivalentChecks(problem).anyMatch(gates::has)) {
-      return Stream.empty();
-    }
-    return Stream.of(
-        new UncheckedProblem(
-            check,
-            names.in(problem.summary()),
-            problem.cause().map(names::in),
-            Optional.of("{ figure: { " + key + ": \"" + problem.limit() + "\"" + of + " } }")));
+  /** The problems of aliased metrics have their released place, after those of availability. */
+  private Stream<UncheckedProblem> ofMeters(List<Problem> problems, boolean areAliased) {
+    return problems.stream()
+        .filter(problem -> problem.metric().alias().isPresent() == areAliased)
+        .filter(problem -> !gates.limits(problem.metric(), result.measurements()))
+        .filter(problem -> equivalentChecks(problem).noneMatch(gates::has))
+        .map(problem ->
+            new UncheckedProblem(
+                problem.metric().checkName(),
+                names.in(problem.summary()),
+                problem.cause().map(names::in),
+                Optional.of(FigureThreshold.yaml(problem.metric(), problem.limit()))));
   }
 
-  /** The gates of these names read the figures of a partitioned log, if the system is one. */
   private Stream<UncheckedProblem> symptom(
       String check, Optional<Symptoms.Counts> counts, String noun, String fate) {
     long total = counts.map(Symptoms.Counts::total).orElse(0L);
-    if (total == 0 || gates.has(check) || result.readings().log().isPresent()) {
+    if (total == 0 || gates.has(check)) {
       return Stream.empty();
     }
     return Stream.of(

@@ -3,8 +3,9 @@ package dev.faultline.reports.story;
 import dev.faultline.check.MessageTimes;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.metrics.Availability;
-import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.simulation.Families;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
@@ -66,13 +67,24 @@ public class ExplanationBuilder {
     return new Story(Story.Opening.FAULTS, headline, reason, "", List.of(), faults);
   }
 
+  /** Returns what the system calls a write, if it lost any. */
+  private static Optional<String> lostWrites(LazyMeasurements measured) {
+    return measured
+        .lostWrites()
+        .flatMap(metric -> measured.get().value(metric.name()))
+        .flatMap(MetricValue::knownAmount)
+        .filter(lost -> lost > 0)
+        .flatMap(lost -> measured.writeNoun());
+  }
+
   private static String headlineWithoutViolation(Account account) {
     if (account.result().verdict() == Verdict.UNDECIDED) {
       return "Undecided: " + whyUndecided(account.result());
     }
-    long lost = account.result().log().map(log -> log.amount(KafkaMetric.LOST)).orElse(0L);
-    if (lost > 0) {
-      return "No rule was broken, but acknowledged records were lost";
+    Optional<String> lost =
+        account.result().readings().figures().flatMap(ExplanationBuilder::lostWrites);
+    if (lost.isPresent()) {
+      return "No rule was broken, but " + lost.get() + "s were lost";
     }
     Availability availability = account.result().availability();
     if (availability.due() == 0 || (account.faults().isEmpty() && availability.share() == 1)) {

@@ -9,7 +9,6 @@ import dev.faultline.scenario.AvailableChecks;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.LogMeters;
 import dev.faultline.simulation.Meters;
 import dev.faultline.trace.Candidacy;
 import dev.faultline.trace.Detection;
@@ -54,7 +53,6 @@ public final class GateWarnings {
 
   private static boolean countsLostWrites(Deployment<?> system, Scenario scenario) {
     return system.lostWrites().isPresent()
-        || LogMeters.isPartitionedLog(system)
         || Meters.of(
                 system,
                 scenario.extensions(),

@@ -2,8 +2,6 @@ package dev.faultline.sweep;
 
 import dev.faultline.check.WorstSpan;
 import dev.faultline.fault.IdleFault;
-import dev.faultline.partitioned.KafkaMetric;
-import dev.faultline.partitioned.LogValue;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import java.util.Comparator;
@@ -12,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -97,17 +94,6 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
   /** Returns the total outage time per run, in nanoseconds. */
   public SeedSpread outage() {
     return SeedSpread.aroundMean(withTraffic().mapToDouble(run -> (double) run.outage()));
-  }
-
-  /** Returns the highest value over all seeds of each figure of a partitioned log. */
-  public Map<KafkaMetric, LogValue> log() {
-    Map<KafkaMetric, LogValue> worst = new TreeMap<>();
-    runs.forEach(
-        run -> run.log().forEach((measure, value) -> worst.merge(measure, value, LogValue::max)));
-    LogValue unknown = new LogValue(0, Optional.of("not measured on every seed"));
-    worst.replaceAll((measure, value) ->
-        runs.stream().allMatch(run -> run.log().containsKey(measure)) ? value : value.max(unknown));
-    return worst;
   }
 
   /** Returns the worst fault impact over all seeds. */

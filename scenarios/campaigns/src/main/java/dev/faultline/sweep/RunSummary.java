@@ -7,9 +7,6 @@ import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.Measurements;
 import dev.faultline.history.Latencies;
 import dev.faultline.metrics.Availability;
-import dev.faultline.partitioned.KafkaMetric;
-import dev.faultline.partitioned.LogAnalysis;
-import dev.faultline.partitioned.LogValue;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.simulation.RunResult;
@@ -39,7 +36,7 @@ import java.util.TreeMap;
  * @param servers the load of the servers; empty if no server has workers
  * @param judged the values that the gates with {@code window} or {@code during} measured
  * @param idleFaults the faults that had no effect
- * @param log the figures of a partitioned log; the journals of other systems omit it
+ * @param log what release 95fdfa03 stored in place of {@code figures} for the gate {@code log}
  * @param staleness that of the reads, if it was measured
  * @param figures the system's own figures, if it has meters
  * @param problems those that no check covers, other than {@code idleFaults}
@@ -64,7 +61,7 @@ public record RunSummary(
     Harm harm,
     List<WorstSloGateMeasurement> judged,
     List<IdleFault> idleFaults,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<KafkaMetric, LogValue> log,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Object> log,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Staleness> staleness,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<StoredMeasurements> figures,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UncheckedProblem> problems) {
@@ -228,7 +225,7 @@ public record RunSummary(
         Harm.of(result.impacts(), result.readings().symptoms()),
         WorstSloGateMeasurement.of(result),
         result.idleFaults(),
-        result.log().map(LogAnalysis::values).orElseGet(TreeMap::new),
+        Map.of(),
         run.consistency().staleness(),
         StoredMeasurements.of(result),
         run.uncheckedProblems().all().stream()

@@ -12,12 +12,22 @@ import dev.faultline.figures.Section;
 import dev.faultline.reports.Panels;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What a sweep keeps of a run's {@link Measurements}, in a form that its journal can store. */
-public record StoredMeasurements(List<Value> values, List<Panel.Curve> curves, List<String> notes) {
+public record StoredMeasurements(
+    List<Value> values,
+    List<Curve> curves,
+    List<String> notes,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Section.Term, String> terms) {
+  public StoredMeasurements {
+    terms = new TreeMap<>(Objects.requireNonNullElse(terms, Map.of()));
+  }
+
   /**
    * A {@link Metric}.
    *
@@ -73,6 +83,18 @@ public record StoredMeasurements(List<Value> values, List<Panel.Curve> curves, L
     }
   }
 
+  /** A {@link Panel.Curve}. */
+  public record Curve(
+      String title, String xLabel, MetricUnit xUnit, MetricUnit unit, List<Panel.Point> points) {
+    private static Curve of(Panel.Curve curve) {
+      return new Curve(curve.title(), curve.xLabel(), curve.xUnit(), curve.unit(), curve.points());
+    }
+
+    private Panel restore() {
+      return new Panel.Curve(title, xLabel, xUnit, unit, points);
+    }
+  }
+
   /** Returns nothing if there is nothing to store. A run that stopped early is not comparable. */
   static Optional<StoredMeasurements> of(RunResult result) {
     boolean isComplete = result.end() >= result.duration();
@@ -87,16 +109,23 @@ public record StoredMeasurements(List<Value> values, List<Panel.Curve> curves, L
                         value -> value.metric().alias().flatMap(MetricAlias::column).isPresent()))
             .map(Value::of)
             .toList();
+    Map<Section.Term, String> terms = new TreeMap<>();
+    measured.sections().forEach(section -> terms.putAll(section.terms()));
     return values.isEmpty() && measured.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new StoredMeasurements(
-                values, isComplete ? Panels.of(result).curves() : List.of(), measured.notes()));
+                values,
+                isComplete
+                    ? Panels.of(result).curves().stream().map(Curve::of).toList()
+                    : List.of(),
+                measured.notes(),
+                terms));
   }
 
   Measurements restore() {
-    return new Measurements(restore(false), List.copyOf(curves), notes)
-        .withSection(Section.of(restore(true)));
+    return new Measurements(restore(false), curves.stream().map(Curve::restore).toList(), notes)
+        .withSection(Section.of(restore(true)).withTerms(terms));
   }
 
   private List<MetricValue> restore(boolean areAliased) {

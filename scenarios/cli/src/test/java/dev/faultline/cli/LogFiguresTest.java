@@ -2,7 +2,11 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +52,10 @@ class LogFiguresTest {
     assertThat(Shell.read(results.resolve("scenario.yaml"))).contains("topic: orders");
     assertThat(Shell.read(results.resolve("report.html")))
         .contains("a crash loses records", "but acknowledged records were lost");
+    assertThat(Shell.read(results.resolve("partitions.svg")))
+        .contains("3 acknowledged records lost", "orders-0", "n1 · ISR n1", "crash n1");
+    assertThat(Shell.read(results.resolve("consumers.svg"))).contains("peak lag 7", "billing");
+    assertThat(results.resolve("figures.svg")).doesNotExist();
   }
 
   @Test
@@ -75,6 +83,35 @@ class LogFiguresTest {
     assertThat(answer.err()).contains(message);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          { log: { lag: "< 9" } }                  | true
+          { log: { lost: "<= 3" } }                | false
+          { log: { topic: orders, lost: "<= 3" } } | false
+          { writesLost: "<= 3" }                   | false
+          """)
+  void aLossIsShownBesideTheVerdictUnlessAGateCoversIt(String gate, boolean isShown) {
+    String out = run("run", "--no-files", "--set=checks=[" + gate + "]").out();
+
+    assertThat(out).startsWith("PASS");
+    assertThat(out.contains("- { log: { lost: \"<= 0\" } }")).isEqualTo(isShown);
+  }
+
+  @Test
+  void aComparisonChartsTheFigures() throws IOException {
+    run("compare", "--with=system.config.loss=2", "--out=" + folder.resolve("out"));
+
+    try (Stream<Path> files = Files.walk(folder.resolve("out"))) {
+      assertThat(files.filter(file -> file.endsWith("comparison-log.svg")).map(Shell::read))
+          .singleElement()
+          .asString()
+          .contains("acknowledged records lost", "Highest lag of a group");
+    }
+  }
+
   @Test
   void aComparisonHasAColumnForEachRun() {
     assertThat(run("compare", "--with=system.config.loss=2", "--no-files").out())
@@ -91,5 +128,8 @@ class LogFiguresTest {
 
     assertThat(run("sweep", options).out()).contains("\"log_lost\": 2", "\"log_lag\": 7");
     assertThat(run("sweep", options).out()).contains("\"log_lost\": 2", "\"log_lag\": 7");
+    assertThat(run("sweep", Arrays.copyOf(options, 3)).out())
+        .containsPattern("topics, worst seed +lost +duplicated +leaderless\n.* 0 +0 .*\n.* 2 +0 ")
+        .containsPattern("groups, worst seed +stall +lag +reprocessed");
   }
 }

@@ -1,12 +1,18 @@
 package dev.faultline.cli;
 
-import dev.faultline.partitioned.LogFigures;
-import dev.faultline.partitioned.LogFigures.GroupFigures;
-import dev.faultline.partitioned.LogFigures.LagSample;
-import dev.faultline.partitioned.LogFigures.PartitionTimeline;
-import dev.faultline.partitioned.LogFigures.ReplicationState;
-import dev.faultline.partitioned.LogFigures.TopicFigures;
-import dev.faultline.partitioned.LogMeter;
+import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.protocols.kafka.results.KafkaMeasurements;
+import dev.faultline.protocols.kafka.results.KafkaMetric;
+import dev.faultline.protocols.kafka.results.LogAnalysis;
+import dev.faultline.protocols.kafka.results.LogFigures;
+import dev.faultline.protocols.kafka.results.LogFigures.GroupFigures;
+import dev.faultline.protocols.kafka.results.LogFigures.LagSample;
+import dev.faultline.protocols.kafka.results.LogFigures.PartitionTimeline;
+import dev.faultline.protocols.kafka.results.LogFigures.ReplicationState;
+import dev.faultline.protocols.kafka.results.LogFigures.TopicFigures;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.testkit.ProbeProtocol;
@@ -50,21 +56,23 @@ public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
   }
 
   private record Metered<M>(Deployment<M> probe, int loss)
-      implements ProbeWrapper<M>, LogMeter.Provider {
+      implements ProbeWrapper<M>, MetricCollector.Provider {
     @Override
-    public LogMeter logMeter(long warmUpNanos, long durationNanos) {
-      return new Meter(loss);
+    public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
+      return List.of(new Meter(loss, durationNanos));
     }
   }
 
-  private static final class Meter implements LogMeter {
+  private static final class Meter implements LostWritesMeter {
     private final List<ReplicationState> states =
         new ArrayList<>(List.of(new ReplicationState(0, Optional.empty(), List.of())));
     private final int loss;
+    private final long duration;
     private long written;
     private long lost;
 
-    Meter(int loss) {
+    Meter(int loss, long duration) {
+      this.duration = duration;
       this.loss = loss;
     }
 
@@ -82,7 +90,31 @@ public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
     }
 
     @Override
-    public LogFigures figures(long end) {
+    public List<Metric> metrics() {
+      return KafkaMetric.metrics(List.of("orders"), List.of("billing"));
+    }
+
+    @Override
+    public Metric lostWrites() {
+      return KafkaMetric.LOST.metric();
+    }
+
+    @Override
+    public String writeNoun() {
+      return "acknowledged record";
+    }
+
+    @Override
+    public Optional<List<Long>> lossTimes() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Measurements measure(long end) {
+      return KafkaMeasurements.of(new LogAnalysis(figures(end), 0, duration, end));
+    }
+
+    private LogFigures figures(long end) {
       LagSample lag = new LagSample(end / 2, 7);
       return new LogFigures(
           List.of("a crash loses records"),

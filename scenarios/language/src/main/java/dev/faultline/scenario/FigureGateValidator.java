@@ -48,7 +48,7 @@ record FigureGateValidator(Scenario scenario, Deployment<?> system) {
     if (metrics.isEmpty()) {
       throw check.error(scenario.system().protocol() + " " + alias.absence());
     }
-    List<GateAlias.SubjectKey> keys = new GateAliasCodec(alias).figureOf(gate).subject();
+    List<GateAlias.SubjectKey> keys = alias.limitWithKey(gate.key()).subject();
     if (scenario.isStored() || keys.isEmpty()) {
       return; // Shrinking may have removed the subject, which leaves the gate undecided.
     }

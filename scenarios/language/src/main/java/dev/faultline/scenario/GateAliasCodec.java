@@ -91,17 +91,9 @@ record GateAliasCodec(GateAlias alias) implements Codec<FigureThreshold> {
         .toList();
   }
 
-  /** Returns the figure that a gate in this spelling limits. */
-  GateAlias.Limit figureOf(FigureThreshold gate) {
-    return alias.limits().stream()
-        .filter(figure -> figure.key().equals(gate.key()))
-        .findFirst()
-        .orElseThrow();
-  }
-
   @Override
   public Tree write(FigureThreshold gate) {
-    GateAlias.Limit figure = figureOf(gate);
+    GateAlias.Limit figure = alias.limitWithKey(gate.key());
     List<Tree.Entry> entries = new ArrayList<>();
     for (int i = 0; i < gate.subject().size(); i++) {
       entries.add(Tree.entry(figure.subject().get(i).key(), Tree.text(gate.subject().get(i))));

@@ -133,7 +133,6 @@ record ScenarioReader(Protocols protocols, Path folder) {
       family.validate(read, root, deployment);
     }
 
-    new LogGateValidator(read, deployment).refuse(writtenChecks);
     new FigureGateValidator(read, deployment).refuse(writtenChecks);
     return read;
   }

@@ -11,7 +11,6 @@ import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.LevelThreshold;
-import dev.faultline.metrics.LogThreshold;
 import dev.faultline.metrics.MessagesPerOperation;
 import dev.faultline.metrics.OutcomeThreshold;
 import dev.faultline.metrics.ScopedThreshold;
@@ -68,8 +67,7 @@ final class ThresholdCheckRegistry {
             .or(
                 "writesLost",
                 WritesLost.class,
-                ThresholdCodecs.NUMBER.as(WritesLost::new, WritesLost::threshold))
-            .or(LogThresholdCodec.KEY, LogThreshold.class, new LogThresholdCodec());
+                ThresholdCodecs.NUMBER.as(WritesLost::new, WritesLost::threshold));
     for (GateAlias alias : GateAlias.installed()) {
       gates =
           gates.or(

@@ -43,6 +43,11 @@ public record CombinedMeter(List<MetricCollector> meters) implements MetricColle
   }
 
   @Override
+  public boolean replacesServerLoad() {
+    return meters.stream().anyMatch(MetricCollector::replacesServerLoad);
+  }
+
+  @Override
   public Measurements measure(long end) {
     return Measurements.combined(meters.stream().map(meter -> meter.measure(end)).toList());
   }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 public final class LazyMeasurements {
   private final long end;
   private final Optional<Metric> lostWrites;
+  private final Optional<Metric> duplicateWrites;
   private final Optional<String> writeNoun;
   private @Nullable MetricCollector meter;
   private Measurements measurements = Measurements.NONE;
@@ -16,12 +17,18 @@ public final class LazyMeasurements {
     this.end = end;
     Optional<LostWritesMeter> losses = LostWritesMeter.in(meter);
     this.lostWrites = losses.map(LostWritesMeter::lostWrites);
+    this.duplicateWrites = losses.flatMap(LostWritesMeter::duplicateWrites);
     this.writeNoun = losses.map(LostWritesMeter::writeNoun);
   }
 
   /** Returns the figure that counts lost acknowledged writes, if the system has one. */
   public Optional<Metric> lostWrites() {
     return lostWrites;
+  }
+
+  /** Returns the figure that counts writes which took effect twice, if the system has one. */
+  public Optional<Metric> duplicateWrites() {
+    return duplicateWrites;
   }
 
   /** Returns what {@link #lostWrites} counts, such as "block". */

@@ -28,7 +28,12 @@ public interface LostWritesMeter extends MetricCollector {
   /** Returns the one of its {@link #metrics} that counts them. */
   Metric lostWrites();
 
-  /** Returns what that figure counts, in the singular, such as "block". */
+  /** Returns the figure that the gate {@code executedTwice} limits, if it counts duplicates too. */
+  default Optional<Metric> duplicateWrites() {
+    return Optional.empty();
+  }
+
+  /** Returns what {@link #lostWrites} counts, in the singular, such as "block". */
   default String writeNoun() {
     return ACKNOWLEDGED_WRITE;
   }

@@ -119,6 +119,22 @@ public final class Measurements {
     return sections.stream().flatMap(section -> section.values().stream()).toList();
   }
 
+  /** Returns the charts of the sections, either for a run or for a comparison. */
+  public List<Section.Chart> charts(boolean areOfComparison) {
+    return sections.stream()
+        .flatMap(section -> section.charts().stream())
+        .filter(chart -> chart.isOfComparison() == areOfComparison)
+        .toList();
+  }
+
+  /** Returns the system's word for a term. */
+  public String word(Section.Term term) {
+    return sections.stream()
+        .flatMap(section -> Stream.ofNullable(section.terms().get(term)))
+        .findFirst()
+        .orElse(term.usual);
+  }
+
   /** Returns the {@linkplain Section#details details} of this type, if a section has them. */
   public <T> Optional<T> details(Class<T> type) {
     return sections.stream()

@@ -21,6 +21,11 @@ public interface MetricCollector {
   /** Receives each operation of the fault phase, whatever its outcome, in no particular order. */
   default void onOperation(long scheduled, long ended, boolean succeeded) {}
 
+  /** Returns whether its figures replace those of server load, because workers serve no clients. */
+  default boolean replacesServerLoad() {
+    return false;
+  }
+
   /** Returns a value for each of {@link #metrics}. Called on demand, after the run has ended. */
   Measurements measure(long end);
 }

@@ -2,41 +2,93 @@ package dev.faultline.figures;
 
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A value of a figure that users would not expect of a run that passes, though it violates no
- * invariant. It is shown beside the verdict unless the scenario has a gate on the figure.
- *
- * @param summary a short clause in the user's terms: {@code 3 jobs failed}
- * @param cause a sentence that explains it, with the settings involved
- * @param limit of the suggested gate, which this run has to violate: {@code <= 0}
- * @param equivalentChecks the names of other gates on the same loss, such as {@code availability}.
- *     Each covers this problem too, and this problem replaces the one that would suggest it
+ * A value of a metric that users would not expect of a run that passes, though it violates no
+ * invariant. It is shown beside the verdict unless the scenario has a gate on the metric. {@link
+ * Metric#problem} creates it.
  */
-public record Problem(
-    Metric metric,
-    String summary,
-    Optional<String> cause,
-    String limit,
-    List<String> equivalentChecks) {
-  public Problem {
-    equivalentChecks = List.copyOf(equivalentChecks);
+public final class Problem {
+  private final Metric metric;
+  private final String summary;
+  private final Optional<String> cause;
+  private final String limit;
+  private final List<String> equivalentChecks;
+
+  Problem(
+      Metric metric,
+      String summary,
+      Optional<String> cause,
+      String limit,
+      List<String> equivalentChecks) {
+    this.metric = metric;
+    this.summary = summary;
+    this.cause = cause;
+    this.limit = limit;
+    this.equivalentChecks = equivalentChecks;
   }
 
+  /** Returns a copy with a sentence that explains it, with the settings involved. */
   public Problem withCause(String sentence) {
     return new Problem(metric, summary, Optional.of(sentence), limit, equivalentChecks);
   }
 
+  /** Returns a copy that suggests a limit such as {@code < 5s}, which this run has to violate. */
   public Problem withLimit(String comparison) {
     return new Problem(metric, summary, cause, comparison, equivalentChecks);
   }
 
-  /** Suggests a round limit well below the measured amount, which must be positive. */
+  /** Suggests a round limit well below the measured count or duration, which must be positive. */
   public Problem withLimitBelow(double amount) {
     return withLimit(SuggestedLimit.below(amount, metric.unit()));
   }
 
+  /**
+   * Returns a copy with the names of other gates on the same loss, such as {@code availability}.
+   * Each covers this problem too, and this problem replaces the one that would suggest it.
+   */
   public Problem withEquivalentChecks(String... names) {
     return new Problem(metric, summary, cause, limit, List.of(names));
+  }
+
+  public Metric metric() {
+    return metric;
+  }
+
+  /** Returns a short clause in the user's terms: {@code 3 jobs failed}. */
+  public String summary() {
+    return summary;
+  }
+
+  public Optional<String> cause() {
+    return cause;
+  }
+
+  public String limit() {
+    return limit;
+  }
+
+  public List<String> equivalentChecks() {
+    return equivalentChecks;
+  }
+
+  private List<Object> content() {
+    return List.of(metric, summary, cause, limit, equivalentChecks);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Problem that && content().equals(that.content());
+  }
+
+  @Override
+  public int hashCode() {
+    return content().hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return content().toString();
   }
 }

@@ -3,9 +3,10 @@ package dev.faultline.figures;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 
 /**
  * Values that a family shows in a released format of its own. The outputs print what it has
@@ -22,6 +23,7 @@ public record Section(
     List<Row> rows,
     SequencedMap<String, Object> json,
     List<Chart> charts,
+    Map<Term, String> terms,
     Optional<Object> details) {
   /** Where the summary and the JSON object have a section. */
   public enum Position {
@@ -48,14 +50,41 @@ public record Section(
     }
   }
 
+  /** A word of the general outputs that a system may replace, if the usual one would mislead. */
+  public enum Term {
+    /** What the operations are that a fault kept from succeeding. */
+    LOST_OPERATIONS("lost"),
+    /** What a node in the lane of leaders does, before the number of its term. */
+    LEADERSHIP("leads term");
+
+    final String usual;
+
+    Term(String usual) {
+      this.usual = usual;
+    }
+  }
+
   /**
    * Panels that are drawn into one file.
    *
    * @param file the name without an extension
+   * @param finding follows the scenario's name in the title
+   * @param until where the time axis ends
+   * @param isOfComparison whether only comparisons draw it, below bars of the listed values; the
+   *     other charts are drawn for a run, and on its page
    */
-  public record Chart(String file, String title, List<Panel> panels) {
+  public record Chart(
+      String file, String finding, List<Panel> panels, long until, boolean isOfComparison) {
     public Chart {
       panels = List.copyOf(panels);
+    }
+
+    public static Chart ofRun(String file, String finding, List<Panel> panels, long until) {
+      return new Chart(file, finding, panels, until, false);
+    }
+
+    public static Chart ofComparison(String file, List<Panel> panels, long until) {
+      return new Chart(file, "", panels, until, true);
     }
   }
 
@@ -65,6 +94,7 @@ public record Section(
     rows = List.copyOf(rows);
     json = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(json));
     charts = List.copyOf(charts);
+    terms = Collections.unmodifiableMap(new TreeMap<>(terms));
   }
 
   public static Section of(List<MetricValue> values) {
@@ -75,35 +105,38 @@ public record Section(
         List.of(),
         new LinkedHashMap<>(),
         List.of(),
+        Map.of(),
         Optional.empty());
   }
 
   public Section at(Position place) {
-    return new Section(place, values, tables, rows, json, charts, details);
+    return new Section(place, values, tables, rows, json, charts, terms, details);
   }
 
   public Section withTables(List<Table> shown) {
-    return new Section(position, values, shown, rows, json, charts, details);
+    return new Section(position, values, shown, rows, json, charts, terms, details);
   }
 
   public Section withRows(List<Row> shown) {
-    return new Section(position, values, tables, shown, json, charts, details);
+    return new Section(position, values, tables, shown, json, charts, terms, details);
   }
 
   /** Returns a copy with one more JSON member. */
   public Section withJson(String name, Object value) {
     SequencedMap<String, Object> members = new LinkedHashMap<>(json);
     members.put(name, value);
-    return new Section(position, values, tables, rows, members, charts, details);
+    return new Section(position, values, tables, rows, members, charts, terms, details);
   }
 
-  /** Returns a copy with one more chart. */
-  public Section withChart(Chart chart) {
-    List<Chart> all = Stream.concat(charts.stream(), Stream.of(chart)).toList();
-    return new Section(position, values, tables, rows, json, all, details);
+  public Section withCharts(List<Chart> drawn) {
+    return new Section(position, values, tables, rows, json, drawn, terms, details);
+  }
+
+  public Section withTerms(Map<Term, String> all) {
+    return new Section(position, values, tables, rows, json, charts, all, details);
   }
 
   public Section withDetails(Object result) {
-    return new Section(position, values, tables, rows, json, charts, Optional.of(result));
+    return new Section(position, values, tables, rows, json, charts, terms, Optional.of(result));
   }
 }

@@ -3,8 +3,6 @@ package dev.faultline.history;
 import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.Measurements;
-import dev.faultline.partitioned.LogAnalysis;
-import dev.faultline.partitioned.LogFigures;
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
 import java.util.Collections;
@@ -29,7 +27,7 @@ import org.apiguardian.api.API;
  * @param ledger what is needed beside the history to classify its operations
  * @param callGraph the figures of each service and edge, if the system consists of services; runs
  *     pass them in {@code figures}
- * @param log the figures of a partitioned log, if the system is one; internal
+ * @param log always empty; it remains because record patterns name all components
  * @param figures the system's own figures, if it has meters; internal
  */
 @API(status = API.Status.STABLE)
@@ -44,7 +42,7 @@ public record Readings(
     boolean idleBandwidth,
     LedgerContext ledger,
     Optional<CallGraphFigures> callGraph,
-    @API(status = API.Status.INTERNAL) Optional<LogFigures> log,
+    @API(status = API.Status.INTERNAL) Optional<Void> log,
     @API(status = API.Status.INTERNAL) Optional<LazyMeasurements> figures) {
 
   /** The measurements of a run that keeps its history, and has no warm-up and no worker threads. */
@@ -58,7 +56,7 @@ public record Readings(
     kinds = Collections.unmodifiableSortedMap(new TreeMap<>(kinds));
   }
 
-  /** Creates the readings of a system that is no partitioned log and has no meters. */
+  /** Creates the readings of a system that has no meters. */
   public Readings(
       Period period,
       Optional<Tally> tally,
@@ -153,12 +151,6 @@ public record Readings(
    */
   public boolean isAboutLoad() {
     return period.from() > 0 || !servers.isEmpty();
-  }
-
-  /** Returns the analysis of {@link #log} for a run that ended at this time. */
-  @API(status = API.Status.INTERNAL)
-  public Optional<LogAnalysis> logAnalysis(long end) {
-    return log.map(figures -> new LogAnalysis(figures, period.from(), period.until(), end));
   }
 
   /** Returns what the system's own meters measured. */

@@ -4,6 +4,8 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation.Judgement;
 import dev.faultline.check.Verdict;
 import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricAlias;
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.values.About;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A gate on one of a system's own figures, which has to meet all the limits.
@@ -34,6 +37,29 @@ public record FigureThreshold(
   @Override
   public String name() {
     return Metric.name(Optional.of(alias.map(GateAlias::key).orElse(Metric.GATE)), subject, key);
+  }
+
+  /** Returns a gate on a metric as users write it; {@code limit} is like {@code < 5s}. */
+  public static String yaml(Metric metric, String limit) {
+    String entry = metric.key() + ": \"" + limit + "\"";
+    MetricSubject subject = metric.subject();
+    Optional<String> namespace = metric.alias().map(MetricAlias::namespace);
+    if (namespace.isEmpty()) {
+      String of = subject.isSystem() ? "" : ", of: \"" + subject + "\"";
+      return "{ " + Metric.GATE + ": { " + entry + of + " } }";
+    }
+    List<GateAlias.SubjectKey> keys =
+        GateAlias.installed().stream()
+            .filter(alias -> alias.key().equals(namespace.get()))
+            .findFirst()
+            .orElseThrow()
+            .limitWithKey(metric.key())
+            .subject();
+    String names =
+        IntStream.range(0, subject.names().size())
+            .mapToObj(i -> keys.get(i).key() + ": \"" + subject.names().get(i) + "\", ")
+            .collect(Collectors.joining());
+    return "{ " + namespace.get() + ": { " + names + entry + " } }";
   }
 
   /** Returns the name of the metric that it limits. */

@@ -54,6 +54,11 @@ public interface GateAlias {
 
   List<Limit> limits();
 
+  /** Returns the one of the {@link #limits} with this key. */
+  default Limit limitWithKey(String key) {
+    return limits().stream().filter(each -> each.key().equals(key)).findFirst().orElseThrow();
+  }
+
   /** Returns the key of the metric that a limit reads, which may depend on its direction. */
   default String metricKey(String key, Threshold.Comparison comparison) {
     return key;

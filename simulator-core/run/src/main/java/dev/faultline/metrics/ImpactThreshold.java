@@ -11,7 +11,6 @@ import dev.faultline.fault.EffectKind;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.history.Symptoms;
-import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.values.About;
 import dev.faultline.values.NumberFormats;
 import java.util.Collections;
@@ -207,9 +206,10 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      if (ending.readings().log().isPresent()) {
-        return new LogThreshold(KafkaMetric.DUPLICATED, Optional.empty(), threshold)
-            .judgeAs(name(), ending);
+      Optional<Metric> own = ending.readings().figures().flatMap(LazyMeasurements::duplicateWrites);
+      if (own.isPresent()) {
+        return FigureThreshold.judge(
+            name(), own.get().name(), List.of(FigureLimit.of(threshold)), ending);
       }
       return downgradeIf(
           total(this, ending, Symptoms::executedTwice, "requests executed twice"),
@@ -243,10 +243,6 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      if (ending.readings().log().isPresent()) {
-        return new LogThreshold(KafkaMetric.LOST, Optional.empty(), threshold)
-            .judgeAs(name(), ending);
-      }
       Optional<Metric> own = ending.readings().figures().flatMap(LazyMeasurements::lostWrites);
       if (own.isPresent()) {
         return FigureThreshold.judge(

@@ -19,7 +19,6 @@ import dev.faultline.metrics.StreamingOperationStats;
 import dev.faultline.metrics.Windows;
 import dev.faultline.network.Network;
 import dev.faultline.node.World;
-import dev.faultline.partitioned.LogMeter;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
@@ -49,7 +48,6 @@ final class RunMetrics {
   private final FaultObserver watch;
   private final Deployment<?> system;
   private final Optional<String> service;
-  private final Optional<LogMeter> log;
   private final Optional<MetricCollector> figures;
 
   RunMetrics(Deployment<?> system, RunSettings settings, Options options, FaultInjector faults) {
@@ -67,7 +65,6 @@ final class RunMetrics {
         new FaultObserver(
             period, hasFaults, system.detectsFailures(), system.lostWrites(), faults.times());
     this.system = system;
-    this.log = LogMeters.of(system, period.from(), end);
     this.figures =
         Meters.of(system, settings.extensions(), period.from(), end, options.validations());
     this.service = settings.workload().map(WorkloadSettings::service);
@@ -106,10 +103,6 @@ final class RunMetrics {
     return period;
   }
 
-  Optional<LogMeter> log() {
-    return log;
-  }
-
   Optional<MetricCollector> figures() {
     return figures;
   }
@@ -140,9 +133,7 @@ final class RunMetrics {
     figures.ifPresent(
         collector -> world.forEachCpuUsage(end, (group, usage) -> collector.on(usage, group, end)));
     SequencedMap<NodeId, ServerLoad> servers = new LinkedHashMap<>();
-    // In a partitioned log only consumers have workers. They serve no client requests, so figures
-    // of server load would mislead; the groups' lag shows their load instead.
-    if (log.isEmpty()) {
+    if (figures.filter(MetricCollector::replacesServerLoad).isEmpty()) {
       cluster
           .servers()
           .forEach(server -> server.load().ifPresent(load -> servers.put(server.id(), load)));
@@ -174,7 +165,7 @@ final class RunMetrics {
             closedLoops,
             saturation(cluster)),
         Optional.empty(),
-        log.map(meter -> meter.figures(end)),
+        Optional.empty(),
         figures.map(meter -> new LazyMeasurements(meter, end)));
   }
 

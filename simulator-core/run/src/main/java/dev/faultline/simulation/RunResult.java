@@ -22,7 +22,6 @@ import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LevelSummary;
 import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.Traffic;
-import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;
 import java.util.Optional;
@@ -239,12 +238,6 @@ public record RunResult(
   /** Computes the {@link #impacts}, and the drops in goodput that no fault explains. */
   public ImpactReport impactReport() {
     return ImpactReport.of(ending());
-  }
-
-  /** Returns the analysis of a partitioned log; empty for other systems. */
-  @API(status = API.Status.INTERNAL)
-  public Optional<LogAnalysis> log() {
-    return readings.logAnalysis(end);
   }
 
   /** Returns what the system's own meters measured. */

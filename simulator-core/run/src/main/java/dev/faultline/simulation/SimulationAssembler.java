@@ -25,7 +25,6 @@ import dev.faultline.node.Releasable;
 import dev.faultline.node.SimulatedContainer;
 import dev.faultline.node.SimulatorFailure;
 import dev.faultline.node.World;
-import dev.faultline.partitioned.LogMeter;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.Ordinals;
@@ -76,7 +75,6 @@ final class SimulationAssembler {
   private final FactObserver[] observers;
   private final Consumer<Fact> listener;
   private final Runnable onSetUpStep;
-  private final @Nullable LogMeter log;
   private final @Nullable MetricCollector figures;
 
   /** Whether clients use session pools to keep several operations open. */
@@ -100,7 +98,7 @@ final class SimulationAssembler {
     this.onSetUpStep = onSetUpStep;
     this.invariantRunner =
         new InvariantRunner(options.invariants().orElseGet(deployment::invariants));
-    if (LogMeters.isPartitionedLog(deployment) || Meters.isMetered(deployment)) {
+    if (Meters.isMetered(deployment)) {
       // Figures such as losses are only known once retries, consumers and repairs have finished.
       invariantRunner.detectQuiescenceWith(deployment::invariants);
     }
@@ -152,7 +150,6 @@ final class SimulationAssembler {
         .figures()
         .flatMap(collector -> CombinedMeter.find(collector, GroupTraffic.class))
         .ifPresent(faults::watchTraffic);
-    this.log = metrics.log().orElse(null);
     this.figures = metrics.figures().orElse(null);
     contract.thread().setListener(new DeterminismViolations(world, invariantRunner));
     addServers(deployment, world);
@@ -210,9 +207,6 @@ final class SimulationAssembler {
   }
 
   private void passToMeters(Fact fact, NodeId node, long time) {
-    if (log != null) {
-      log.on(fact, node, time);
-    }
     if (figures != null) {
       figures.on(fact, node, time);
     }

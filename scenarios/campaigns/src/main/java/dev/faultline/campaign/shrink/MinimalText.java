@@ -83,7 +83,8 @@ public final class MinimalText {
                 : "; all other messages can be lost:";
     String count = NumberFormats.count(steps.size(), "step");
     comment("What has to happen, in " + count + rest, 0);
-    boolean isAbridged = minimal.result().log().isPresent() && steps.size() > MAX_LOG_STEPS;
+    boolean isAbridged =
+        minimal.scenario().system().protocol().equals("kafka") && steps.size() > MAX_LOG_STEPS;
     if (isAbridged) {
       comment("Messages and timers that led to no fact are not listed.", 0);
     }

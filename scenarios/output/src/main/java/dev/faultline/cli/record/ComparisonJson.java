@@ -79,7 +79,6 @@ public final class ComparisonJson {
       JsonText.objects(json, "levels", measures.levels(), this::gauge);
     }
     WarmUpAndServerLoadJson.write(json, result.readings());
-    LogJson.write(json, result);
     MeasurementsJson.write(json, result.measurements());
     MeasurementsJson.sections(json, result.measurements(), Section.Position.OPERATIONS);
     side.run().consistency().staleness().ifPresent(reads -> StalenessJson.write(json, reads));

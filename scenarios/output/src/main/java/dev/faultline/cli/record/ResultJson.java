@@ -92,7 +92,6 @@ public final class ResultJson {
     WarmUpAndServerLoadJson.write(json, result.readings());
     MeasurementsJson.sections(json, result.measurements(), Section.Position.SERVERS);
     Families.providers(FamilyFiles.class).forEach(family -> family.writeMembers(json, result));
-    LogJson.write(json, result);
     MeasurementsJson.write(json, result.measurements());
     FaultImpactJson.write(json, result);
     JsonText.objects(json, "idleFaults", result.idleFaults(), this::idleFault);

@@ -9,7 +9,6 @@ import dev.faultline.figures.MetricAlias;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.metrics.TimeTo;
-import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.reports.FigureSpread;
 import dev.faultline.reports.SweepView;
 import dev.faultline.sweep.Axis;
@@ -24,7 +23,6 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
@@ -69,9 +67,6 @@ final class SweepCsvTable {
     text("fingerprint", run -> Fingerprints.text(run.fingerprint()));
     faultImpact();
     result.gates().forEach(this::gate);
-    if (result.rows().anyMatch(row -> !row.run().log().isEmpty())) {
-      log();
-    }
     aliasedColumns();
     if (result.rows().anyMatch(row -> row.run().staleness().isPresent())) {
       staleness("stale_reads_percent", reads -> 100.0 * reads.staleReads() / reads.reads());
@@ -150,27 +145,6 @@ final class SweepCsvTable {
 
   private void staleness(String heading, ToDoubleFunction<Staleness> measure) {
     number(heading, run -> run.staleness().map(measure::applyAsDouble).orElse(Double.NaN));
-  }
-
-  private void log() {
-    for (KafkaMetric measure : KafkaMetric.values()) {
-      columns.put(
-          heading(measure),
-          row ->
-              Optional.ofNullable(row.run().log().get(measure))
-                  .map(value -> BigDecimal.valueOf(value.amount(), measure.isDuration() ? 6 : 0)));
-    }
-    text(
-        "log_lower_bounds",
-        run ->
-            run.log().entrySet().stream()
-                .filter(each -> each.getValue().caveat().isPresent())
-                .map(each -> heading(each.getKey()))
-                .collect(Collectors.joining(" ")));
-  }
-
-  private static String heading(KafkaMetric measure) {
-    return "log_" + measure.name().toLowerCase(Locale.ROOT) + (measure.isDuration() ? "_ms" : "");
   }
 
   private void gate(SweepView.Gate gate) {

@@ -45,7 +45,7 @@ public final class SweepSummary {
     SweepSummaryTable.worstSpans(result).ifPresent(spans -> table(spans, rows, ink));
     SweepSummaryTable.faultImpact(result).ifPresent(impact -> table(impact, rows, ink));
     SweepSummaryTable.staleness(result).ifPresent(reads -> table(reads, rows, ink));
-    SweepSummaryTable.log(result).forEach(log -> table(log, rows, ink));
+    SweepSummaryTable.sections(result).forEach(each -> table(each, rows, ink));
     SweepFigureTables figures = SweepFigureTables.of(result);
     figures.tables().forEach(each -> table(each, rows, ink));
     rows.sentences("figures", figures.remarks());

@@ -1,9 +1,10 @@
 package dev.faultline.cli.sweep;
 
 import dev.faultline.consistency.Staleness;
-import dev.faultline.partitioned.KafkaMetric;
-import dev.faultline.partitioned.LogValue;
-import dev.faultline.reports.KafkaSummaryText;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.Section;
+import dev.faultline.reports.ListedMetrics;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.SweepView;
 import dev.faultline.reports.WorstSloGateMeasurement;
@@ -11,6 +12,7 @@ import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Grid;
 import dev.faultline.sweep.Harm;
 import dev.faultline.sweep.PointResult;
+import dev.faultline.sweep.RunSummary;
 import dev.faultline.sweep.Series;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.SweepResult;
@@ -20,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
@@ -168,10 +169,11 @@ record SweepSummaryTable(List<List<String>> rows) {
             .toList();
     List<List<String>> rows = new ArrayList<>();
     List<String> headings = new ArrayList<>(columns.stream().map(Column::heading).toList());
-    if (points.values().stream().anyMatch(point -> !point.log().isEmpty())) {
-      // Beside the lost records of a log, "lost" would read as data loss.
-      Collections.replaceAll(headings, "lost", "unserved");
-    }
+    result
+        .rows()
+        .map(row -> row.run().measurements().word(Section.Term.LOST_OPERATIONS))
+        .distinct()
+        .forEach(word -> Collections.replaceAll(headings, "lost", word));
     rows.add(row("worst fault", headings, "recover"));
     points.forEach((name, point) ->
         rows.add(
@@ -206,37 +208,41 @@ record SweepSummaryTable(List<List<String>> rows) {
     return Optional.of(new SweepSummaryTable(rows));
   }
 
-  /** Returns the figures of a partitioned log: a table for its topics, and one for its groups. */
-  static List<SweepSummaryTable> log(SweepResult result) {
-    SequencedMap<String, Map<KafkaMetric, LogValue>> points = new LinkedHashMap<>();
+  /** Returns the tables of the values that sections list, with the highest of all seeds. */
+  static List<SweepSummaryTable> sections(SweepResult result) {
+    SequencedMap<String, PointResult> points = new LinkedHashMap<>();
     if (result.sweep().grid().hasFaultCases() && !result.sweep().isOneLine()) {
-      // The worst case of the overview need not be the one that loses the most records.
+      // The worst case of the overview need not be the one that loses the most data.
       result
           .points()
           .forEach(point ->
-              points.put(
-                  point.point().values().getLast() + ", " + result.lineName(point), point.log()));
+              points.put(point.point().values().getLast() + ", " + result.lineName(point), point));
     } else {
-      overviewPoints(result).forEach((name, point) -> points.put(name, point.log()));
+      points.putAll(overviewPoints(result));
     }
-    List<KafkaMetric> shown = KafkaMetric.worthShowing(List.copyOf(points.values()));
-    return Stream.of(false, true)
-        .map(ofGroups -> shown.stream().filter(each -> each.isOfGroups() == ofGroups).toList())
-        .filter(measures -> !measures.isEmpty())
-        .map(measures -> log(measures, points))
+    SequencedMap<String, List<Measurements>> seeds = new LinkedHashMap<>();
+    points.forEach((name, point) ->
+        seeds.put(name, point.runs().stream().map(RunSummary::measurements).toList()));
+    SequencedMap<String, List<Metric>> tables = new LinkedHashMap<>();
+    for (Metric metric : ListedMetrics.of(seeds.values().stream().flatMap(List::stream).toList())) {
+      tables
+          .computeIfAbsent(metric.alias().orElseThrow().table(), key -> new ArrayList<>())
+          .add(metric);
+    }
+    return tables.entrySet().stream()
+        .map(each -> highest(each.getKey(), each.getValue(), seeds))
         .toList();
   }
 
-  private static SweepSummaryTable log(
-      List<KafkaMetric> measures, SequencedMap<String, Map<KafkaMetric, LogValue>> points) {
+  private static SweepSummaryTable highest(
+      String heading, List<Metric> metrics, SequencedMap<String, List<Measurements>> seeds) {
     List<List<String>> rows = new ArrayList<>();
-    String subject = measures.getFirst().isOfGroups() ? "groups" : "topics";
-    rows.add(row(subject + ", worst seed", measures.stream().map(KafkaMetric::key).toList(), ""));
-    points.forEach((name, values) ->
+    rows.add(row(heading + ", worst seed", metrics.stream().map(Metric::key).toList(), ""));
+    seeds.forEach((name, runs) ->
         rows.add(
             row(
                 name,
-                measures.stream().map(each -> KafkaSummaryText.cell(each, values)).toList(),
+                metrics.stream().map(each -> ListedMetrics.highest(each, runs)).toList(),
                 "")));
     return new SweepSummaryTable(rows);
   }

@@ -43,7 +43,7 @@ public final class ComparisonSummary {
     rows.row("staleness", sides.stream().flatMap(side -> staleness(side).stream()).toList());
     rows.row("broken", sides.stream().flatMap(side -> broken(side).stream()).toList());
     return ComparisonTable.of(sides, ink)
-        + LogRows.compared(sides, ink)
+        + MeasurementRows.comparedSections(sides, ink)
         + MeasurementRows.compared(sides, ink)
         + rows;
   }

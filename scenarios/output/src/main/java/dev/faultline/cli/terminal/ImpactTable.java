@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import static dev.faultline.cli.terminal.FigureTable.GAP;
 import static dev.faultline.cli.terminal.FigureTable.NONE;
 
+import dev.faultline.figures.Section;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.metrics.UnexplainedLoss;
@@ -33,8 +34,7 @@ public final class ImpactTable {
       return;
     }
     List<FaultImpact> shown = worst(impacts);
-    // Beside the lost records of a log, "lost" would read as data loss.
-    String lost = result.log().isPresent() ? "unserved" : "lost";
+    String lost = result.measurements().word(Section.Term.LOST_OPERATIONS);
     table(shown, lost).write(rows, ink, "impact", impact -> nodes.in(name(impact)));
     List<String> notes = new ArrayList<>();
     if (shown.size() < impacts.size()) {

@@ -7,6 +7,7 @@ import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Section;
 import dev.faultline.figures.Table;
 import dev.faultline.reports.FigureSpread;
+import dev.faultline.reports.ListedMetrics;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
@@ -106,12 +107,36 @@ final class MeasurementRows {
     zeros(rows, "zero in all", runs);
     rows.sentences(
         "lower bounds",
-        attributed(headings, i -> reasons(runs.get(i), shown, MetricValue::isLowerBound)));
+        attributed(headings, i -> reasons(runs.get(i).values(), shown, MetricValue::isLowerBound)));
     rows.sentences(
         "not measured",
-        attributed(headings, i -> reasons(runs.get(i), shown, value -> !value.isMeasured())));
+        attributed(
+            headings, i -> reasons(runs.get(i).values(), shown, value -> !value.isMeasured())));
     rows.sentences("notes", attributed(headings, i -> runs.get(i).notes()));
     return rows.isEmpty() ? "" : "\n" + rows;
+  }
+
+  /** Like {@link #compared}, for the listed values of sections. */
+  static String comparedSections(List<Side> sides, Ink ink) {
+    List<Measurements> runs =
+        sides.stream().map(side -> side.run().result().measurements()).toList();
+    List<Metric> shown = ListedMetrics.of(runs);
+    if (shown.isEmpty()) {
+      return "";
+    }
+    Rows rows = new Rows(ink).gap();
+    List<String> headings = FigureTable.headings(sides, rows);
+    FigureTable<Metric> table = new FigureTable<>(shown);
+    List<String> bounds = new ArrayList<>();
+    for (int i = 0; i < runs.size(); i++) {
+      Measurements run = runs.get(i);
+      table.column(headings.get(i), figure -> ListedMetrics.highest(figure, List.of(run)));
+      for (String reason : reasons(run.aliasedValues(), shown, MetricValue::isLowerBound)) {
+        bounds.add(sides.get(i).name() + ": " + reason);
+      }
+    }
+    table.write(rows, ink, "", Metric::label);
+    return rows.sentences("lower bounds", bounds).toString();
   }
 
   private static List<Metric> applicableFigures(List<Measurements> runs) {
@@ -136,8 +161,8 @@ final class MeasurementRows {
   }
 
   private static List<String> reasons(
-      Measurements run, List<Metric> shown, Predicate<MetricValue> kind) {
-    return run.values().stream()
+      List<MetricValue> values, List<Metric> shown, Predicate<MetricValue> kind) {
+    return values.stream()
         .filter(value -> kind.test(value) && shown.contains(value.metric()))
         .flatMap(value -> value.caveat().stream())
         .distinct()

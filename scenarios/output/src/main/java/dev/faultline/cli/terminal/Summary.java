@@ -78,7 +78,6 @@ public final class Summary {
       rows.row("servers", ServerLoadText.of(result.readings()));
     }
     MeasurementRows.sections(rows, result.measurements(), Section.Position.SERVERS, ink);
-    result.log().ifPresent(log -> LogRows.write(rows, log));
     MeasurementRows.sections(rows, result.measurements(), Section.Position.SYSTEM, ink);
     MeasurementRows.write(rows, result.measurements(), ink);
     checks();

@@ -1,10 +1,11 @@
 package dev.faultline.reality.kafka;
 
 import dev.faultline.history.Outcome;
-import dev.faultline.partitioned.LogFigures.GroupFigures;
-import dev.faultline.partitioned.LogFigures.TopicFigures;
 import dev.faultline.protocols.kafka.KafkaFact.Processed;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.kafka.results.LogAnalysis;
+import dev.faultline.protocols.kafka.results.LogFigures.GroupFigures;
+import dev.faultline.protocols.kafka.results.LogFigures.TopicFigures;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
@@ -119,7 +120,14 @@ final class SimulatedRun {
   }
 
   private Figures writes(RunResult result) {
-    TopicFigures topic = result.log().orElseThrow().figures().topics().getFirst();
+    TopicFigures topic =
+        result
+            .measurements()
+            .details(LogAnalysis.class)
+            .orElseThrow()
+            .figures()
+            .topics()
+            .getFirst();
     var sends =
         result.history().stream().filter(each -> each.intended() < result.duration()).toList();
     var acknowledged =
@@ -164,7 +172,14 @@ final class SimulatedRun {
             .toList()
             .getLast()
             .partition();
-    GroupFigures group = result.log().orElseThrow().figures().groups().getFirst();
+    GroupFigures group =
+        result
+            .measurements()
+            .details(LogAnalysis.class)
+            .orElseThrow()
+            .figures()
+            .groups()
+            .getFirst();
     return Figures.NONE
         .with(Figure.SKIPPED, (double) group.skipped())
         .with(Figure.IDLE, longestPause(orphan::equals))

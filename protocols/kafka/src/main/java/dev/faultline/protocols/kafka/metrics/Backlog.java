@@ -1,8 +1,8 @@
 package dev.faultline.protocols.kafka.metrics;
 
-import dev.faultline.partitioned.LogFigures.PartitionSpan;
 import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogPosition;
+import dev.faultline.protocols.kafka.results.LogFigures.PartitionSpan;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,9 +1,5 @@
 package dev.faultline.protocols.kafka.metrics;
 
-import dev.faultline.partitioned.LogAnalysis;
-import dev.faultline.partitioned.LogFigures.GroupFigures;
-import dev.faultline.partitioned.LogFigures.PartitionSpan;
-import dev.faultline.partitioned.LogFigures.Rebalance;
 import dev.faultline.protocols.kafka.KafkaFact.Assigned;
 import dev.faultline.protocols.kafka.KafkaFact.GroupFact;
 import dev.faultline.protocols.kafka.KafkaFact.MemberSessionExpired;
@@ -17,6 +13,10 @@ import dev.faultline.protocols.kafka.config.BrokerConfig;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.RebalanceProtocol;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.kafka.results.LogAnalysis;
+import dev.faultline.protocols.kafka.results.LogFigures.GroupFigures;
+import dev.faultline.protocols.kafka.results.LogFigures.PartitionSpan;
+import dev.faultline.protocols.kafka.results.LogFigures.Rebalance;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,8 @@
 package dev.faultline.protocols.kafka.metrics;
 
-import dev.faultline.partitioned.LogFigures;
-import dev.faultline.partitioned.LogMeter;
+import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.GroupFact;
 import dev.faultline.protocols.kafka.KafkaFact.ReplicationFact;
@@ -11,6 +12,10 @@ import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.TopicPlan;
 import dev.faultline.protocols.kafka.invariants.ConfiguredGuarantees;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
+import dev.faultline.protocols.kafka.results.KafkaMeasurements;
+import dev.faultline.protocols.kafka.results.KafkaMetric;
+import dev.faultline.protocols.kafka.results.LogAnalysis;
+import dev.faultline.protocols.kafka.results.LogFigures;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -20,10 +25,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Passes the facts of a run to the meters of its partitions, topics and groups. */
-public final class KafkaMeter implements LogMeter {
+public final class KafkaMeter implements LostWritesMeter {
   private final ClusterLayout layout;
+  private final long warmUpNanos;
+  private final long durationNanos;
   private final List<PartitionMeter> partitions;
   private final Map<String, TopicMeter> topics = new HashMap<>();
   private final Map<String, GroupMeter> groups = new LinkedHashMap<>();
@@ -33,6 +42,8 @@ public final class KafkaMeter implements LogMeter {
 
   public KafkaMeter(ClusterLayout layout, long warmUpNanos, long durationNanos) {
     this.layout = layout;
+    this.warmUpNanos = warmUpNanos;
+    this.durationNanos = durationNanos;
     this.partitions =
         layout.partitions().stream()
             .map(each -> new PartitionMeter(each, layout.initialImage().partition(each)))
@@ -81,16 +92,54 @@ public final class KafkaMeter implements LogMeter {
   }
 
   @Override
-  public LogFigures figures(long end) {
+  public List<Metric> metrics() {
+    return KafkaMetric.metrics(
+        userTopics().map(TopicPlan::name).toList(), List.copyOf(groups.keySet()));
+  }
+
+  @Override
+  public Metric lostWrites() {
+    return KafkaMetric.LOST.metric();
+  }
+
+  @Override
+  public Optional<Metric> duplicateWrites() {
+    return Optional.of(KafkaMetric.DUPLICATED.metric());
+  }
+
+  @Override
+  public String writeNoun() {
+    return "acknowledged record";
+  }
+
+  /** Losses are counted in the logs of the last leaders, which do not tell when they happened. */
+  @Override
+  public Optional<List<Long>> lossTimes() {
+    return Optional.empty();
+  }
+
+  /** Only consumers have workers, and the lag of their groups shows their load. */
+  @Override
+  public boolean replacesServerLoad() {
+    return true;
+  }
+
+  @Override
+  public Measurements measure(long end) {
+    return KafkaMeasurements.of(new LogAnalysis(figures(end), warmUpNanos, durationNanos, end));
+  }
+
+  LogFigures figures(long end) {
     partitions.forEach(partition -> partition.runEnded(end));
     return new LogFigures(
         ConfiguredGuarantees.of(layout.plan()),
-        layout.plan().topics().stream()
-            .filter(topic -> !topic.isInternal())
-            .map(topic -> topic(topic).figures(topic.name(), partitionsOf(topic)))
-            .toList(),
+        userTopics().map(topic -> topic(topic).figures(topic.name(), partitionsOf(topic))).toList(),
         partitions.stream().map(each -> each.timeline(layout.topic(each.partition))).toList(),
         groups.values().stream().map(group -> group.figures(end)).toList());
+  }
+
+  private Stream<TopicPlan> userTopics() {
+    return layout.plan().topics().stream().filter(topic -> !topic.isInternal());
   }
 
   private TopicMeter topic(TopicPlan topic) {

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.kafka.metrics;
 
-import dev.faultline.partitioned.LogFigures.LagSample;
+import dev.faultline.protocols.kafka.results.LogFigures.LagSample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.metrics;
 
-import dev.faultline.partitioned.LogFigures.PartitionTimeline;
-import dev.faultline.partitioned.LogFigures.ReplicationState;
 import dev.faultline.protocols.kafka.KafkaFact.Appended;
 import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
 import dev.faultline.protocols.kafka.KafkaFact.Committed;
@@ -18,6 +16,8 @@ import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogPosition;
 import dev.faultline.protocols.kafka.metadata.PartitionState;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.kafka.results.LogFigures.PartitionTimeline;
+import dev.faultline.protocols.kafka.results.LogFigures.ReplicationState;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeTable;
 import java.util.ArrayDeque;

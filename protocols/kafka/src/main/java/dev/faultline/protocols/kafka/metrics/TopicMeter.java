@@ -1,6 +1,5 @@
 package dev.faultline.protocols.kafka.metrics;
 
-import dev.faultline.partitioned.LogFigures.TopicFigures;
 import dev.faultline.protocols.kafka.history.OpenTransactions;
 import dev.faultline.protocols.kafka.history.RecordOrder;
 import dev.faultline.protocols.kafka.history.RecordSet;
@@ -8,6 +7,7 @@ import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.LogRecord.Data;
 import dev.faultline.protocols.kafka.log.RecordBatch;
+import dev.faultline.protocols.kafka.results.LogFigures.TopicFigures;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,4 +1,4 @@
-/** The figures of a run: lost and duplicated records, leaders, lag, stalls and rebalances. */
+/** The meters of a run: lost and duplicated records, leaders, lag, stalls and rebalances. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.kafka.metrics;

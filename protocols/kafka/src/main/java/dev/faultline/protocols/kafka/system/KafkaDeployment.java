@@ -2,8 +2,8 @@ package dev.faultline.protocols.kafka.system;
 
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.disk.Disk;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
-import dev.faultline.partitioned.LogMeter;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
 import dev.faultline.protocols.kafka.KafkaFact.MemberSessionExpired;
@@ -51,7 +51,7 @@ import java.util.stream.Stream;
 /** The brokers, controllers, consumers and producers of one cluster. */
 public final class KafkaDeployment
     implements DeclaredDeployment<KafkaMessage>,
-        LogMeter.Provider,
+        MetricCollector.Provider,
         ReplicaSet.Provider,
         NominalServiceTime {
   /** An assumed time for a broker to handle a request that it serves from the page cache. */
@@ -189,8 +189,8 @@ public final class KafkaDeployment
   }
 
   @Override
-  public LogMeter logMeter(long warmUpNanos, long durationNanos) {
-    return new KafkaMeter(setup.layout(), warmUpNanos, durationNanos);
+  public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
+    return List.of(new KafkaMeter(setup.layout(), warmUpNanos, durationNanos));
   }
 
   /** Every server restarts, because a partition may have to wait for its last known leader. */

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.kafka.scenarios;
 
-import static dev.faultline.partitioned.KafkaMetric.DUPLICATED;
-import static dev.faultline.partitioned.KafkaMetric.LEADERLESS;
-import static dev.faultline.partitioned.KafkaMetric.LOST;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.DUPLICATED;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.LEADERLESS;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.LOST;
 import static dev.faultline.protocols.kafka.scenarios.LibraryRun.BROKER;
 import static dev.faultline.protocols.kafka.scenarios.LibraryRun.PRODUCER;
 import static dev.faultline.protocols.kafka.scenarios.LibraryRun.run;

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.kafka.scenarios;
 
-import static dev.faultline.partitioned.KafkaMetric.REBALANCES;
-import static dev.faultline.partitioned.KafkaMetric.REPROCESSED;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.REBALANCES;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.REPROCESSED;
 import static dev.faultline.protocols.kafka.scenarios.LibraryRun.CONSUMER;
 import static dev.faultline.protocols.kafka.scenarios.LibraryRun.run;
 import static org.assertj.core.api.Assertions.assertThat;

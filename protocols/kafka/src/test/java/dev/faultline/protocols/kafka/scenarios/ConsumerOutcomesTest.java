@@ -1,11 +1,11 @@
 package dev.faultline.protocols.kafka.scenarios;
 
-import static dev.faultline.partitioned.KafkaMetric.LAG;
-import static dev.faultline.partitioned.KafkaMetric.PAUSED;
-import static dev.faultline.partitioned.KafkaMetric.REBALANCES;
-import static dev.faultline.partitioned.KafkaMetric.REPROCESSED;
-import static dev.faultline.partitioned.KafkaMetric.SKIPPED;
-import static dev.faultline.partitioned.KafkaMetric.STALL;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.LAG;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.PAUSED;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.REBALANCES;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.REPROCESSED;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.SKIPPED;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.STALL;
 import static dev.faultline.protocols.kafka.scenarios.LibraryRun.CONSUMER;
 import static dev.faultline.protocols.kafka.scenarios.LibraryRun.run;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.kafka.scenarios;
 
-import static dev.faultline.partitioned.KafkaMetric.LOST;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.LOST;
 import static dev.faultline.protocols.kafka.scenarios.LibraryRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.kafka.scenarios;
 
-import dev.faultline.partitioned.KafkaMetric;
-import dev.faultline.partitioned.LogAnalysis;
-import dev.faultline.partitioned.LogFigures.GroupFigures;
+import dev.faultline.protocols.kafka.results.KafkaMetric;
+import dev.faultline.protocols.kafka.results.LogAnalysis;
+import dev.faultline.protocols.kafka.results.LogFigures.GroupFigures;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 
@@ -20,11 +20,11 @@ record LibraryRun(RunResult result) {
   }
 
   LogAnalysis log() {
-    return result.log().orElseThrow();
+    return result.measurements().details(LogAnalysis.class).orElseThrow();
   }
 
   long count(KafkaMetric measure) {
-    return log().value(measure).orElseThrow().amount();
+    return log().value(measure).knownAmount().orElseThrow().longValue();
   }
 
   double seconds(KafkaMetric measure) {

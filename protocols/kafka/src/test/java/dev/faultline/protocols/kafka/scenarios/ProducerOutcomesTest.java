@@ -1,11 +1,11 @@
 package dev.faultline.protocols.kafka.scenarios;
 
-import static dev.faultline.partitioned.KafkaMetric.ABORTED_VISIBLE;
-import static dev.faultline.partitioned.KafkaMetric.DUPLICATED;
-import static dev.faultline.partitioned.KafkaMetric.LOST;
-import static dev.faultline.partitioned.KafkaMetric.REORDERED;
-import static dev.faultline.partitioned.KafkaMetric.REPROCESSED;
-import static dev.faultline.partitioned.KafkaMetric.STALL;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.ABORTED_VISIBLE;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.DUPLICATED;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.LOST;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.REORDERED;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.REPROCESSED;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.STALL;
 import static dev.faultline.protocols.kafka.scenarios.LibraryRun.BROKER;
 import static dev.faultline.protocols.kafka.scenarios.LibraryRun.CONSUMER;
 import static dev.faultline.protocols.kafka.scenarios.LibraryRun.PRODUCER;

@@ -2,7 +2,7 @@ package dev.faultline.protocols.kafka.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.partitioned.KafkaMetric;
+import dev.faultline.protocols.kafka.results.KafkaMetric;
 import org.junit.jupiter.api.Test;
 
 /** The loss of a zone, which stops several brokers but only one replica of each partition. */

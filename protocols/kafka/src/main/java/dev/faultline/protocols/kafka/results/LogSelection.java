@@ -1,23 +1,20 @@
-package dev.faultline.reports;
+package dev.faultline.protocols.kafka.results;
 
-import dev.faultline.partitioned.KafkaMetric;
-import dev.faultline.partitioned.LogAnalysis;
-import dev.faultline.partitioned.LogFigures.GroupFigures;
-import dev.faultline.partitioned.LogFigures.PartitionSpan;
-import dev.faultline.reports.PartitionLane.Health;
+import dev.faultline.protocols.kafka.results.LogFigures.GroupFigures;
+import dev.faultline.protocols.kafka.results.LogFigures.PartitionSpan;
 import dev.faultline.values.NumberFormats;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Selects the partitions and groups that charts have room for, and says what it left out. */
-public record LogSelection(LogAnalysis log) {
+record LogSelection(LogAnalysis log) {
   private static final int MAX_PARTITIONS = 16;
   private static final int MAX_INTERNAL = 4;
   private static final int MAX_GROUPS = 4;
 
   /** Returns the most affected partitions in their original order, the internal ones last. */
-  public List<PartitionLane> lanes() {
+  List<PartitionLane> lanes() {
     return Stream.concat(lanes(false, MAX_PARTITIONS), lanes(true, MAX_INTERNAL)).toList();
   }
 
@@ -30,26 +27,26 @@ public record LogSelection(LogAnalysis log) {
             .map(PartitionSpan::partition)
             .orElse("");
     Comparator<PartitionLane> order = Comparator.comparing(lane -> !lane.name().equals(named));
-    for (Health health : Health.values()) {
-      order = order.thenComparingLong(lane -> -lane.timeIn(health, log.warmUp()));
+    for (String state : PartitionLane.STATES.reversed()) {
+      order = order.thenComparingLong(lane -> -lane.timeIn(state, log.warmUp()));
     }
     List<String> shown = all.stream().sorted(order).limit(most).map(PartitionLane::name).toList();
     return all.stream().filter(lane -> shown.contains(lane.name()));
   }
 
   /** Returns whether a partition of a user's topic has no lane. */
-  public boolean omitsPartitions() {
+  boolean omitsPartitions() {
     return log.partitions(false).count() > MAX_PARTITIONS;
   }
 
-  public String aboutLanes() {
+  String aboutLanes() {
     long internal = log.partitions(true).count();
     return about(log.partitions(false).count(), MAX_PARTITIONS, "partition")
         + (internal == 0 ? "" : " and " + about(internal, MAX_INTERNAL, "internal one"));
   }
 
   /** Returns the groups with the highest lag, and the one with the longest stall. */
-  public List<GroupFigures> groups() {
+  List<GroupFigures> groups() {
     return Stream.concat(
             log.groupsBy(KafkaMetric.STALL).stream().limit(1),
             log.groupsBy(KafkaMetric.LAG).stream())
@@ -58,7 +55,11 @@ public record LogSelection(LogAnalysis log) {
         .toList();
   }
 
-  public String aboutGroups() {
+  boolean omitsGroups() {
+    return log.figures().groups().size() > MAX_GROUPS;
+  }
+
+  String aboutGroups() {
     return about(log.figures().groups().size(), MAX_GROUPS, "group");
   }
 

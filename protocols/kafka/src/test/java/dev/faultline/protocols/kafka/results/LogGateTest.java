@@ -1,4 +1,4 @@
-package dev.faultline.metrics;
+package dev.faultline.protocols.kafka.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,18 +6,25 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Symptoms;
-import dev.faultline.partitioned.KafkaMetric;
-import dev.faultline.partitioned.LogFigures;
-import dev.faultline.partitioned.LogFigures.GroupFigures;
-import dev.faultline.partitioned.LogFigures.LagSample;
-import dev.faultline.partitioned.LogFigures.PartitionSpan;
-import dev.faultline.partitioned.LogFigures.PartitionTimeline;
-import dev.faultline.partitioned.LogFigures.Rebalance;
-import dev.faultline.partitioned.LogFigures.ReplicationState;
-import dev.faultline.partitioned.LogFigures.TopicFigures;
+import dev.faultline.metrics.FigureLimit;
+import dev.faultline.metrics.FigureThreshold;
+import dev.faultline.metrics.ImpactThreshold;
+import dev.faultline.metrics.Threshold;
+import dev.faultline.protocols.kafka.results.LogFigures.GroupFigures;
+import dev.faultline.protocols.kafka.results.LogFigures.LagSample;
+import dev.faultline.protocols.kafka.results.LogFigures.PartitionSpan;
+import dev.faultline.protocols.kafka.results.LogFigures.PartitionTimeline;
+import dev.faultline.protocols.kafka.results.LogFigures.Rebalance;
+import dev.faultline.protocols.kafka.results.LogFigures.ReplicationState;
+import dev.faultline.protocols.kafka.results.LogFigures.TopicFigures;
+import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
 import java.util.List;
@@ -30,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The figures of a partitioned log, as its gates see them. The faults end at 60 s. */
-class LogThresholdTest {
+class LogGateTest {
   private static final long SECOND = 1_000_000_000L;
   private static final List<NodeId> BROKERS = List.of(NodeId.of("n1"), NodeId.of("n2"));
   private static final LogFigures FIGURES =
@@ -92,6 +99,45 @@ class LogThresholdTest {
         Optional.empty());
   }
 
+  /** A meter that has found these figures. */
+  private record Finished(LogFigures figures) implements LostWritesMeter {
+    @Override
+    public List<Metric> metrics() {
+      return List.of();
+    }
+
+    @Override
+    public void on(Fact fact, NodeId node, long time) {}
+
+    @Override
+    public Measurements measure(long end) {
+      return KafkaMeasurements.of(new LogAnalysis(figures, 5 * SECOND, 60 * SECOND, end));
+    }
+
+    @Override
+    public Metric lostWrites() {
+      return KafkaMetric.LOST.metric();
+    }
+
+    @Override
+    public Optional<Metric> duplicateWrites() {
+      return Optional.of(KafkaMetric.DUPLICATED.metric());
+    }
+
+    @Override
+    public Optional<List<Long>> lossTimes() {
+      return Optional.empty();
+    }
+  }
+
+  private static FigureThreshold gate(KafkaMetric measure, @Nullable String subject, String limit) {
+    return new FigureThreshold(
+        Optional.of(new LogGate()),
+        Stream.ofNullable(subject).toList(),
+        measure.metric().key(),
+        List.of(FigureLimit.of(Threshold.parse(limit))));
+  }
+
   private static Ending ending(Optional<LogFigures> figures, long seconds) {
     Readings readings =
         new Readings(
@@ -105,8 +151,8 @@ class LogThresholdTest {
             false,
             LedgerContext.none(),
             Optional.empty(),
-            figures,
-            Optional.empty());
+            Optional.empty(),
+            figures.map(each -> new LazyMeasurements(new Finished(each), seconds * SECOND)));
     return new Ending(
         List.of(), Math.min(60, seconds) * SECOND, seconds * SECOND, 0, 0, List.of(), readings);
   }
@@ -121,7 +167,7 @@ class LogThresholdTest {
                     | LOST        | <= 3  | VIOLATION | at least 4
           dead      | LOST        | <= 0  | UNDECIDED | : 0 so far (dead-0 had no leader when the run ended)
           unused    | LOST        | <= 0  | UNDECIDED | no record was acknowledged
-          absent    | LEADERLESS  | < 1s  | UNDECIDED | no topic
+          absent    | LEADERLESS  | < 1s  | UNDECIDED | does not measure log.absent.leaderless
           orders    | LEADERLESS  | <= 9s | PASS      | : 9s
                     | LEADERLESS  | <= 9s | UNDECIDED | at least 9s
           orders-eu | LEADERLESS  | < 9s  | UNDECIDED | when the fault phase ended
@@ -139,13 +185,12 @@ class LogThresholdTest {
           idle      | LAG         | < 9   | VIOLATION | at least 40
                     | SKIPPED     | <= 0  | UNDECIDED | group idle processed no record
                     | REPROCESSED | <= 9  | VIOLATION | 18
-          absent    | LAG         | < 99  | UNDECIDED | no consumer group
+          absent    | LAG         | < 99  | UNDECIDED | does not measure log.absent.lag
           """)
   void judgesOneFigure(
       @Nullable String subject, KafkaMetric measure, String limit, Verdict verdict, String why) {
     Validation.Judgement judgement =
-        new LogThreshold(measure, Optional.ofNullable(subject), Threshold.parse(limit))
-            .judge(ending(Optional.of(FIGURES), 70));
+        gate(measure, subject, limit).judge(ending(Optional.of(FIGURES), 70));
 
     assertThat(judgement.verdict()).isEqualTo(verdict);
     assertThat(judgement.why().orElseThrow()).contains(why);
@@ -177,16 +222,14 @@ class LogThresholdTest {
             0,
             Optional.empty());
     LogFigures figures = new LogFigures(List.of(), List.of(), List.of(), List.of(group));
-    LogThreshold gate =
-        new LogThreshold(KafkaMetric.STALL, Optional.empty(), Threshold.parse("< 5s"));
+    FigureThreshold gate = gate(KafkaMetric.STALL, null, "< 5s");
 
     assertThat(gate.judge(ending(Optional.of(figures), 70)).verdict()).isEqualTo(verdict);
   }
 
   @Test
   void neverPassesForAnotherSystemOrARunThatStopped() {
-    LogThreshold gate =
-        new LogThreshold(KafkaMetric.REORDERED, Optional.of("orders"), Threshold.parse("<= 0"));
+    FigureThreshold gate = gate(KafkaMetric.REORDERED, "orders", "<= 0");
 
     assertThat(gate.judge(ending(Optional.empty(), 70)).verdict()).isEqualTo(Verdict.UNDECIDED);
     assertThat(gate.judge(ending(Optional.of(FIGURES), 4)).why())

@@ -1,26 +1,20 @@
-package dev.faultline.reports;
+package dev.faultline.protocols.kafka.results;
 
-import dev.faultline.partitioned.KafkaMetric;
-import dev.faultline.partitioned.LogAnalysis;
-import dev.faultline.partitioned.LogFigures.GroupFigures;
-import dev.faultline.partitioned.LogFigures.LagSample;
-import dev.faultline.partitioned.LogFigures.PartitionSpan;
-import dev.faultline.partitioned.LogFigures.TopicFigures;
-import dev.faultline.partitioned.LogValue;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.Section.Row;
+import dev.faultline.protocols.kafka.results.LogFigures.GroupFigures;
+import dev.faultline.protocols.kafka.results.LogFigures.LagSample;
+import dev.faultline.protocols.kafka.results.LogFigures.PartitionSpan;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Words the figures of a partitioned log for the terminal and the report page. */
-public final class KafkaSummaryText {
+final class KafkaSummaryText {
   private static final int MAX_NAMES = 3;
-
-  /** A labelled answer, whose items each fit on a line or two. */
-  public record Row(String name, List<String> items) {}
 
   private final LogAnalysis log;
   private final List<Row> rows = new ArrayList<>();
@@ -30,21 +24,13 @@ public final class KafkaSummaryText {
   }
 
   /** Returns the answers of a run. Their number does not depend on the size of the system. */
-  public static List<Row> rows(LogAnalysis log) {
+  static List<Row> rows(LogAnalysis log) {
     KafkaSummaryText text = new KafkaSummaryText(log);
+    text.rows.add(Row.sentences("promises", log.figures().promises()));
     text.records();
     text.partitions();
     text.consumers();
     return List.copyOf(text.rows);
-  }
-
-  /** Formats a figure for a table: {@code >=} marks a lower bound, and a dash a missing value. */
-  public static String cell(KafkaMetric measure, Map<KafkaMetric, LogValue> values) {
-    LogValue value = values.get(measure);
-    if (value == null) {
-      return "-";
-    }
-    return (value.caveat().isPresent() ? ">= " : "") + amount(measure, value.amount());
   }
 
   /** Formats a figure for a sentence. */
@@ -53,9 +39,10 @@ public final class KafkaSummaryText {
   }
 
   private static String words(LogAnalysis log, KafkaMetric measure, String suffix) {
-    return log.value(measure)
-        .map(value -> value.qualify(amount(measure, value.amount()) + suffix))
-        .orElse("not measured");
+    MetricValue value = log.value(measure);
+    return value.isMeasured()
+        ? LogAnalysis.qualify(value, amount(measure, log.amount(measure)) + suffix)
+        : "not measured";
   }
 
   private static String amount(KafkaMetric measure, long amount) {
@@ -78,7 +65,7 @@ public final class KafkaSummaryText {
     List<String> duplicates = new ArrayList<>();
     count(KafkaMetric.DUPLICATED, " in the log").ifPresent(duplicates::add);
     count(KafkaMetric.REPROCESSED, " processed again").ifPresent(duplicates::add);
-    rows.add(new Row("duplicates", duplicates.isEmpty() ? List.of("not measured") : duplicates));
+    rows.add(Row.items("duplicates", duplicates.isEmpty() ? List.of("not measured") : duplicates));
     unlessZero("reordered", KafkaMetric.REORDERED, " behind a later record of the same producer");
     unlessZero("aborted", KafkaMetric.ABORTED_VISIBLE, " visible as committed");
     unlessZero("skipped", KafkaMetric.SKIPPED, " passed over without being processed");
@@ -90,33 +77,29 @@ public final class KafkaSummaryText {
         .forEach((topic, lost) ->
             items.add(NumberFormats.count(lost, "committed record") + " of " + topic));
     if (!items.isEmpty()) {
-      rows.add(new Row("internal loss", items));
+      rows.add(Row.items("internal loss", items));
     }
   }
 
   private void unlessZero(String name, KafkaMetric measure, String suffix) {
     if (log.amount(measure) > 0) {
-      rows.add(new Row(name, count(measure, suffix).stream().toList()));
+      rows.add(Row.items(name, count(measure, suffix).stream().toList()));
     }
   }
 
   private Optional<String> count(KafkaMetric measure, String suffix) {
-    return log.value(measure).map(value -> words(log, measure, suffix) + shares(measure));
+    return log.value(measure)
+        .knownAmount()
+        .map(any -> words(log, measure, suffix) + shares(measure));
   }
 
   /** Names the topics or groups that contribute most to a count, if there are several. */
   private String shares(KafkaMetric measure) {
     record Part(String name, long count) {}
     List<Part> all =
-        measure.isOfGroups()
-            ? log.figures().groups().stream()
-                .map(GroupFigures::name)
-                .map(name -> new Part(name, log.ofGroup(name).amount(measure)))
-                .toList()
-            : log.figures().topics().stream()
-                .map(TopicFigures::name)
-                .map(name -> new Part(name, log.ofTopic(name).amount(measure)))
-                .toList();
+        log.parts(measure).stream()
+            .map(part -> new Part(part.subject().orElseThrow(), part.amount(measure)))
+            .toList();
     List<Part> affected = all.stream().filter(part -> part.count() > 0).toList();
     if (all.size() == 1 || affected.isEmpty()) {
       return "";
@@ -148,7 +131,7 @@ public final class KafkaSummaryText {
                   + place(spans));
           items.addAll(extent(spans));
           limit.ifPresent(what -> items.add("not over when the " + what + " ended"));
-          rows.add(new Row(name, items));
+          rows.add(Row.items(name, items));
         });
   }
 
@@ -175,7 +158,7 @@ public final class KafkaSummaryText {
 
   private void consumers() {
     if (log.figures().groups().isEmpty()) {
-      rows.add(new Row("consumers", List.of("none, so no stall and no lag")));
+      rows.add(Row.items("consumers", List.of("none, so no stall and no lag")));
       return;
     }
     answer("longest stall", KafkaMetric.STALL, place(log.stalls()), worstGroup(KafkaMetric.STALL));
@@ -226,21 +209,21 @@ public final class KafkaSummaryText {
               + ")");
     }
     items.add(words(log, KafkaMetric.UNASSIGNED, " unassigned") + ", summed over partitions");
-    rows.add(new Row("rebalances", items));
+    rows.add(Row.items("rebalances", items));
   }
 
   /** Adds a figure with its caveat, or the reason that it has no value. */
   private void answer(String name, KafkaMetric measure, String suffix, List<String> details) {
     List<String> items = new ArrayList<>();
-    Optional<LogValue> value = log.value(measure);
-    if (value.isPresent()) {
+    MetricValue value = log.value(measure);
+    if (value.isMeasured()) {
       items.add(words(log, measure, suffix));
       items.addAll(details);
-      value.get().caveat().ifPresent(items::add);
+      value.caveat().ifPresent(items::add);
     } else {
-      items.add("not measured: " + log.whyUnmeasured(measure).orElseThrow());
+      items.add("not measured: " + value.caveat().orElseThrow());
     }
-    rows.add(new Row(name, items));
+    rows.add(Row.items(name, items));
   }
 
   private static String moment(long nanos) {

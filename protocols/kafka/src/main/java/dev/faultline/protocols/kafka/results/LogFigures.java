@@ -1,4 +1,4 @@
-package dev.faultline.partitioned;
+package dev.faultline.protocols.kafka.results;
 
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;

@@ -1,10 +1,13 @@
-package dev.faultline.partitioned;
+package dev.faultline.protocols.kafka.results;
 
-import dev.faultline.partitioned.LogFigures.GroupFigures;
-import dev.faultline.partitioned.LogFigures.PartitionSpan;
-import dev.faultline.partitioned.LogFigures.PartitionTimeline;
-import dev.faultline.partitioned.LogFigures.Rebalance;
-import dev.faultline.partitioned.LogFigures.TopicFigures;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.protocols.kafka.results.LogFigures.GroupFigures;
+import dev.faultline.protocols.kafka.results.LogFigures.PartitionSpan;
+import dev.faultline.protocols.kafka.results.LogFigures.PartitionTimeline;
+import dev.faultline.protocols.kafka.results.LogFigures.Rebalance;
+import dev.faultline.protocols.kafka.results.LogFigures.TopicFigures;
+import dev.faultline.values.Durations;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,44 +22,77 @@ import java.util.stream.Stream;
  *
  * @param faultsEnd the planned end of the fault phase
  * @param end when the run ended, which may be earlier
+ * @param subject the topic or group that it is about; empty for the whole system
  */
-public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long end) {
+public record LogAnalysis(
+    LogFigures figures, long warmUp, long faultsEnd, long end, Optional<String> subject) {
+  public LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long end) {
+    this(figures, warmUp, faultsEnd, end, Optional.empty());
+  }
+
   /** Returns the analysis of one topic, without the groups. */
-  public LogAnalysis ofTopic(String name) {
+  LogAnalysis ofTopic(String name) {
     return of(
+        name,
         figures.topics().stream().filter(topic -> topic.name().equals(name)).toList(),
         figures.partitions().stream().filter(each -> each.topic().equals(name)).toList(),
         List.of());
   }
 
   /** Returns the analysis of one group, without the topics. */
-  public LogAnalysis ofGroup(String name) {
-    return of(List.of(), List.of(), groups().filter(group -> group.name().equals(name)).toList());
+  LogAnalysis ofGroup(String name) {
+    return of(
+        name, List.of(), List.of(), groups().filter(group -> group.name().equals(name)).toList());
+  }
+
+  /** Returns the analysis of each topic, or of each group, whichever a figure is about. */
+  List<LogAnalysis> parts(KafkaMetric measure) {
+    return measure.isOfGroups()
+        ? groups().map(group -> ofGroup(group.name())).toList()
+        : figures.topics().stream().map(topic -> ofTopic(topic.name())).toList();
   }
 
   private LogAnalysis of(
-      List<TopicFigures> topics, List<PartitionTimeline> partitions, List<GroupFigures> groups) {
-    return new LogAnalysis(
-        new LogFigures(figures.promises(), topics, partitions, groups), warmUp, faultsEnd, end);
+      String name,
+      List<TopicFigures> topics,
+      List<PartitionTimeline> partitions,
+      List<GroupFigures> groups) {
+    LogFigures part = new LogFigures(figures.promises(), topics, partitions, groups);
+    return new LogAnalysis(part, warmUp, faultsEnd, end, Optional.of(name));
   }
 
-  /** Returns the value of a figure; empty if it is 0 only because there was nothing to measure. */
-  public Optional<LogValue> value(KafkaMetric measure) {
+  /** Returns the value of a figure; unmeasured if it is 0 only for want of anything to measure. */
+  public MetricValue value(KafkaMetric measure) {
+    Metric metric = subject.map(measure::metric).orElseGet(measure::metric);
     long amount = amount(measure);
     Optional<String> unmeasured = whyUnmeasured(measure);
-    return amount == 0 && unmeasured.isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            new LogValue(amount, unmeasured.or(() -> caveat(measure)).or(this::stoppedEarly)));
+    if (amount == 0 && unmeasured.isPresent()) {
+      return metric.unmeasured(unmeasured.get());
+    }
+    MetricValue value =
+        unmeasured
+            .or(() -> caveat(measure))
+            .or(this::stoppedEarly)
+            .map(why -> metric.atLeast(amount, why))
+            .orElseGet(() -> metric.exactly(amount));
+    // Stored failures have this wording, with times cut to microseconds.
+    String text =
+        measure.isDuration()
+            ? Durations.format(amount < 1_000_000 ? amount : amount - amount % 1_000)
+            : Long.toString(amount);
+    return value.withStatement(
+        metric.label()
+            + ": "
+            + qualify(value, text)
+            + value.caveat().map(why -> " (" + why + ")").orElse(""));
   }
 
-  /** Returns the figures that have a value. */
-  public SortedMap<KafkaMetric, LogValue> values() {
-    SortedMap<KafkaMetric, LogValue> values = new TreeMap<>();
-    for (KafkaMetric measure : KafkaMetric.values()) {
-      value(measure).ifPresent(value -> values.put(measure, value));
+  /** Marks a phrase that begins with the amount of a value as a lower bound, if it is one. */
+  static String qualify(MetricValue value, String phrase) {
+    if (!value.isLowerBound()) {
+      return phrase;
     }
-    return values;
+    return value.knownAmount().orElseThrow() == 0 ? phrase + " so far" : "at least " + phrase;
   }
 
   /** Returns the amount of a figure, which is 0 if there was nothing to measure. */
@@ -83,7 +119,7 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
   }
 
   /** Returns why the run did not test a figure; empty if it did. */
-  public Optional<String> whyUnmeasured(KafkaMetric measure) {
+  private Optional<String> whyUnmeasured(KafkaMetric measure) {
     if (measure.isOfGroups() ? figures.groups().isEmpty() : figures.topics().isEmpty()) {
       return Optional.of(measure.isOfGroups() ? "no consumer group" : "no topic");
     }
@@ -207,7 +243,7 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
     return groups()
         .sorted(
             Comparator.comparingLong(
-                group -> -of(List.of(), List.of(), List.of(group)).amount(measure)))
+                group -> -of(group.name(), List.of(), List.of(), List.of(group)).amount(measure)))
         .toList();
   }
 

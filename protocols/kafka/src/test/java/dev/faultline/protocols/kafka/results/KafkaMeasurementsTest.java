@@ -1,42 +1,31 @@
-package dev.faultline.reports;
+package dev.faultline.protocols.kafka.results;
 
-import static dev.faultline.reports.SampleRun.MILLIS;
-import static dev.faultline.reports.SampleRun.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.history.LedgerContext;
-import dev.faultline.history.Readings;
-import dev.faultline.history.Symptoms;
-import dev.faultline.partitioned.LogFigures;
-import dev.faultline.partitioned.LogFigures.GroupFigures;
-import dev.faultline.partitioned.LogFigures.LagSample;
-import dev.faultline.partitioned.LogFigures.PartitionSpan;
-import dev.faultline.partitioned.LogFigures.PartitionTimeline;
-import dev.faultline.partitioned.LogFigures.Rebalance;
-import dev.faultline.partitioned.LogFigures.ReplicationState;
-import dev.faultline.partitioned.LogFigures.TopicFigures;
-import dev.faultline.simulation.RunResult;
+import dev.faultline.figures.Panel;
+import dev.faultline.figures.Section;
+import dev.faultline.protocols.kafka.results.LogFigures.GroupFigures;
+import dev.faultline.protocols.kafka.results.LogFigures.LagSample;
+import dev.faultline.protocols.kafka.results.LogFigures.PartitionSpan;
+import dev.faultline.protocols.kafka.results.LogFigures.PartitionTimeline;
+import dev.faultline.protocols.kafka.results.LogFigures.Rebalance;
+import dev.faultline.protocols.kafka.results.LogFigures.ReplicationState;
+import dev.faultline.protocols.kafka.results.LogFigures.TopicFigures;
 import dev.faultline.values.NodeId;
-import dev.faultline.work.Period;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The texts and charts of a partitioned log. */
-class LogReportsTest {
+class KafkaMeasurementsTest {
+  private static final long SECONDS = 1_000_000_000L;
   private static final List<NodeId> BROKERS = Stream.of("n1", "n2", "n3").map(NodeId::of).toList();
 
   /** Every third partition loses its leader at 20 s; higher numbers take longer to get one. */
-  static RunResult run(int partitions, int groups, long electedAt) {
+  static LogAnalysis run(int partitions, int groups, long electedAt) {
     LogFigures figures =
         new LogFigures(
             List.of("nothing is promised"),
@@ -46,23 +35,12 @@ class LogReportsTest {
     return run(figures);
   }
 
-  private static RunResult run(LogFigures figures) {
-    return new SampleRun(60 * SECONDS, 90 * SECONDS)
-        .fault("crash", "crash n1", 20 * SECONDS, 50 * SECONDS)
-        .result(
-            new Readings(
-                new Period(5 * SECONDS, 60 * SECONDS, SECONDS),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                false,
-                Symptoms.NONE,
-                new TreeMap<>(),
-                false,
-                LedgerContext.none(),
-                Optional.empty(),
-                Optional.of(figures),
-                Optional.empty()));
+  private static LogAnalysis run(LogFigures figures) {
+    return new LogAnalysis(figures, 5 * SECONDS, 60 * SECONDS, 90 * SECONDS);
+  }
+
+  private static List<Panel.Interval> intervals(Section.Chart chart) {
+    return ((Panel.Timeline) chart.panels().getLast()).intervals();
   }
 
   private static PartitionTimeline partition(int number, long electedAt) {
@@ -97,8 +75,9 @@ class LogReportsTest {
         Optional.empty());
   }
 
-  private static List<String> text(RunResult result) {
-    return KafkaSummaryText.rows(result.log().orElseThrow()).stream()
+  private static List<String> text(LogAnalysis result) {
+    return KafkaSummaryText.rows(result).stream()
+        .filter(row -> !row.hasSentences())
         .map(row -> row.name() + ": " + String.join("; ", row.items()))
         .toList();
   }
@@ -124,8 +103,8 @@ class LogReportsTest {
 
   @Test
   void aLargeSystemShowsItsMostAffectedParts() {
-    RunResult result = run(1_000, 30, 29 * SECONDS);
-    LogSelection selection = new LogSelection(result.log().orElseThrow());
+    LogAnalysis result = run(1_000, 30, 29 * SECONDS);
+    LogSelection selection = new LogSelection(result);
 
     assertThat(text(result))
         .hasSize(6)
@@ -151,9 +130,9 @@ class LogReportsTest {
   }
 
   @Test
-  void anInternalTopicHasItsLossAndItsFullName(@TempDir Path folder) throws IOException {
+  void anInternalTopicHasItsLossAndItsFullName() {
     List<ReplicationState> states = partition(1, SECONDS).states();
-    RunResult result =
+    LogAnalysis result =
         run(
             new LogFigures(
                 List.of(),
@@ -164,41 +143,35 @@ class LogReportsTest {
                     new PartitionTimeline("__consumer_offsets-1", true, 3, 2, states, 3),
                     new PartitionTimeline("__transaction_state-0", true, 3, 2, states, 0)),
                 List.of()));
-    Charts.write(result, "log", folder);
 
     assertThat(text(result)).contains("internal loss: 5 committed records of __consumer_offsets");
-    assertThat(Files.readString(folder.resolve("partitions.svg"))).contains("__consumer_offsets-0");
+    assertThat(intervals(new LogCharts(result).all().getFirst()))
+        .extracting(Panel.Interval::lane)
+        .contains("__consumer_offsets-0");
   }
 
   @Test
-  void aLongCurveKeepsAShortPeak() {
-    Stream<PartitionSpan> many =
-        LongStream.range(0, 50_000)
-            .mapToObj(i -> new PartitionSpan("a-0", i * MILLIS, i * MILLIS + 9));
+  void aCurveCountsTheOpenSpansFromTheStart() {
     LogCurve curve =
-        LogCurve.open(
-            Stream.concat(many, Stream.of(new PartitionSpan("a-1", SECONDS, SECONDS + 1))));
+        LogCurve.open(Stream.of(new PartitionSpan("a-0", 1, 4), new PartitionSpan("a-1", 2, 3)));
 
-    assertThat(curve.changes()).hasSizeLessThanOrEqualTo(4_000);
-    assertThat(curve.at(SECONDS)).isEqualTo(2);
-    assertThat(curve.at(60 * SECONDS)).isZero();
+    assertThat(curve.line("open").points())
+        .extracting(Panel.Point::y)
+        .containsExactly(0.0, 1.0, 2.0, 1.0, 0.0);
   }
 
   @Test
-  void chartsAreWrittenForWhatTheRunsHave(@TempDir Path folder) throws IOException {
-    Subject with = new Subject("with", run(3, 1, 29 * SECONDS));
-    Subject without = new Subject("without", run(3, 0, 61 * SECONDS));
+  void aRunHasChartsOfWhatItHas() {
+    List<Section.Chart> charts = new LogCharts(run(3, 1, 29 * SECONDS)).all();
 
-    assertThat(Charts.write(without.result(), "log", folder))
-        .contains(folder.resolve("partitions.png"))
-        .doesNotContain(folder.resolve("consumers.png"));
-    Charts.write(with.result(), "log", folder);
-    Charts.compare("both", List.of(with, without), folder);
-
-    assertThat(Files.readString(folder.resolve("partitions.svg")))
-        .contains("ISR n2 n3", "crash n1");
-    assertThat(Files.readString(folder.resolve("consumers.svg")))
-        .contains("r2 left", "peak lag 100");
-    assertThat(Files.readString(folder.resolve("comparison-log.svg"))).contains("= 41 s");
+    assertThat(new LogCharts(run(3, 0, 61 * SECONDS)).all())
+        .extracting(Section.Chart::file)
+        .containsExactly("partitions", "comparison-log");
+    assertThat(charts.getFirst().finding()).contains("peak lag 100");
+    assertThat(intervals(charts.getFirst())).extracting(Panel.Interval::label).contains("r2 left");
+    assertThat(intervals(charts.get(1)))
+        .contains(
+            new Panel.Interval(
+                "orders-0", "under-replicated", 29 * SECONDS, 90 * SECONDS, "n2 · ISR n2 n3"));
   }
 }

@@ -1,0 +1,37 @@
+package dev.faultline.protocols.kafka.results;
+
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.Section;
+import dev.faultline.figures.Section.Term;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Derives all that the outputs show of a run from its {@link LogAnalysis}. */
+public final class KafkaMeasurements {
+  private KafkaMeasurements() {}
+
+  public static Measurements of(LogAnalysis log) {
+    List<MetricValue> values = new ArrayList<>();
+    for (KafkaMetric figure : KafkaMetric.values()) {
+      Stream.concat(Stream.of(log), log.parts(figure).stream())
+          .forEach(part -> values.add(part.value(figure)));
+    }
+    Section section =
+        Section.of(values)
+            .withRows(KafkaSummaryText.rows(log))
+            .withJson(LogGate.KEY, LogJson.of(log))
+            .withCharts(new LogCharts(log).all())
+            // Beside the lost records, "lost" would read as data loss.
+            .withTerms(
+                Map.of(
+                    Term.LOST_OPERATIONS,
+                    "unserved",
+                    Term.LEADERSHIP,
+                    "leads the first partition in epoch"))
+            .withDetails(log);
+    return Measurements.NONE.withSection(section).withProblems(new LogProblems(log).all());
+  }
+}
