@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Codec for a gate on a system's own figure: {@code { bytesMoved: { atMost: 1GB } }}. */
 record FigureThresholdCodec() implements Codec<FigureThreshold> {
   static final String KEY = Metric.GATE;
-  static final String OF = "of";
+  static final String OF = Metric.OF;
 
   private static final List<Comparison> COMPARISONS =
       List.of(Comparison.AT_LEAST, Comparison.ABOVE, Comparison.AT_MOST, Comparison.BELOW);

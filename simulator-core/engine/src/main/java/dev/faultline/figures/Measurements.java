@@ -5,9 +5,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** What the collectors of a system measured in one run. It is immutable. */
+@API(status = API.Status.STABLE)
 public final class Measurements {
   public static final Measurements NONE = new Measurements(List.of(), List.of(), List.of());
 
@@ -71,11 +73,13 @@ public final class Measurements {
   }
 
   /** Returns a copy with one more section. */
+  @API(status = API.Status.INTERNAL)
   public Measurements withSection(Section section) {
     List<Section> all = Stream.concat(sections.stream(), Stream.of(section)).toList();
     return new Measurements(values, panels, notes, inapplicable, problems, all);
   }
 
+  @API(status = API.Status.INTERNAL)
   public Measurements withoutInapplicable() {
     return new Measurements(
         values.stream().filter(value -> !inapplicable.contains(value.metric())).toList(),
@@ -106,20 +110,24 @@ public final class Measurements {
     return problems;
   }
 
+  @API(status = API.Status.INTERNAL)
   public List<Section> sections() {
     return sections;
   }
 
+  @API(status = API.Status.INTERNAL)
   public List<Section> sectionsAt(Section.Position position) {
     return sections.stream().filter(section -> section.position() == position).toList();
   }
 
   /** Returns the values of the sections, which {@link #values} leaves out. */
+  @API(status = API.Status.INTERNAL)
   public List<MetricValue> aliasedValues() {
     return sections.stream().flatMap(section -> section.values().stream()).toList();
   }
 
   /** Returns the charts of the sections, either for a run or for a comparison. */
+  @API(status = API.Status.INTERNAL)
   public List<Section.Chart> charts(boolean areOfComparison) {
     return sections.stream()
         .flatMap(section -> section.charts().stream())
@@ -128,6 +136,7 @@ public final class Measurements {
   }
 
   /** Returns the system's word for a term. */
+  @API(status = API.Status.INTERNAL)
   public String word(Section.Term term) {
     return sections.stream()
         .flatMap(section -> Stream.ofNullable(section.terms().get(term)))
@@ -136,6 +145,7 @@ public final class Measurements {
   }
 
   /** Returns the {@linkplain Section#details details} of this type, if a section has them. */
+  @API(status = API.Status.INTERNAL)
   public <T> Optional<T> details(Class<T> type) {
     return sections.stream()
         .flatMap(section -> section.details().stream())
@@ -145,6 +155,7 @@ public final class Measurements {
   }
 
   /** Returns whether there are no values, panels and notes; there may be sections. */
+  @API(status = API.Status.INTERNAL)
   public boolean isEmpty() {
     return values.isEmpty() && panels.isEmpty() && notes.isEmpty();
   }

@@ -5,12 +5,19 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The definition of a number that a system measures in a run. Scenarios call it a figure. */
+@API(status = API.Status.STABLE)
 public final class Metric {
   /** The key of the gate on a metric without an alias, which begins the name of its check. */
+  @API(status = API.Status.INTERNAL)
   public static final String GATE = "figure";
+
+  /** The key with which that gate names the subject. */
+  @API(status = API.Status.INTERNAL)
+  public static final String OF = "of";
 
   private final String key;
   private final String description;
@@ -27,6 +34,9 @@ public final class Metric {
    */
   public Metric(String key, String description, MetricUnit unit) {
     this(key, description, unit, MetricSubject.SYSTEM, Optional.empty());
+    if (key.isBlank() || key.equals(OF)) {
+      throw new IllegalArgumentException("the key of a metric must not be '" + key + "'");
+    }
   }
 
   private Metric(
@@ -44,6 +54,7 @@ public final class Metric {
   }
 
   /** Returns the {@link #name} of a metric with these parts. */
+  @API(status = API.Status.INTERNAL)
   public static String name(Optional<String> namespace, List<String> subject, String key) {
     List<String> parts = new ArrayList<>();
     namespace.ifPresent(parts::add);
@@ -65,6 +76,7 @@ public final class Metric {
   }
 
   /** Returns the same metric under its released spellings. */
+  @API(status = API.Status.INTERNAL)
   public Metric aliased(MetricAlias spellings) {
     return new Metric(key, description, unit, subject, Optional.of(spellings));
   }
@@ -85,6 +97,7 @@ public final class Metric {
     return subject;
   }
 
+  @API(status = API.Status.INTERNAL)
   public Optional<MetricAlias> alias() {
     return alias;
   }

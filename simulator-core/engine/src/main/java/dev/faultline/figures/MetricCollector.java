@@ -3,16 +3,21 @@ package dev.faultline.figures;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import org.apiguardian.api.API;
 
-/** Computes figures of one run from its facts. Times are virtual nanoseconds. */
+/**
+ * Computes metrics and charts of one run from its facts. Summaries, the report page, comparisons,
+ * sweeps and the gate {@code figure} get them from here. Times are virtual nanoseconds.
+ */
+@API(status = API.Status.STABLE)
 public interface MetricCollector {
-  /** A deployment that has figures of its own. */
+  /** A deployment that has metrics of its own. */
   interface Provider {
-    /** Creates the meters for a run whose warm-up and fault phase end at these times. */
+    /** Creates new collectors for a run whose warm-up and fault phase end at these times. */
     List<MetricCollector> collectors(long warmUpNanos, long durationNanos);
   }
 
-  /** Returns the figures that it measures, so that gates can be validated before a run. */
+  /** Returns its metrics, one for each subject, so that gates can be validated before a run. */
   List<Metric> metrics();
 
   /** Receives every fact, including silent ones and {@link dev.faultline.trace.Crashed}. */
@@ -22,10 +27,11 @@ public interface MetricCollector {
   default void onOperation(long scheduled, long ended, boolean succeeded) {}
 
   /** Returns whether its figures replace those of server load, because workers serve no clients. */
+  @API(status = API.Status.INTERNAL)
   default boolean replacesServerLoad() {
     return false;
   }
 
-  /** Returns a value for each of {@link #metrics}. Called on demand, after the run has ended. */
+  /** Returns a value for each of {@link #metrics}. Called at most once, after the run has ended. */
   Measurements measure(long end);
 }

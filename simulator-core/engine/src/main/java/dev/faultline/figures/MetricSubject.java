@@ -2,11 +2,14 @@ package dev.faultline.figures;
 
 import java.util.List;
 import java.util.Objects;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a system that a metric is about, such as a topic, or an edge between services. */
+@API(status = API.Status.STABLE)
 public final class MetricSubject {
   /** Separates the names of a subject that has several, in outputs and in gates. */
+  @API(status = API.Status.INTERNAL)
   public static final String SEPARATOR = "->";
 
   /** The subject of a metric about the whole system. It has no kind and no names. */

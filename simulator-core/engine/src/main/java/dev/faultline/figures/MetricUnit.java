@@ -4,8 +4,10 @@ import dev.faultline.values.NumberFormats;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** The unit of a figure or of a chart's axis. */
+@API(status = API.Status.STABLE)
 public enum MetricUnit {
   COUNT,
   BYTES,

@@ -5,12 +5,14 @@ import java.math.RoundingMode;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What one run measured for a metric: an exact amount, a lower bound, or nothing. The methods of
  * {@link Metric} create it.
  */
+@API(status = API.Status.STABLE)
 public final class MetricValue {
   private final Metric metric;
   private final Optional<Double> amount;
@@ -25,6 +27,7 @@ public final class MetricValue {
    * @param noun what was observed, in the plural; if it is named, the check reports the size as its
    *     number of evaluations
    */
+  @API(status = API.Status.INTERNAL)
   public record Sample(long size, OptionalInt percentile, Optional<String> noun) {}
 
   private MetricValue(
@@ -109,10 +112,12 @@ public final class MetricValue {
     return caveat;
   }
 
+  @API(status = API.Status.INTERNAL)
   public Optional<Sample> sample() {
     return sample;
   }
 
+  @API(status = API.Status.INTERNAL)
   public Optional<String> statement() {
     return statement;
   }

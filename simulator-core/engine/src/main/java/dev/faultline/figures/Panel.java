@@ -2,12 +2,14 @@ package dev.faultline.figures;
 
 import java.util.List;
 import java.util.Objects;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The data of one chart: a {@link TimeSeries}, a {@link Timeline}, {@link Bars} or a {@link Curve}.
  * Comparisons match the panels of runs by their titles. Times are virtual nanoseconds.
  */
+@API(status = API.Status.STABLE)
 public abstract class Panel {
   private final String title;
 

@@ -2,6 +2,7 @@ package dev.faultline.figures;
 
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * invariant. It is shown beside the verdict unless the scenario has a gate on the metric. {@link
  * Metric#problem} creates it.
  */
+@API(status = API.Status.STABLE)
 public final class Problem {
   private final Metric metric;
   private final String summary;

@@ -153,8 +153,7 @@ public record Readings(
     return period.from() > 0 || !servers.isEmpty();
   }
 
-  /** Returns what the system's own meters measured. */
-  @API(status = API.Status.INTERNAL)
+  /** Returns what the system's own collectors measured. */
   public Measurements measurements() {
     return figures.map(LazyMeasurements::get).orElse(Measurements.NONE);
   }

@@ -240,8 +240,7 @@ public record RunResult(
     return ImpactReport.of(ending());
   }
 
-  /** Returns what the system's own meters measured. */
-  @API(status = API.Status.INTERNAL)
+  /** Returns what the system's own collectors measured. */
   public Measurements measurements() {
     return readings.measurements();
   }

@@ -1,6 +1,7 @@
 package com.example.mirror;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.random.Distribution;
@@ -51,7 +52,7 @@ public final class MirrorProtocol implements Protocol<MirrorConfig> {
 
   /** The first server is the primary. */
   private record Mirrored(MirrorConfig config, List<NodeId> servers, boolean hasty)
-      implements Deployment<MirrorMessage> {
+      implements Deployment<MirrorMessage>, MetricCollector.Provider {
     @Override
     public Node<MirrorMessage> node(Context<MirrorMessage> context) {
       if (!context.self().equals(servers.getFirst())) {
@@ -71,6 +72,11 @@ public final class MirrorProtocol implements Protocol<MirrorConfig> {
     @Override
     public List<Invariant> invariants() {
       return List.of(new AcknowledgedIsMirrored(servers));
+    }
+
+    @Override
+    public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
+      return List.of(new MirrorLagCollector(servers));
     }
 
     /** While one server is down, nothing moves. Clocks do not matter; disks keep their word. */
