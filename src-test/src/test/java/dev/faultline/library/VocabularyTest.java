@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What means the same is spelt the same in the scenarios of all protocols. */
 class VocabularyTest {
@@ -50,6 +51,7 @@ class VocabularyTest {
           mapreduce      | replicas: 2, hdfs: { dfs.blocksize: 1MB } | hdfs: { dfs.replication: 2, dfs.blocksize: 1MB }
           kafka          | replicas: 2           | broker: { default.replication.factor: 2 }
           kafka          | topics: { a: { replicas: 2 } } | topics: { a: { replication.factor: 2 } }
+          kafka          | broker: { replicas: 2 } | replicas: 2
           stream         | replicas: 2, shards: 2 | broker: { default.replication.factor: 2, num.partitions: 2 }
           kafka          | valueSize: 1kB        | recordBytes: 1000
           sharded-store  | valueSize: 2kB        | table: { valueSize: 2kB }
@@ -150,6 +152,8 @@ class VocabularyTest {
           raft          | heartbeatInterval: 1s        | in raft, heartbeatInterval is called heartbeat
           raft          | replicas: 3                  | raft has no replication factor; system.nodes sets the number of servers
           raft          | qos: 1                       | it is a setting of mqtt, but not of raft
+          quorum-store  | replication: 3               | for a single number write replicas
+          services      | services: { a: { replication_factor: 3 } } | it is called replicas
           quorum-store  | work: 1ms                    | it belongs at workload.work
           block-store   | dfs.namenode.handler.count: 1 | it belongs at system.config.hdfs.dfs.namenode.handler.count
           block-store   | replicaz: 3                  | did you mean 'replicas'?
@@ -163,6 +167,15 @@ class VocabularyTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"system.upgrade", "fuzz.config"})
+  void upgradesAndCampaignsGetThePointerToo(String section) {
+    assertThatThrownBy(() -> parse(system("sharded-store", ""), section + ".replication_factor=3"))
+        .hasMessageEndingWith(
+            section
+                + ".replication_factor: unknown key; in sharded-store, replication_factor is called replicas");
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
@@ -173,6 +186,7 @@ class VocabularyTest {
           block-store  | hdfs: { dfs.datanode.failed.volumes.tolerated: 1 } | system.config.hdfs: dfs.datanode.failed.volumes.tolerated
           mapreduce    | hadoop: { mapreduce.map.output.compress: true } | system.config.hadoop: mapreduce.map.output.compress
           stream       | flink: { execution.runtime-mode: STREAMING }   | system.config.flink: execution.runtime-mode
+          mapreduce    | speculation: { mapreduce.job.speculative.slowtaskthreshold: 1 } | system.config.speculation: mapreduce.job.speculative.slowtaskthreshold (see slowTaskThreshold)
           kafka        | producer: { compression.type: lz4 }            | system.config.producer: compression.type
           """)
   void keysThatAreNotSimulatedAreNamedInOneWarning(String protocol, String config, String named) {
@@ -192,7 +206,7 @@ class VocabularyTest {
           lifecycle: { preStop: {} }, image: a            | api: image, lifecycle (see preStop)
           topologySpreadConstraints: [{ topologyKey: kubernetes.io/hostname, labelSelector: {} }] | [0]: labelSelector
           """)
-  void soAreTheKeysOfAManifest(String settings, String named) {
+  void keysOfAManifestThatAreNotSimulatedAreNamedInOneWarning(String settings, String named) {
     assertThat(remarks(system("services", "services: { api: { " + settings + " } }")))
         .singleElement()
         .asString()

@@ -8,6 +8,7 @@ import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.KubernetesManifests;
 import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.scenario.tree.Tree;
+import dev.faultline.values.CommonKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,8 +68,15 @@ final class MisplacedKeys {
     if (KubernetesManifests.isOne(root.tree())) {
       throw root.error("expected a scenario, got a manifest; " + KubernetesManifests.ADVICE);
     }
-    new MisplacedKeys(ProtocolOverrideAdapter.protocol(root.tree(), protocols), protocols, codecs)
-        .check("", "", root.tree());
+    MisplacedKeys keys =
+        new MisplacedKeys(
+            ProtocolOverrideAdapter.protocol(root.tree(), protocols), protocols, codecs);
+    keys.check("", "", root.tree());
+    for (List<String> path : PropertySections.ROOTS) {
+      root.get(path.getFirst())
+          .flatMap(section -> section.get(path.getLast()))
+          .ifPresent(keys::checkSettings);
+    }
   }
 
   /** Checks a mapping; {@code path} is its {@code section} with the user's names filled in. */
@@ -91,6 +99,45 @@ final class MisplacedKeys {
             });
       }
     }
+  }
+
+  /** Checks the settings of any of the sections that have them for keys of other protocols. */
+  private void checkSettings(Value settings) {
+    RecordCodec<?> config = records.get(CONFIG);
+    if (config == null || !(settings.tree() instanceof Tree.Mapping mapping)) {
+      return;
+    }
+    for (Tree.Entry entry : mapping.entries()) {
+      String key = entry.key();
+      // Cassandra's replication is a map, but elsewhere the word is the factor itself.
+      boolean isNumberForMap =
+          config.names().contains(key)
+              && Map.class.isAssignableFrom(config.valueClass(key))
+              && entry.value() instanceof Tree.Scalar scalar
+              && scalar.kind() == Tree.Kind.NUMBER;
+      if (isNumberForMap) {
+        commonKey(CONFIG, key)
+            .ifPresent(common -> {
+              throw new InputException(
+                  entry.place(),
+                  settings.child(key)
+                      + ": expected a mapping; for a single number write "
+                      + common);
+            });
+      } else if (!has(CONFIG, key) && !hasHint(CONFIG, key)) {
+        protocol
+            .flatMap(name -> new OtherProtocolKeys(name, protocols).equivalent(entry))
+            .ifPresent(pointer -> {
+              throw new InputException(
+                  entry.place(), settings.child(key) + ": unknown key; " + pointer);
+            });
+      }
+    }
+  }
+
+  /** Returns the common key that a word stands for, if a section has it. */
+  private Optional<String> commonKey(String section, String word) {
+    return CommonKey.meantBy(word).map(CommonKey::key).filter(common -> has(section, common));
   }
 
   private boolean hasHint(String section, String key) {
@@ -126,7 +173,10 @@ final class MisplacedKeys {
     if (!locations.isEmpty()) {
       return Optional.of(" here, it belongs at " + Words.either(locations) + hint);
     }
-    Optional<String> equivalent = elsewhere.flatMap(keys -> keys.equivalent(entry));
+    Optional<String> equivalent =
+        elsewhere
+            .flatMap(keys -> keys.equivalent(entry))
+            .or(() -> commonKey(section, key).map(common -> "it is called " + common));
     if (equivalent.isPresent() || !section.startsWith(CONFIG)) {
       return equivalent.map(pointer -> "; " + pointer);
     }

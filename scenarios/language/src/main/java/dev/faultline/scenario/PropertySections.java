@@ -48,14 +48,16 @@ public final class PropertySections {
     return mapValues(
         value,
         (key, inner) ->
-            codec
-                .nested(key)
-                .map(section -> withFiles(inner, section))
-                .or(() ->
-                    codec
-                        .named(key)
-                        .map(each -> mapValues(inner, (name, item) -> withFiles(item, each))))
-                .orElse(inner));
+            codec.declared().ignores(key)
+                ? inner
+                : codec
+                    .nested(key)
+                    .map(section -> withFiles(inner, section))
+                    .or(() ->
+                        codec
+                            .named(key)
+                            .map(each -> mapValues(inner, (name, item) -> withFiles(item, each))))
+                    .orElse(inner));
   }
 
   private static Value mapValues(Value value, BiFunction<String, Value, Value> change) {

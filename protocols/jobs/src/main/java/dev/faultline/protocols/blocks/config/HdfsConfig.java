@@ -1,6 +1,7 @@
 package dev.faultline.protocols.blocks.config;
 
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NotSimulated;
@@ -17,7 +18,9 @@ import java.util.List;
 @NotSimulated(value = "dfs.block.replicator.classname", see = "placement")
 @NotSimulated(value = "dfs.datanode.balance.bandwidthPerSec", see = "copyBandwidth")
 public record HdfsConfig(
-    @Spelled("dfs.replication") @About("The number of replicas of each block; 1 to 16.")
+    @Spelled("dfs.replication")
+        @About("The number of replicas of each block; 1 to 16.")
+        @Alias("replicas")
         int replication,
     @Spelled("dfs.namenode.replication.min")
         @About(

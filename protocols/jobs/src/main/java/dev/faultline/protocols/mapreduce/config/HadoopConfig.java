@@ -20,6 +20,9 @@ import java.time.Duration;
     value =
         "mapreduce.map.memory.mb mapreduce.map.cpu.vcores mapreduce.reduce.memory.mb mapreduce.reduce.cpu.vcores",
     see = "slots")
+@NotSimulated(
+    value = "mapreduce.job.speculative.slowtaskthreshold",
+    see = "speculation.slowTaskThreshold")
 public record HadoopConfig(
     @Spelled(MAP_ATTEMPTS)
         @About("The job fails when a task that reads no shuffle has failed this often; 1 to 100.")

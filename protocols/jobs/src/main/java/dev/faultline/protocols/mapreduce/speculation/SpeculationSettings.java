@@ -6,6 +6,7 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import dev.faultline.values.Spelled;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The settings of speculative execution. */
+@NotSimulated(value = "mapreduce.job.speculative.slowtaskthreshold", see = "slowTaskThreshold")
 public record SpeculationSettings(
     @About(
             "Which task gets a backup: none; hadoop, the one for which it saves most time; progress-gap, one that is behind the average, as in Hadoop 1; or late, the slow one with the longest time left.")

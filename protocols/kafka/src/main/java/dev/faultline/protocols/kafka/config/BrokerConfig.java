@@ -1,6 +1,7 @@
 package dev.faultline.protocols.kafka.config;
 
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PropertyCatalog;
@@ -23,10 +24,12 @@ public record BrokerConfig(
         int numPartitions,
     @Spelled("default.replication.factor")
         @About("The replicas of each partition of a topic that states none.")
+        @Alias("replicas")
         int defaultReplicationFactor,
     @Spelled("min.insync.replicas")
         @About(
             "With fewer in-sync replicas, writes with acks=all fail and the high watermark stops.")
+        @Alias("minInSync")
         int minInsyncReplicas,
     @Spelled("unclean.leader.election.enable")
         @About("Whether a replica that may lack committed records can become leader.")

@@ -3,6 +3,7 @@ package dev.faultline.protocols.services.config;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
@@ -13,6 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A Prometheus server with its alerting rules. */
+@NotSimulated({
+  "external_labels query_log_file scrape_protocols body_size_limit sample_limit label_limit target_limit",
+  "rule_files scrape_configs alerting remote_write remote_read"
+})
 public record MonitoringSpec(
     @Spelled("scrape_interval") @About("How often each pod and ingress is scraped; whole seconds.")
         Duration scrapeInterval,

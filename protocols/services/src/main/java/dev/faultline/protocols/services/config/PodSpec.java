@@ -22,6 +22,11 @@ import java.util.Optional;
   "name image command args env envFrom ports labels selector volumes volumeMounts",
   "securityContext serviceAccountName nodeSelector priorityClassName imagePullSecrets"
 })
+@NotSimulated({
+  "revisionHistoryLimit paused annotations restartPolicy dnsPolicy dnsConfig hostNetwork hostAliases hostname",
+  "subdomain nodeName schedulerName runtimeClassName priority automountServiceAccountToken enableServiceLinks",
+  "shareProcessNamespace readinessGates workingDir terminationMessagePath terminationMessagePolicy"
+})
 public record PodSpec(
     @About("The CPU and memory of a pod.") Resources resources,
     @About("Suspends the other probes until it succeeds; if it fails, the container is restarted.")
