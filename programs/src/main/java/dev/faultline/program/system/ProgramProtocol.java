@@ -76,7 +76,7 @@ public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPath
   public void checkUpgrade(ProgramConfig config, ProgramConfig upgraded) {
     if (!config.client().equals(upgraded.client())) {
       throw new IllegalArgumentException(
-          "client: an upgrade must keep the client, because only servers are upgraded");
+          "client: an upgrade cannot change the client, because only servers are upgraded");
     }
   }
 

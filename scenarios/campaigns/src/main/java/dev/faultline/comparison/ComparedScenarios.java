@@ -6,6 +6,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Overrides;
 import dev.faultline.scenario.tree.Place;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,7 +113,7 @@ public final class ComparedScenarios {
       }
       return checks.scenario();
     } catch (ScenarioException e) {
-      throw variantError(variant, added, String.valueOf(e.getMessage()));
+      throw variantError(variant, added, e);
     }
   }
 
@@ -121,14 +122,12 @@ public final class ComparedScenarios {
    * The loader reports every override as {@code --set}.
    */
   private static ScenarioException variantError(
-      String variant, List<String> added, String message) {
+      String variant, List<String> added, ScenarioException error) {
     String problem =
         added.stream()
-            .map(setting -> new InputException(Place.whole("--set " + setting), "").line())
-            .filter(message::startsWith)
+            .flatMap(setting -> error.problemAt(Overrides.place(setting)).stream())
             .findFirst()
-            .map(place -> message.substring(place.length()))
-            .orElse(message);
+            .orElse(String.valueOf(error.getMessage()));
     return new ScenarioException(
         new InputException(Place.whole("--with " + variant), "").line() + problem);
   }

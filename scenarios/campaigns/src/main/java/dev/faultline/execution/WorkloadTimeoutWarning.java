@@ -81,12 +81,15 @@ final class WorkloadTimeoutWarning {
   }
 
   private static String names(List<Timeout> timeouts, Deployment<?> system) {
-    return RenamedKeys.of(GuardedDeployment.typeOf(system))
-        .inMessage(
-            timeouts.stream()
-                .map(timeout -> timeout.setting() + " (" + Durations.words(timeout.longest()) + ")")
-                .distinct()
-                .limit(MAX_NAMED)
-                .collect(Collectors.joining(" or ")));
+    RenamedKeys renamed = RenamedKeys.of(GuardedDeployment.typeOf(system));
+    return timeouts.stream()
+        .map(timeout ->
+            renamed.currentPath(timeout.setting())
+                + " ("
+                + Durations.words(timeout.longest())
+                + ")")
+        .distinct()
+        .limit(MAX_NAMED)
+        .collect(Collectors.joining(" or "));
   }
 }

@@ -5,6 +5,9 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Overrides;
+import dev.faultline.scenario.tree.Place;
 import dev.faultline.simulation.Retention;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
@@ -12,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -92,7 +96,7 @@ public final class Points {
           .keeping(Retention.SUMMARY)
           .edited(draft -> draft.workload = draft.workload.map(this::shared));
     } catch (ScenarioException e) {
-      throw new ScenarioException(attributeToPoint(String.valueOf(e.getMessage()), varied));
+      throw attributeToPoint(e, varied);
     }
   }
 
@@ -104,15 +108,18 @@ public final class Points {
    * Rewrites a scenario loading error so that it names the {@code --vary} values of the grid point.
    * The loader reports every override as {@code --set}.
    */
-  private static String attributeToPoint(String message, List<String> varied) {
-    List<String> shown =
-        varied.stream().map(each -> each.replaceAll("[\\s\\p{Cntrl}]+", " ")).toList();
-    return shown.stream()
-        .filter(each -> message.startsWith("--set " + each + ":"))
-        .findFirst()
-        .map(refused -> message.replaceFirst("--set", "--vary") + rangeHint(refused))
-        .orElseGet(
-            () -> shown.isEmpty() ? message : message + " (with " + String.join(" ", shown) + ")");
+  private static ScenarioException attributeToPoint(ScenarioException error, List<String> varied) {
+    for (String value : varied) {
+      Optional<String> problem = error.problemAt(Overrides.place(value));
+      if (problem.isPresent()) {
+        return new ScenarioException(
+            new InputException(Place.whole("--vary " + value), problem.get() + rangeHint(value)));
+      }
+    }
+    String values = String.join(" ", varied).replaceAll("[\\s\\p{Cntrl}]+", " ");
+    return varied.isEmpty()
+        ? error
+        : new ScenarioException(error.getMessage() + " (with " + values + ")");
   }
 
   private static String rangeHint(String refused) {

@@ -148,9 +148,9 @@ class SlowNetworkTest {
       value = {
         "two-phase-commit   | transactions are aborted before their votes arrive",
         "three-phase-commit | transactions are aborted before their votes arrive",
-        "saga               | orders time out before a step can be done",
-        "saga-by-events     | orders time out before a step can be done",
-        "try-confirm-cancel | orders time out before a step can be done"
+        "saga               | orders time out before a step can complete",
+        "saga-by-events     | orders time out before a step can complete",
+        "try-confirm-cancel | orders time out before a step can complete"
       })
   @DisplayName("a coordinator's patience is named when it is over before an answer can come")
   void impatientCoordinators(String protocol, String consequence) {
@@ -177,7 +177,7 @@ class SlowNetworkTest {
     assertThat(warnings(read(saga + SLOW)))
         .containsExactly(
             "a round trip takes 200ms, steps[1].within is at most 50ms:"
-                + " orders time out before a step can be done");
+                + " orders time out before a step can complete");
   }
 
   @Test

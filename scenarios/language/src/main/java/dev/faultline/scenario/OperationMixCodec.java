@@ -29,7 +29,7 @@ record OperationMixCodec(List<Service> services) implements Codec<SortedMap<Stri
     return kinds().stream()
         .findFirst()
         .map(kind -> "a share of each kind of operation such as { " + kind + ": 100% }")
-        .orElse("no mix, because the protocol offers nothing to clients");
+        .orElse("no mix, because the protocol has no client operations");
   }
 
   @Override

@@ -63,7 +63,7 @@ public record ProtocolOverrideAdapter(
       }
       other = protocol(tree, protocols);
     } catch (InputException e) {
-      throw new ScenarioException(e.line());
+      throw new ScenarioException(e);
     }
     if (other.isEmpty() || other.get().equals(original.system().protocol())) {
       return new ProtocolOverrideAdapter(List.of(), List.of(), List.of());
@@ -187,7 +187,7 @@ public record ProtocolOverrideAdapter(
             .toList();
     return present
         + " cannot run the scenario's own "
-        + renamed.inMessage(String.join(", ", shared))
+        + String.join(", ", shared.stream().map(renamed::current).toList())
         + ": it has only its built-in ones. Expected "
         + Words.either(able)
         + ", or also set "

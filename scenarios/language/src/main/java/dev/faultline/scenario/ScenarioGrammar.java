@@ -268,7 +268,7 @@ record ScenarioGrammar(
 
   private static Drift notNegative(Drift drift) {
     if (drift.partsPerBillion() < 0) {
-      throw new IllegalArgumentException("the greatest drift must not be negative, got " + drift);
+      throw new IllegalArgumentException("the maximum drift must not be negative, got " + drift);
     }
     return drift;
   }

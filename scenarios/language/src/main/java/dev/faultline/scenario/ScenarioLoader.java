@@ -57,7 +57,7 @@ public final class ScenarioLoader {
       Path folder = Objects.requireNonNullElse(file.getParent(), Path.of(""));
       return read(file.toString(), SourceText.read(file), nameOf(file), folder, overrides);
     } catch (InputException e) {
-      throw new ScenarioException(e.line());
+      throw new ScenarioException(e);
     }
   }
 
@@ -86,7 +86,7 @@ public final class ScenarioLoader {
               : Optional.empty();
       return about.orElse(null) instanceof Tree.Scalar scalar ? scalar.text() : "";
     } catch (InputException e) {
-      throw new ScenarioException(e.line());
+      throw new ScenarioException(e);
     }
   }
 
@@ -109,8 +109,9 @@ public final class ScenarioLoader {
     } catch (InputException e) {
       boolean inScenario = e.place().origin().equals(source);
       // A protocol's own validation may quote a secret.
-      String line = new InputException(e.place(), protocols.secrets().redacted(e.problem())).line();
-      throw new ScenarioException(line + (inScenario ? LookAlikes.hint(text, e.place()) : ""));
+      String problem = protocols.secrets().redacted(e.problem());
+      String hint = inScenario ? LookAlikes.hint(text, e.place()) : "";
+      throw new ScenarioException(new InputException(e.place(), problem + hint));
     }
   }
 

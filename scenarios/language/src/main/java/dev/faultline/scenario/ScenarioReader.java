@@ -182,8 +182,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
         .ifPresent(misfit -> {
           throw root.refusal(
               "system.config."
-                  + RenamedKeys.of(scenario.system().config().getClass())
-                      .inMessage(misfit.sentence()));
+                  + RenamedKeys.of(scenario.system().config().getClass()).sentence(misfit));
         });
     return scenario;
   }
@@ -220,7 +219,8 @@ record ScenarioReader(Protocols protocols, Path folder) {
       throw keys.get("workload")
           .flatMap(workload -> workload.get("clients"))
           .orElse(keys.mapping())
-          .error("expected at most " + most + " clients for so many servers, got " + clients);
+          .error(
+              "expected at most " + most + " clients for this number of servers, got " + clients);
     }
   }
 
@@ -265,7 +265,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
     List<Service> services = protocols.offeredBy(protocol);
     Optional<Value> clients = keys.get("workload").or(() -> keys.get("operations"));
     if (services.isEmpty() && clients.isPresent()) {
-      throw clients.get().error(system.protocol() + " offers nothing to clients");
+      throw clients.get().error(system.protocol() + " has no client operations");
     }
     WorkloadCodec codec = new WorkloadCodec(services, protocol.multiplexes(), codecs, semantics);
     return keys.read("workload", codec)

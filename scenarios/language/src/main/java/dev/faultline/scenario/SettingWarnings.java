@@ -2,7 +2,6 @@ package dev.faultline.scenario;
 
 import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import java.util.List;
@@ -38,30 +37,30 @@ public final class SettingWarnings {
                 .map(other -> PreparedRunBuilder.config(protocol, other))
                 .orElse(config),
             run);
+    RenamedKeys renamed = RenamedKeys.of(config.getClass());
     Stream<String> inactive =
         protocol.inactiveSettings(config, run).stream()
             .filter(setting ->
                 afterUpgrade.stream().anyMatch(other -> other.name().equals(setting.name())))
-            .flatMap(setting -> warning(setting, system.flaw(), stated).stream());
+            .flatMap(setting -> warning(setting, system.flaw(), stated, renamed).stream());
     Stream<String> unsuitable =
         protocol.unsuitableDefaults(config, run).stream()
             .filter(misfit -> !stated.contains(misfit.setting()))
-            .map(Misfit::sentence);
-    return Stream.concat(inactive, unsuitable)
-        .map(RenamedKeys.of(config.getClass())::inMessage)
-        .toList();
+            .map(renamed::sentence);
+    return Stream.concat(inactive, unsuitable).toList();
   }
 
   private static Optional<String> warning(
-      InactiveSetting setting, Optional<String> flaw, List<String> stated) {
+      InactiveSetting setting, Optional<String> flaw, List<String> stated, RenamedKeys renamed) {
     List<String> paths = stated.stream().filter(setting::covers).toList();
     Optional<String> subject =
         paths.isEmpty()
             ? flaw.filter(setting.name()::equals).map(id -> "flaw " + id)
             : Optional.of(
-                paths.size() == 1 && !paths.getFirst().endsWith("]")
-                    ? paths.getFirst()
-                    : setting.name());
+                    paths.size() == 1 && !paths.getFirst().endsWith("]")
+                        ? paths.getFirst()
+                        : setting.name())
+                .map(renamed::currentPath);
     return subject.map(name -> name + " has no effect: it needs " + setting.needs());
   }
 }

@@ -100,8 +100,7 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
             .map(renamed::normalize)
             .map(written -> hasFiles ? PropertySections.withFiles(written, codec) : written)
             .orElse(keys.mapping());
-    Deployment<?> deployment =
-        config.checked(() -> deploy(protocol, system, keys), renamed::inMessage);
+    Deployment<?> deployment = config.checked(() -> deploy(protocol, system, keys));
     if (deployment.administrator().isEmpty() && !system.spares().isEmpty()) {
       throw keys.get("spares")
           .orElseThrow()
@@ -109,9 +108,8 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
     }
     keys.get("upgrade")
         .map(renamed::normalize)
-        .ifPresent(upgrade ->
-            upgrade.checked(
-                () -> PreparedRunBuilder.checkedUpgrade(protocol, system), renamed::inMessage));
+        .ifPresent(
+            upgrade -> upgrade.checked(() -> PreparedRunBuilder.checkedUpgrade(protocol, system)));
   }
 
   /** A refusal that begins with {@code nodes.TIER:} is reported there, not at the settings. */
@@ -163,7 +161,7 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
     Stream<String> ids = protocol.flaws().stream().map(Flaw::id);
     return protocol.flaws().isEmpty()
         ? Codecs.pattern(
-            "no flaw, for " + protocol.name() + " has none to switch on", "^" + NO_FLAW + "$")
+            "no flaw, because " + protocol.name() + " defines none", "^" + NO_FLAW + "$")
         : EnumCodec.of(Stream.concat(ids, Stream.of(NO_FLAW)).toList());
   }
 

@@ -22,7 +22,7 @@ public record ClockSettings(Drift drift, Duration offset) {
   public ClockSettings {
     if (drift.partsPerBillion() < 0 || drift.partsPerBillion() > 900_000_000L) {
       throw new IllegalArgumentException(
-          "the greatest drift must be between 0% and 90%, got " + drift);
+          "the maximum drift must be between 0% and 90%, got " + drift);
     }
     if (offset.isNegative()) {
       throw new IllegalArgumentException(

@@ -224,7 +224,7 @@ public final class FaultInjector {
     if (noTarget && target.get() instanceof Target.Leader && leaderTimeout > 0) {
       awaitLeader(new AwaitingLeader(action, Math.min(end - 1, now + leaderTimeout), over));
     } else if (noTarget) {
-      skip(action, "nobody to hit");
+      skip(action, "no node matched the target");
       over.run();
     } else if (action.effect() instanceof Effect.RollingRestart rolling) {
       scheduleRollingRestart(action, rolling, nodes, over);

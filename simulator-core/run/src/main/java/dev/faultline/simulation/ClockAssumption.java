@@ -18,7 +18,7 @@ public sealed interface ClockAssumption {
   record Rates(Drift most) implements ClockAssumption {
     public Rates {
       if (most.partsPerBillion() < 0) {
-        throw new IllegalArgumentException("the greatest drift must not be negative, got " + most);
+        throw new IllegalArgumentException("the maximum drift must not be negative, got " + most);
       }
     }
   }

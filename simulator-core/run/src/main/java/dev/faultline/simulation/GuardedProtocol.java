@@ -228,12 +228,12 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   private record NoSystem() implements Deployment<Object> {
     @Override
     public Node<Object> node(Context<Object> context) {
-      throw new IllegalStateException("there is no system");
+      throw new IllegalStateException("the protocol failed to create its deployment");
     }
 
     @Override
     public Client<Object, ?, ?> client(String service, Context<Object> context) {
-      throw new IllegalStateException("there is no system");
+      throw new IllegalStateException("the protocol failed to create its deployment");
     }
 
     @Override

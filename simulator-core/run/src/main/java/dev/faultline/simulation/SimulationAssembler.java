@@ -377,7 +377,7 @@ final class SimulationAssembler {
           connect(world, Simulation.ADMINISTRATOR, system.administrator().get(), Optional.empty()));
     } else if (!settings.spares().isEmpty()) {
       throw new IllegalArgumentException(
-          "spares are of no use: the system accepts no admin commands");
+          "spares cannot be added, because the system accepts no admin commands");
     }
   }
 

@@ -276,7 +276,7 @@ class AdminCommandsTest {
         .withMessage("the system accepts no admin commands");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> stage.play(new Runs().spares(1)))
-        .withMessage("spares are of no use: the system accepts no admin commands");
+        .withMessage("spares cannot be added, because the system accepts no admin commands");
   }
 
   @Test

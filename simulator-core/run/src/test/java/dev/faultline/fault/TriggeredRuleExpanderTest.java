@@ -216,6 +216,6 @@ class TriggeredRuleExpanderTest {
     assertThat(result.actions()).isEmpty();
     assertThat(result.faults())
         .isNotEmpty()
-        .allMatch(span -> span.skipped().equals("nobody to hit"));
+        .allMatch(span -> span.skipped().equals("no node matched the target"));
   }
 }

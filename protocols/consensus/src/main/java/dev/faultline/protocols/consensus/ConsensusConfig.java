@@ -85,12 +85,11 @@ public record ConsensusConfig(
   public void check() {
     if (groupPatience.compareTo(Pace.LEAST) < 0 || groupPatience.compareTo(patience) >= 0) {
       throw new IllegalArgumentException(
-          "groupPatience must be at least "
+          "groupTimeout must be at least "
               + Durations.format(Pace.LEAST)
-              + " and below patience, so that another member can lead its group before the ballot"
-              + " ends, got "
+              + " and below timeout, so that a group can fail over before the ballot times out, got "
               + Durations.format(groupPatience)
-              + " and patience "
+              + " and timeout "
               + Durations.format(patience));
     }
   }

@@ -64,7 +64,7 @@ public record Pace(Duration patience, DurationRange backOff) {
   public static void require(Duration patience, DurationRange backOff) {
     if (patience.compareTo(LEAST) < 0) {
       throw new IllegalArgumentException(
-          "patience must be at least "
+          "timeout must be at least "
               + Durations.format(LEAST)
               + ", so that a ballot can complete, got "
               + Durations.format(patience));

@@ -37,7 +37,7 @@ public final class ElectionUpgrade {
     Duration upgraded = after.electionTimeout().min();
     if (!shortest.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "with leases, an upgrade must keep the shortest electionTimeout: a voter with a shorter one"
+          "with leases, an upgrade cannot change the shortest electionTimeout: a voter with a shorter one"
               + " elects another leader within the lease, got "
               + Durations.format(shortest)
               + " and "
@@ -45,7 +45,7 @@ public final class ElectionUpgrade {
     }
     if (!before.clockError().equals(after.clockError())) {
       throw new IllegalArgumentException(
-          "with leases, an upgrade must keep clockError: a leader that assumes a smaller one keeps its"
+          "with leases, an upgrade cannot change clockError: a leader that assumes a smaller one keeps its"
               + " lease too long, got "
               + before.clockError()
               + " and "

@@ -152,7 +152,7 @@ public record PrimaryBackupConfig(
 
   /** Rejects timeouts that are shorter than two heartbeat intervals. */
   public void requireTimeForHeartbeats() {
-    requireTwoHeartbeats("silence", silence);
+    requireTwoHeartbeats("failureTimeout", silence);
     if (hasLeases()) {
       requireTwoHeartbeats("lease", lease);
     }

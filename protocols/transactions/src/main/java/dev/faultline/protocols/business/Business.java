@@ -57,7 +57,7 @@ public record Business(List<String> services, List<Step> steps, long opening) {
       long taken = step.take().map(Amount::count).orElse(0L);
       if (taken > opening) {
         throw new IllegalArgumentException(
-            "opening: '"
+            "initialBalance: '"
                 + step.name()
                 + "' takes "
                 + taken
@@ -75,7 +75,7 @@ public record Business(List<String> services, List<Step> steps, long opening) {
   public void requireSame(Business upgraded) {
     requireSame("services", services, upgraded.services);
     requireSame("steps", steps, upgraded.steps);
-    requireSame("opening", opening, upgraded.opening);
+    requireSame("initialBalance", opening, upgraded.opening);
   }
 
   private static void requireSame(String setting, Object before, Object after) {

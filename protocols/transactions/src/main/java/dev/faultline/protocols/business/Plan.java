@@ -159,7 +159,9 @@ public final class Plan {
   private void validateStep(int index, Step step) {
     if (step.sticks().isPresent() && step.undo().isEmpty()) {
       throw invalid(
-          index, "sticks", "the step '" + step.name() + "' has no compensation; remove this key");
+          index,
+          "undoFails",
+          "the step '" + step.name() + "' has no compensation; remove this key");
     }
     if (step.reconcileEvery().isPresent() && step.undo().isEmpty()) {
       throw invalid(

@@ -44,7 +44,7 @@ public final class WorkflowConfigWarnings {
             InactiveSetting.unless(takes(business), TAKING, "isolation", "T15"),
             InactiveSetting.unless(
                 steps.stream().anyMatch(step -> step.sticks().isPresent()),
-                "a step with sticks",
+                "a step with undoFails",
                 "attempts"))
         .flatMap(each -> each)
         .toList();
@@ -181,7 +181,7 @@ public final class WorkflowConfigWarnings {
                     + take.what()
                     + " of one "
                     + owner
-                    + "; set opening, or use more keys",
+                    + "; set initialBalance, or use more keys",
                 /* refused= */ false));
   }
 

@@ -100,14 +100,14 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends Sh
     String setting =
         step.within().isPresent() ? "steps[" + plan.steps().indexOf(step) + "].within" : "patience";
     return Waits.ofPeer(
-        setting, plan.limit(step, config.patience()), "orders time out before a step can be done");
+        setting, plan.limit(step, config.patience()), "orders time out before a step can complete");
   }
 
   @Override
   public final List<Misfit> misfits(RunSettings run) {
     return run.replayed()
         ? List.of()
-        : WorkflowConfigWarnings.ofSlowSteps(plan, config.patience(), "patience");
+        : WorkflowConfigWarnings.ofSlowSteps(plan, config.patience(), "timeout");
   }
 
   @Override

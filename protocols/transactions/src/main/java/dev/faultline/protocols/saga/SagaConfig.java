@@ -51,8 +51,8 @@ public record SagaConfig(
   /** Throws {@link IllegalArgumentException} if a setting of either kind of saga is invalid. */
   public static void check(
       long opening, Duration patience, DurationRange retry, int attempts, Duration clientRetry) {
-    Require.atLeast(0, "opening", opening);
-    Require.positive("patience", patience);
+    Require.atLeast(0, "initialBalance", opening);
+    Require.positive("timeout", patience);
     Require.positive("retry", retry.min());
     Require.atLeast(1, "attempts", attempts);
     Require.positive("clientRetry", clientRetry);

@@ -49,8 +49,8 @@ public record TccConfig(
   public TccConfig {
     services = List.copyOf(services);
     steps = List.copyOf(steps);
-    Require.atLeast(0, "opening", opening);
-    Require.positive("patience", patience);
+    Require.atLeast(0, "initialBalance", opening);
+    Require.positive("timeout", patience);
     Require.positive("retry", retry.min());
     Require.positive("expires", expires);
     Require.positive("clientRetry", clientRetry);

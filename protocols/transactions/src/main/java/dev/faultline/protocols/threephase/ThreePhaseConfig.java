@@ -47,7 +47,7 @@ public record ThreePhaseConfig(
           Duration.ofMillis(500));
 
   public ThreePhaseConfig {
-    Require.positive("patience", patience);
+    Require.positive("timeout", patience);
     Require.positive("heartbeat", heartbeat);
     Require.positive("clientRetry", clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);

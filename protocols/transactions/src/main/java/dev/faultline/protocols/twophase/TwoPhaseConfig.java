@@ -87,13 +87,13 @@ public record TwoPhaseConfig(
   public TwoPhaseConfig {
     Require.atLeast(1, "replicas", replicas);
     Require.positive("electionTimeout", electionTimeout.min());
-    Require.positive("patience", patience);
+    Require.positive("timeout", patience);
     Require.positive("inquiry", inquiry);
     Require.positive("clientRetry", clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);
     services = services.map(List::copyOf);
     steps = steps.map(List::copyOf);
-    opening.ifPresent(balance -> Require.atLeast(0, "opening", balance));
+    opening.ifPresent(balance -> Require.atLeast(0, "initialBalance", balance));
     stepTimeout.ifPresent(timeout -> Require.positive("stepTimeout", timeout));
   }
 

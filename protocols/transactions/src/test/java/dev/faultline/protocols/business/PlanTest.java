@@ -127,7 +127,7 @@ class PlanTest {
     refuses(
         "steps[0].undo: the pivot step is never compensated; remove this key", step("a").asPivot());
     refuses(
-        "steps[0].sticks: the step 'a' has no compensation; remove this key",
+        "steps[0].undoFails: the step 'a' has no compensation; remove this key",
         Settings.with(last("a"), "sticks", Optional.of(Share.ALL)));
     refuses(
         "steps[1].undo: steps after the pivot 'a' are never compensated; remove this key",

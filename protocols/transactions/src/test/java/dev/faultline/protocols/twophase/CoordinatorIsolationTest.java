@@ -85,6 +85,6 @@ class CoordinatorIsolationTest {
     TwoPhaseConfig upgraded = Settings.with(TwoPhaseConfig.DEFAULT, "isolation", READ_COMMITTED);
 
     assertThatThrownBy(() -> new TwoPhaseProtocol().checkUpgrade(TwoPhaseConfig.DEFAULT, upgraded))
-        .hasMessageStartingWith("an upgrade must keep isolation");
+        .hasMessageStartingWith("an upgrade cannot change isolation");
   }
 }

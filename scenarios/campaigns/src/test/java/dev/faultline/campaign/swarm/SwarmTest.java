@@ -384,7 +384,7 @@ class SwarmTest {
         .isEqualTo(drawn);
     assertThatThrownBy(() -> loader.parse(QUIET + "workload: { clients: 2 }\n", "quiet", NONE))
         .isInstanceOf(ScenarioException.class)
-        .hasMessageEndingWith("quiet offers nothing to clients");
+        .hasMessageEndingWith("quiet has no client operations");
     assertThat(drawn.workload()).isEmpty();
     assertThat(drawn.checks()).containsExactly(new Check.Rules("quiet"));
     assertThat(new SeedRunner(protocols).run(drawn).result().violations()).isEmpty();

@@ -11,7 +11,6 @@ import dev.faultline.network.RoundTrips;
 import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuardedDeployment;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.Durations;
@@ -45,9 +44,8 @@ public final class TimeoutPrecheck {
             precheck.implausibleDistance().stream(),
             precheck.ignoredByTcp(),
             deployment.timeouts().stream()
-                .flatMap(timeout -> precheck.warning(timeout).stream())
-                .map(renamed::inMessage),
-            deployment.misfits(settings).stream().map(Misfit::sentence).map(renamed::inMessage))
+                .flatMap(timeout -> precheck.warning(timeout, renamed).stream()),
+            deployment.misfits(settings).stream().map(renamed::sentence))
         .flatMap(all -> all)
         .toList();
   }
@@ -98,7 +96,7 @@ public final class TimeoutPrecheck {
                 + ", less than between any real regions; check the figure and its unit");
   }
 
-  private Optional<String> warning(Timeout timeout) {
+  private Optional<String> warning(Timeout timeout, RenamedKeys renamed) {
     List<NodeId> waiting = waiting(timeout);
     if (waiting.isEmpty()) {
       return Optional.empty();
@@ -106,14 +104,14 @@ public final class TimeoutPrecheck {
     Duration soonest = network.until(timeout.answers(), waiting, settings.nodes()).getFirst();
     return soonest.compareTo(timeout.longest()) < 0
         ? Optional.empty()
-        : Optional.of(sentence(timeout, soonest));
+        : Optional.of(sentence(timeout, soonest, renamed));
   }
 
-  private static String sentence(Timeout timeout, Duration soonest) {
+  private static String sentence(Timeout timeout, Duration soonest, RenamedKeys renamed) {
     return "a round trip takes "
         + Durations.format(soonest)
         + ", "
-        + timeout.setting()
+        + renamed.currentPath(timeout.setting())
         + " is at most "
         + Durations.format(timeout.longest())
         + ": "

@@ -86,7 +86,7 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
       return switch (target) {
         case RandomOf(int count, String group) -> new Drawn(count, Optional.of(group));
         case RandomNodes(int count) -> new Drawn(count, Optional.empty());
-        default -> throw new IllegalArgumentException("nothing is drawn: " + target);
+        default -> throw new IllegalArgumentException("expected a random target, got " + target);
       };
     }
 

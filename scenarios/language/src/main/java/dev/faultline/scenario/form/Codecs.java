@@ -260,7 +260,8 @@ public final class Codecs {
               && map.getActualTypeArguments()[0] == String.class ->
           new NamedValuesCodec<>(of(map.getActualTypeArguments()[1]));
       case Class<?> simple -> of(simple);
-      default -> throw new IllegalStateException("scenarios have no form for " + type);
+      default ->
+          throw new IllegalStateException("scenarios cannot represent values of the type " + type);
     };
   }
 
@@ -296,7 +297,7 @@ public final class Codecs {
     }
     Codec<?> simple = SIMPLE.get(type);
     if (simple == null && !type.isRecord()) {
-      throw new IllegalStateException("scenarios have no form for " + type);
+      throw new IllegalStateException("scenarios cannot represent values of the type " + type);
     }
     if (simple != null) {
       return simple;

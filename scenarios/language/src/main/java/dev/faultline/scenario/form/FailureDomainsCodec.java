@@ -57,7 +57,11 @@ record FailureDomainsCodec(Extent extent, Roster roster, List<String> parts)
         || roster.groups().containsKey(name)
         || Stream.of(Extent.values()).map(Extent::plural).anyMatch(name::equals)) {
       throw value.error(
-          "no " + extent.word() + " can be called '" + name + "', which means other nodes already");
+          "no "
+              + extent.word()
+              + " can be called '"
+              + name
+              + "', because that name already refers to other nodes");
     }
     return name;
   }

@@ -184,7 +184,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
     for (RecordComponent component : layout.components()) {
       components.add(read(component, keys));
     }
-    return keys.mapping().checked(() -> make(components.toArray()), renamed()::inMessage);
+    return keys.mapping().checked(() -> make(components.toArray()));
   }
 
   private Object read(RecordComponent component, Keys keys) {

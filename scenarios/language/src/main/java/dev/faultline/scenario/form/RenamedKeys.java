@@ -3,6 +3,7 @@ package dev.faultline.scenario.form;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
+import dev.faultline.simulation.Misfit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,19 +11,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Aliases of scenario keys. A renamed key is documented and written under its current name, and
  * read under either name. Record components keep the former name, because it is released API and
- * keys random draws.
+ * keys random draws. Messages use the current name.
  *
  * @param currentByFormer the current name of each renamed key
  */
 public record RenamedKeys(SortedMap<String, String> currentByFormer) {
   private static final RenamedKeys NONE = new RenamedKeys(new TreeMap<>());
-  private static final Pattern WORD = Pattern.compile("(?<![\\w'-])\\w+(?![\\w-])");
+  private static final Pattern KEY = Pattern.compile("[^.\\[\\]]+");
   private static final Map<String, String> ORDERS =
       Map.of("patience", "timeout", "opening", "initialBalance", "sticks", "undoFails");
 
@@ -81,9 +83,14 @@ public record RenamedKeys(SortedMap<String, String> currentByFormer) {
         .filter(other -> !other.equals(key));
   }
 
-  /** Replaces former names in a protocol's message, except in quotes, which hold user input. */
-  public String inMessage(String message) {
-    return WORD.matcher(message).replaceAll(word -> current(word.group()));
+  /** Returns a path such as {@code steps[0].sticks} with the documented name of each key. */
+  public String currentPath(String path) {
+    return KEY.matcher(path).replaceAll(key -> Matcher.quoteReplacement(current(key.group())));
+  }
+
+  /** Like {@link Misfit#sentence}, with the documented name of the setting. */
+  public String sentence(Misfit misfit) {
+    return new Misfit(currentPath(misfit.setting()), misfit.problem(), misfit.refused()).sentence();
   }
 
   /**

@@ -25,7 +25,8 @@ record VariantCodec<T>(String name, EnumCodec<T> words, OneOfCodec<T> mappings)
     OneOfCodec<T> mappings = OneOfCodec.of("a mapping of one key");
     for (Class<?> permitted : type.getPermittedSubclasses()) {
       if (!permitted.isRecord()) {
-        throw new IllegalStateException("scenarios have no form for " + permitted);
+        throw new IllegalStateException(
+            "scenarios cannot represent values of the type " + permitted);
       }
       RecordCodec<?> record = codecs.record(permitted.asSubclass(Record.class));
       if (record.names().isEmpty()) {

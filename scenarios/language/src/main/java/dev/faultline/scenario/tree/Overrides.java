@@ -81,7 +81,7 @@ public final class Overrides {
       Tree tree,
       Function<List<String>, Optional<String>> aliases,
       Function<List<String>, Target> targets) {
-    Place place = Place.whole(OPTION + override);
+    Place place = place(override);
     int equals = override.indexOf('=');
     List<String> steps = TreePath.steps(override.substring(0, Math.max(equals, 0)));
     if (steps.isEmpty()) {
@@ -92,6 +92,11 @@ public final class Overrides {
             .orElseThrow(
                 () -> new InputException(place, "expected a value after '=', or null for none"));
     return new Overrides(place, targets.apply(steps), value, aliases).descend(tree, 0);
+  }
+
+  /** Returns the position of the errors in an override. */
+  public static Place place(String override) {
+    return Place.whole(OPTION + override);
   }
 
   /** Returns whether an override set an entry, or a key inside it. */

@@ -54,7 +54,7 @@ public final class KraftProtocol implements Protocol<KraftConfig> {
   @Override
   public void checkUpgrade(KraftConfig config, KraftConfig upgraded) {
     if (config.votersInLog() != upgraded.votersInLog()) {
-      throw new IllegalArgumentException("an upgrade must keep votersInLog");
+      throw new IllegalArgumentException("an upgrade cannot change votersInLog");
     }
   }
 

@@ -59,12 +59,11 @@ class ConsensusProtocolTest {
   void waits() {
     assertThatThrownBy(waiting(Duration.ofMillis(100), Duration.ofMillis(100))::check)
         .hasMessage(
-            "groupPatience must be at least 5ms and below patience, so that another member can lead its"
-                + " group before the ballot ends, got 100ms and patience 100ms");
+            "groupTimeout must be at least 5ms and below timeout, so that a group can fail over before the ballot times out, got 100ms and timeout 100ms");
     assertThatThrownBy(waiting(Duration.ofMillis(4), Duration.ofMillis(100))::check)
-        .hasMessageEndingWith("got 4ms and patience 100ms");
+        .hasMessageEndingWith("got 4ms and timeout 100ms");
     assertThatThrownBy(() -> waiting(Duration.ofMillis(5), Duration.ofMillis(4)))
-        .hasMessageStartingWith("patience must be at least 5ms");
+        .hasMessageStartingWith("timeout must be at least 5ms");
     assertThatThrownBy(() ->
             new ConsensusConfig(
                 USUAL.quorum(),

@@ -64,7 +64,7 @@ class PaxosProtocolTest {
   void waits() {
     DurationRange usual = PaxosConfig.DEFAULT.backOff();
     assertThatThrownBy(() -> new Pace(Duration.ofMillis(4), usual))
-        .hasMessage("patience must be at least 5ms, so that a ballot can complete, got 4ms");
+        .hasMessage("timeout must be at least 5ms, so that a ballot can complete, got 4ms");
     assertThatThrownBy(() -> new Pace(Duration.ofMillis(5), DurationRange.parse("50ms..54ms")))
         .hasMessageStartingWith("backOff must span at least 5ms");
   }

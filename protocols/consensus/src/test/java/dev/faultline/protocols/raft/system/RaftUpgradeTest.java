@@ -34,13 +34,13 @@ class RaftUpgradeTest {
     refuses(
         LEASES,
         LEASES.withLeases(Drift.parse("5%")),
-        "with leases, an upgrade must keep clockError: a leader that assumes a smaller one keeps its"
+        "with leases, an upgrade cannot change clockError: a leader that assumes a smaller one keeps its"
             + " lease too long, got 1% and 5%");
     RaftConfig slow = timeouts("200ms..300ms", 50).withLeases(Drift.parse("1%"));
     refuses(
         LEASES,
         slow,
-        "with leases, an upgrade must keep the shortest electionTimeout: a voter with a shorter one"
+        "with leases, an upgrade cannot change the shortest electionTimeout: a voter with a shorter one"
             + " elects another leader within the lease, got 150ms and 200ms");
     accepts(LEASES, timeouts("150ms..400ms", 50).withLeases(Drift.parse("1%")));
     accepts(USUAL, timeouts("200ms..300ms", 50));

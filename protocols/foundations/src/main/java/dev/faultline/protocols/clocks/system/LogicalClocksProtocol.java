@@ -77,7 +77,7 @@ public final class LogicalClocksProtocol extends DeclaredProtocol<ClocksConfig> 
   public void checkUpgrade(ClocksConfig config, ClocksConfig upgraded) {
     if (!config.maxOffset().equals(upgraded.maxOffset())) {
       throw new IllegalArgumentException(
-          "an upgrade must keep maxOffset: all servers are checked against one limit");
+          "an upgrade cannot change maxOffset: all servers are checked against one limit");
     }
   }
 

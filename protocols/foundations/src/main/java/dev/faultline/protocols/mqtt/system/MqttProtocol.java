@@ -65,7 +65,7 @@ public final class MqttProtocol extends DeclaredProtocol<MqttConfig> {
   public void checkUpgrade(MqttConfig config, MqttConfig upgraded) {
     if (!config.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade of mqtt must keep all settings, because the devices share them and are not upgraded");
+          "an upgrade of mqtt cannot change any setting, because the devices share them and are not upgraded");
     }
   }
 

@@ -134,7 +134,7 @@ public final class DataNode implements Node<BlockMessage> {
         return link;
       }
     }
-    throw new IllegalArgumentException(nameNode + " is no name node");
+    throw new IllegalArgumentException(nameNode + " is not a name node");
   }
 
   private record View(long epoch, int copies) {}

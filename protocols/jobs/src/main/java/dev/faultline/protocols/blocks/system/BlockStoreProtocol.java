@@ -56,7 +56,7 @@ public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
   public void checkUpgrade(BlockStoreConfig config, BlockStoreConfig upgraded) {
     if (!config.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade must keep the settings of a block store: its checks assume the same ones on all nodes");
+          "an upgrade cannot change the settings of a block store: its checks assume the same ones on all nodes");
     }
   }
 

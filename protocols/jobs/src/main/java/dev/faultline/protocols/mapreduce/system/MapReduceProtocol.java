@@ -77,7 +77,7 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
   public void checkUpgrade(MapReduceConfig config, MapReduceConfig upgraded) {
     if (!config.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade must keep the settings of a MapReduce cluster: all its nodes run the same job");
+          "an upgrade cannot change the settings of a MapReduce cluster: all its nodes run the same job");
     }
   }
 
@@ -94,7 +94,7 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
                 !run.actions().isEmpty()
                     || !run.rules().isEmpty()
                     || !run.network().link().loss().isNone(),
-                "a fault that silences a worker, because a running task always reports progress",
+                "a fault that makes a worker unresponsive, because a running task always reports progress",
                 "hadoop." + HadoopConfig.TASK_TIMEOUT),
             InactiveSetting.unless(shuffles, "a job with a shuffle", "J02"))
         .flatMap(settings -> settings)

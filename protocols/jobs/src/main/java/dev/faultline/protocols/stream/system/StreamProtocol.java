@@ -101,7 +101,7 @@ public final class StreamProtocol extends DeclaredProtocol<StreamConfig> {
   public void checkUpgrade(StreamConfig config, StreamConfig upgraded) {
     if (!config.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade of stream must keep all settings: savepoints and rescaling are not simulated");
+          "an upgrade of stream cannot change any setting: savepoints and rescaling are not simulated");
     }
   }
 

@@ -72,7 +72,7 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
   public void checkUpgrade(KafkaConfig config, KafkaConfig upgraded) {
     if (!config.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade of kafka must keep all settings: the promises that are checked depend on them");
+          "an upgrade of kafka cannot change any setting, because the checked guarantees depend on them");
     }
   }
 

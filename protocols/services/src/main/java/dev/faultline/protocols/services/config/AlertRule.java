@@ -68,11 +68,11 @@ public record AlertRule(
     Require.withinADay("keep_firing_for", keepFiringFor);
     if (above.value() == 1) {
       throw new IllegalArgumentException(
-          "above: must be below 100%, because no share exceeds that");
+          "above: must be below 100%, because the metric is a ratio and cannot exceed it");
     }
     if (slowerThan.isPresent() != (metric == Metric.SLOW_RATIO)) {
       throw new IllegalArgumentException(
-          "slowerThan: the metric slow-ratio needs it, and no other metric has it");
+          "slowerThan: is required for the metric slow-ratio, and not allowed for other metrics");
     }
     if (metric == Metric.UNAVAILABLE_REPLICAS && service.equals(CallGraph.INGRESS)) {
       throw new IllegalArgumentException(

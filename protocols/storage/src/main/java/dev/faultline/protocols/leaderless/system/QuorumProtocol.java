@@ -67,7 +67,7 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
   public void checkUpgrade(QuorumConfig config, QuorumConfig upgraded) {
     if (!config.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade of quorum-store must keep all settings: the promises that are checked depend on them");
+          "an upgrade of quorum-store cannot change any setting, because the checked guarantees depend on them");
     }
   }
 

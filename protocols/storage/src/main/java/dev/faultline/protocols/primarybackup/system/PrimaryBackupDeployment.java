@@ -117,7 +117,8 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
   public List<Timeout> timeouts() {
     Timeout ofServers =
         config.hasLeases()
-            ? monitorTimeout("lease", config.lease(), "leases end before a primary hears of them")
+            ? monitorTimeout(
+                "lease", config.lease(), "leases expire before their grants reach the primary")
             : monitorTimeout(
                 "silence", config.silence(), "servers are suspected before they can answer");
     return List.of(ofServers, Waits.ofClients(config.clientRetry()));

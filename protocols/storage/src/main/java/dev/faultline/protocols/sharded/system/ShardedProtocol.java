@@ -69,7 +69,7 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
   public void checkUpgrade(ShardedConfig config, ShardedConfig upgraded) {
     if (!config.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade must keep the settings of a sharded store: its replicas must decide alike");
+          "an upgrade cannot change the settings of a sharded store: all its replicas must apply commands identically");
     }
   }
 

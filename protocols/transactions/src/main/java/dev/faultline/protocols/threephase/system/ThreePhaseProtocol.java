@@ -56,7 +56,7 @@ public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
   public void check(ThreePhaseConfig config) {
     if (config.silence().compareTo(config.heartbeat()) <= 0) {
       throw new IllegalArgumentException(
-          "silence must be longer than heartbeat, "
+          "failureTimeout must be longer than heartbeat, "
               + Durations.format(config.heartbeat())
               + ", got "
               + Durations.format(config.silence()));

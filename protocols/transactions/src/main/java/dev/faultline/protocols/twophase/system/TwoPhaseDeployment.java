@@ -230,7 +230,7 @@ record TwoPhaseDeployment(
                     ? "steps[" + steps.indexOf(step) + "].within"
                     : "stepTimeout",
                 workflow.plan().limit(step, workflow.stepTimeout()),
-                "orders time out before a step can be done"))
+                "orders time out before a step can complete"))
         .distinct()
         .toList();
   }

@@ -74,6 +74,6 @@ class StepDurationsTest {
   void aStepThatOutlastsItsTimeLimitIsReported(String protocol) {
     assertThat(SHOP.warnings(protocol, "system.config.steps[0].duration=2s"))
         .containsExactly(
-            "steps[0].duration: most orders time out, since 'book' times out after 1s; raise patience");
+            "steps[0].duration: most orders time out, since 'book' times out after 1s; raise timeout");
   }
 }

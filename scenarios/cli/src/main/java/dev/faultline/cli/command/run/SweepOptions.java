@@ -105,7 +105,7 @@ final class SweepOptions {
       remarks.forEach(environment::remark);
       return sweep;
     } catch (InputException e) {
-      throw new ScenarioException(e.line());
+      throw new ScenarioException(e);
     }
   }
 

@@ -13,14 +13,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Turns Kubernetes manifests, traces or both into the text of a valid scenario. */
 public final class ScenarioImporter {
-
-  private static final Pattern PLACE = Pattern.compile("^imported(?::([0-9]+):[0-9]+)?: ");
 
   /** The size of the largest file that can be run; an imported text is ASCII. */
   private static final int MAX_LENGTH = 1 << 20;
@@ -78,7 +74,7 @@ public final class ScenarioImporter {
     try {
       new ScenarioLoader(Protocols.installed()).parse(text, "imported", List.of());
     } catch (ScenarioException invalid) {
-      throw atSource(String.valueOf(invalid.getMessage()), lines, services);
+      throw atSource(invalid, lines, services);
     }
     services.forEach(service -> warnings.addAll(service.warnings));
     return new Imported(text, warnings);
@@ -86,15 +82,16 @@ public final class ScenarioImporter {
 
   /** Moves an error from the text, which the user has not seen, to the workload behind it. */
   private static InputException atSource(
-      String message, List<String> lines, List<ServiceDraft> services) {
-    Matcher place = PLACE.matcher(message);
-    int line = place.find() && place.group(1) != null ? Integer.parseInt(place.group(1)) : 0;
+      ScenarioException error, List<String> lines, List<ServiceDraft> services) {
+    int line = error.input().map(input -> input.place().line()).orElse(0);
+    String problem =
+        error.input().map(InputException::problem).orElse(String.valueOf(error.getMessage()));
     Place source = Place.whole(services.getFirst().place.origin());
     for (ServiceDraft service : services) {
       if (lines.indexOf(ScenarioText.heading(service)) < line) {
         source = service.place;
       }
     }
-    return new InputException(source, "cannot be simulated: " + place.replaceFirst(""));
+    return new InputException(source, "cannot be simulated: " + problem);
   }
 }
