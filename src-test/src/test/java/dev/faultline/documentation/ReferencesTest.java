@@ -38,7 +38,7 @@ class ReferencesTest {
   }
 
   @Test
-  @DisplayName("docs/README.md links every page of the manual")
+  @DisplayName("docs/README.md links every page of the manual that is not a protocol's")
   void index() throws IOException {
     Page index = Page.read(Page.ROOT.resolve("docs/README.md"));
     List<Path> pages =
@@ -46,6 +46,7 @@ class ReferencesTest {
             .map(Page::file)
             .filter(
                 file -> file.startsWith(Page.ROOT.resolve("docs")) && !file.equals(index.file()))
+            .filter(file -> !file.startsWith(ProtocolPage.FOLDER))
             .toList();
     assertThat(pages).isNotEmpty();
     assertThat(localLinks(index).stream().map(link -> target(index, link))).containsAll(pages);
@@ -112,9 +113,14 @@ class ReferencesTest {
     keys.retainAll(missing(keys, "docs/systems/sagas.md"));
     keys.retainAll(missing(keys, "docs/systems/mapreduce.md"));
     keys.retainAll(missing(keys, "docs/reference/kafka-settings.md"));
-    String settings = Page.read(Page.ROOT.resolve("docs/reference/protocols.md")).text();
-    keys.removeIf(nested -> settings.contains("." + nested + "` |"));
-    assertThat(missing(keys, "docs/reference/protocols.md")).isEmpty();
+    for (Page page : Page.all()) {
+      if (page.file().startsWith(ProtocolPage.FOLDER)) {
+        String settings = page.text();
+        keys.removeIf(nested -> settings.contains("." + nested + "` |"));
+        keys.retainAll(missing(keys, page.name()));
+      }
+    }
+    assertThat(keys).isEmpty();
   }
 
   private static void collectKeys(JsonNode node, Set<String> keys) {

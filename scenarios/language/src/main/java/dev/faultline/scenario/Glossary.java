@@ -22,12 +22,10 @@ import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -131,14 +129,20 @@ public final class Glossary {
    * that changing any one setting enables.
    */
   public static <C extends Record> List<String> rules(Protocol<C> protocol) {
+    return List.copyOf(invariants(protocol).keySet());
+  }
+
+  /** Returns why each of the {@linkplain #rules invariants} of a protocol matters, by name. */
+  public static <C extends Record> SequencedMap<String, String> invariants(Protocol<C> protocol) {
     List<NodeId> servers = new ServerTiersCodec(protocol.tiers()).sized(DEFAULT_SERVERS);
     C usual = NetworkDefaults.defaults(protocol, Optional.empty());
-    SequencedSet<String> rules = new LinkedHashSet<>(rules(protocol, usual, servers));
+    SequencedMap<String, String> reasons = new LinkedHashMap<>();
+    invariants(protocol, usual, servers).forEach(each -> reasons.put(each.name(), each.reason()));
     Stream.concat(variants(usual, servers).stream(), drawn(usual, servers))
-        .flatMap(config -> rulesIfPossible(protocol, config, servers).stream())
-        .filter(rule -> rule.startsWith(protocol.name() + "/"))
-        .forEach(rules::add);
-    return List.copyOf(rules);
+        .flatMap(config -> invariantsIfPossible(protocol, config, servers).stream())
+        .filter(each -> each.name().startsWith(protocol.name() + "/"))
+        .forEach(each -> reasons.putIfAbsent(each.name(), each.reason()));
+    return reasons;
   }
 
   /**
@@ -221,19 +225,17 @@ public final class Glossary {
     };
   }
 
-  private static <C extends Record> List<String> rulesIfPossible(
+  private static <C extends Record> List<Invariant> invariantsIfPossible(
       Protocol<C> protocol, Record config, List<NodeId> servers) {
     try {
-      return rules(protocol, PreparedRunBuilder.config(protocol, config), servers);
+      return invariants(protocol, PreparedRunBuilder.config(protocol, config), servers);
     } catch (IllegalArgumentException refused) {
       return List.of();
     }
   }
 
-  private static <C extends Record> List<String> rules(
+  private static <C extends Record> List<Invariant> invariants(
       Protocol<C> protocol, C config, List<NodeId> servers) {
-    return protocol.deploy(config, servers, Optional.empty()).invariants().stream()
-        .map(Invariant::name)
-        .toList();
+    return protocol.deploy(config, servers, Optional.empty()).invariants();
   }
 }

@@ -1,0 +1,134 @@
+package dev.faultline.documentation;
+
+import dev.faultline.check.ConsistencyModel;
+import dev.faultline.scenario.Glossary;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.simulation.ClassPathAware;
+import dev.faultline.simulation.Protocol;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Generates the reference page of a protocol from its declarations and its stored score. */
+final class ProtocolPage {
+  static final Path FOLDER = Page.ROOT.resolve("docs/reference/protocols");
+  static final String MARK = "<!-- Generated from the protocols by ProtocolsPageTest. -->";
+
+  /** The output of {@code docs/regenerate scores}. */
+  private static final Path SCORES = Page.ROOT.resolve("src-test/scores");
+
+  /** A score's title, its legends, which the index has once, and its list of flaws. */
+  private static final Pattern REPEATED_PARAGRAPH =
+      Pattern.compile("# |\\*Matters\\*|Seeds until the first failure|- \\w+: ");
+
+  private ProtocolPage() {}
+
+  static Path file(Protocol<?> protocol) {
+    return FOLDER.resolve(protocol.name() + ".md");
+  }
+
+  static String indexRow(Protocol<?> protocol) {
+    return row("[`%1$s`](protocols/%1$s.md)".formatted(protocol.name()), protocol.about());
+  }
+
+  static String text(Protocol<?> protocol) throws IOException {
+    String page =
+        "# Protocol `%s`\n\n%s\n\n%s\n\nServices: %s.\n"
+                .formatted(protocol.name(), MARK, protocol.about(), code(protocol.services()))
+            + settings(protocol);
+    // Such a protocol cannot be deployed without a user's classes.
+    return protocol instanceof ClassPathAware
+        ? page
+        : page + guarantees(protocol) + invariants(protocol) + flaws(protocol) + score(protocol);
+  }
+
+  private static String settings(Protocol<?> protocol) {
+    return section(
+        "Settings",
+        List.of("`system.config`", "meaning", "default"),
+        Glossary.configuration(protocol).stream()
+            .map(setting ->
+                row(
+                    code(setting.name()),
+                    setting.about(),
+                    setting.usual().map(ProtocolPage::code).orElse(""))));
+  }
+
+  private static String guarantees(Protocol<?> protocol) {
+    return section(
+        "Guarantees",
+        List.of("service", "with", "guarantee"),
+        protocol.services().stream().flatMap(service -> guarantees(protocol, service)));
+  }
+
+  private static Stream<String> guarantees(Protocol<?> protocol, String service) {
+    var bySetting = Glossary.guarantees(protocol, Protocols.installed().service(service));
+    if (bySetting.values().stream().allMatch(List::isEmpty)) {
+      return Stream.of();
+    }
+    return bySetting.entrySet().stream()
+        .map(entry ->
+            row(
+                code(service),
+                entry.getKey().isEmpty() ? "the defaults" : code(entry.getKey()),
+                entry.getValue().isEmpty()
+                    ? "none"
+                    : code(entry.getValue().stream().map(ConsistencyModel::key).toList())));
+  }
+
+  private static String invariants(Protocol<?> protocol) {
+    return section(
+        "Invariants",
+        List.of("invariant", "why it matters"),
+        Glossary.invariants(protocol).entrySet().stream()
+            .map(entry -> row(code(entry.getKey()), entry.getValue())));
+  }
+
+  private static String flaws(Protocol<?> protocol) {
+    return section(
+        "Flaws",
+        List.of("`system.flaw`", "bug", "source"),
+        protocol.flaws().stream().map(flaw -> row(code(flaw.id()), flaw.about(), flaw.source())));
+  }
+
+  private static String score(Protocol<?> protocol) throws IOException {
+    Path file = SCORES.resolve(protocol.name() + ".md");
+    if (!Files.exists(file)) {
+      return "";
+    }
+    return "\n## Score\n\n[Reading a score](../protocols.md#reading-a-score) explains the columns.\n"
+        + Arrays.stream(Files.readString(file).stripTrailing().split("\n{2,}"))
+            .filter(paragraph -> !REPEATED_PARAGRAPH.matcher(paragraph).lookingAt())
+            .map(paragraph -> "\n" + paragraph.replaceFirst("^## ", "### ") + "\n")
+            .collect(Collectors.joining());
+  }
+
+  /** Returns a table under a heading, or nothing if it has no rows. */
+  private static String section(String heading, List<String> columns, Stream<String> rows) {
+    String body = rows.collect(Collectors.joining());
+    return body.isEmpty()
+        ? ""
+        : "\n## %s\n\n%s|%s\n%s"
+            .formatted(
+                heading, row(columns.toArray(String[]::new)), "---|".repeat(columns.size()), body);
+  }
+
+  private static String row(String... cells) {
+    return Arrays.stream(cells)
+        .map(cell -> cell.replace("|", "\\|"))
+        .collect(Collectors.joining(" | ", "| ", " |\n"));
+  }
+
+  private static String code(String name) {
+    return "`" + name + "`";
+  }
+
+  private static String code(List<String> names) {
+    return names.stream().map(ProtocolPage::code).collect(Collectors.joining(", "));
+  }
+}
