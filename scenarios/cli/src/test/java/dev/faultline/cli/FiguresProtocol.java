@@ -29,7 +29,8 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
   public record Config(
       @About("The kilobytes that a crash moves, and the size of the panels; 0 for no meter.")
           int size,
-      @About("Whether to count the crashes of each node instead.") boolean byNode) {}
+      @About("Whether to count the crashes of each node instead.") boolean byNode,
+      @About("The method of the collector that throws, if any.") String broken) {}
 
   @Override
   public String name() {
@@ -43,7 +44,7 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
 
   @Override
   public Config defaults() {
-    return new Config(2, false);
+    return new Config(2, false, "");
   }
 
   @Override
@@ -54,17 +55,44 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
   @Override
   public Deployment<?> deploy(Config config, List<NodeId> nodes, Optional<String> flaw) {
     return new Measuring<>(
-        probe.deploy(probe.defaults(), nodes, flaw), config.size(), config.byNode());
+        probe.deploy(probe.defaults(), nodes, flaw),
+        config.size(),
+        config.byNode(),
+        config.broken());
   }
 
-  private record Measuring<M>(Deployment<M> probe, int size, boolean byNode)
+  private record Measuring<M>(Deployment<M> probe, int size, boolean byNode, String broken)
       implements ProbeWrapper<M>, MetricCollector.Provider {
     @Override
     public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
+      if (!broken.isEmpty()) {
+        return broken.equals("metrics")
+            ? List.of(new MoveMeter(size), new MoveMeter(size))
+            : List.of(new Broken(broken));
+      }
       if (byNode) {
         return List.of(new CrashCounter());
       }
       return size == 0 ? List.of() : List.of(new MoveMeter(size));
+    }
+  }
+
+  private record Broken(String method) implements MetricCollector {
+    @Override
+    public List<Metric> metrics() {
+      return new MoveMeter(1).metrics();
+    }
+
+    @Override
+    public void on(Fact fact, NodeId node, long time) {
+      if (method.equals("on")) {
+        throw new IllegalStateException("a bug in on");
+      }
+    }
+
+    @Override
+    public Measurements measure(long end) {
+      throw new IllegalStateException("a bug in measure");
     }
   }
 

@@ -101,6 +101,21 @@ class OwnFiguresTest {
         .contains("broken     figure.n1.crashes", "figure.c1.n1.hops, figure.n2.crashes");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "measure, 2, a bug in measure",
+    "on, 1, a bug in on",
+    "metrics, 1, two figures have the same key"
+  })
+  void aBugInACollectorIsReportedAsTheProtocols(String method, int code, String message) {
+    String checks = method.equals("measure") ? "[{figure: {writes: '>= 1'}}]" : "[linearizable]";
+    Shell.Answer answer =
+        run("run", "--no-files", "--set=system.config.broken=" + method, "--set=checks=" + checks);
+
+    assertThat(answer.code()).as(answer.toString()).isEqualTo(code);
+    assertThat(answer.out().replaceAll("\\s+", " ")).contains(message);
+  }
+
   @Test
   void aProblemSuggestsTheGateOnItsSubject() {
     assertThat(

@@ -4,6 +4,7 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** All meters of a system as one. */
 public record CombinedMeter(List<MetricCollector> meters) implements MetricCollector {
@@ -49,6 +50,24 @@ public record CombinedMeter(List<MetricCollector> meters) implements MetricColle
 
   @Override
   public Measurements measure(long end) {
-    return Measurements.combined(meters.stream().map(meter -> meter.measure(end)).toList());
+    return Measurements.combined(meters.stream().map(meter -> measure(meter, end)).toList());
+  }
+
+  /**
+   * The run has its verdict by now, so a collector that throws can only leave its gates undecided.
+   */
+  private static Measurements measure(MetricCollector meter, long end) {
+    try {
+      return meter.measure(end);
+    } catch (RuntimeException thrown) {
+      String reason =
+          meter.getClass().getName()
+              + ".measure() threw "
+              + thrown
+              + Stream.of(thrown.getStackTrace()).findFirst().map(at -> " at " + at).orElse("");
+      List<MetricValue> values =
+          meter.metrics().stream().map(metric -> metric.unmeasured(reason)).toList();
+      return new Measurements(values, List.of(), values.isEmpty() ? List.of(reason) : List.of());
+    }
   }
 }

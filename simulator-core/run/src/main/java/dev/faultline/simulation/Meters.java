@@ -36,14 +36,25 @@ public final class Meters {
       List<Validation> gates) {
     Stream<MetricCollector> always =
         Stream.concat(
-                system.capability(MetricCollector.Provider.class).stream(),
-                sections.all(MetricCollector.Provider.class).stream())
-            .flatMap(provider -> provider.collectors(warmUpNanos, durationNanos).stream());
+            ofSystem(system, warmUpNanos, durationNanos).stream(),
+            sections.all(MetricCollector.Provider.class).stream()
+                .flatMap(provider -> provider.collectors(warmUpNanos, durationNanos).stream()));
     Stream<MetricCollector> onDemand =
         system.capability(LostWritesMeter.OnDemand.class).stream()
             .filter(provider -> gates.stream().anyMatch(WritesLost.class::isInstance))
             .map(LostWritesMeter.OnDemand::lostWritesMeter);
     List<MetricCollector> meters = Stream.concat(always, onDemand).toList();
     return meters.isEmpty() ? Optional.empty() : Optional.of(new CombinedMeter(meters));
+  }
+
+  /** Combines them under the guard, so that two metrics of one name are the protocol's fault. */
+  private static List<MetricCollector> ofSystem(
+      Deployment<?> system, long warmUpNanos, long durationNanos) {
+    return GuardedDeployment.call(
+        system,
+        MetricCollector.Provider.class,
+        "collectors",
+        provider -> new CombinedMeter(provider.collectors(warmUpNanos, durationNanos)).meters(),
+        List.of());
   }
 }

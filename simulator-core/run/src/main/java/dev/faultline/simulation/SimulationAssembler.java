@@ -207,8 +207,14 @@ final class SimulationAssembler {
   }
 
   private void passToMeters(Fact fact, NodeId node, long time) {
-    if (figures != null) {
+    if (figures == null) {
+      return;
+    }
+    try {
       figures.on(fact, node, time);
+    } catch (RuntimeException thrown) {
+      String what = "a metric collector threw " + thrown + " on " + fact.getClass().getSimpleName();
+      invariantRunner.add(Violation.thrown(what, thrown, time, recorder.current()));
     }
   }
 
