@@ -1,5 +1,6 @@
 package dev.faultline.figures;
 
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -159,10 +160,10 @@ public final class Metric {
    * @param fate follows "was" or "were"
    */
   public Optional<Problem> problemIfAny(long count, String noun, String fate) {
-    String counted = MetricUnit.COUNT.format((double) count) + " " + noun;
+
     return count == 0
         ? Optional.empty()
-        : Optional.of(problem(counted + (count == 1 ? " was " : "s were ") + fate));
+        : Optional.of(problem(NumberFormats.countWithVerb(count, noun) + " " + fate));
   }
 
   @Override

@@ -166,7 +166,7 @@ final class KafkaSummaryText {
     answer(
         "peak lag",
         KafkaMetric.LAG,
-        (peak.records() == 1 ? " record" : " records")
+        NumberFormats.plural(peak.records(), " record", " records")
             + (peak.records() == 0 ? "" : " at " + moment(peak.time())),
         worstGroup(KafkaMetric.LAG));
     if (log.amount(KafkaMetric.REBALANCES) > 0 || log.amount(KafkaMetric.UNASSIGNED) > 0) {

@@ -96,7 +96,7 @@ record LogCharts(LogAnalysis log) {
     long lost = log.amount(KafkaMetric.LOST);
     return lost > 0
         ? KafkaSummaryText.words(log, KafkaMetric.LOST)
-            + (lost == 1 ? " acknowledged record lost" : " acknowledged records lost")
+            + NumberFormats.plural(lost, " acknowledged record lost", " acknowledged records lost")
         : KafkaMetric.LEADERLESS.metric().description()
             + " is "
             + KafkaSummaryText.words(log, KafkaMetric.LEADERLESS);

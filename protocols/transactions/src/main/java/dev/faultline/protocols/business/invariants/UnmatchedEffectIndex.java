@@ -2,7 +2,6 @@ package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
-import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.BusinessFact.Reconciled;
 import dev.faultline.protocols.business.BusinessFact.Unmatched;
 import dev.faultline.protocols.business.BusinessFact.UnmatchedEffect;
@@ -43,18 +42,11 @@ final class UnmatchedEffectIndex {
           verdicts.violated(
               List.of(seen),
               duplicate
-                  ? ViolationMessage.withSignature(
-                      "%s did %s for %s again, and nothing undid it",
-                      "%s executed the step %s for %s a second time, and that was never compensated",
-                      seen.node(),
-                      effect.step(),
-                      effect.id())
-                  : ViolationMessage.withSignature(
-                      "%s did %s for %s after the order gave it up, and nothing undid it",
-                      "%s executed the step %s for %s after the order had abandoned it, and that was never compensated",
-                      seen.node(),
-                      effect.step(),
-                      effect.id()));
+                  ? "%s executed the step %s for %s a second time, and that was never compensated"
+                  : "%s executed the step %s for %s after the order had abandoned it, and that was never compensated",
+              seen.node(),
+              effect.step(),
+              effect.id());
           return;
         }
       }
