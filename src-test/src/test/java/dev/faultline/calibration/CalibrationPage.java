@@ -19,16 +19,17 @@ public final class CalibrationPage {
       # Calibration
 
       Where theory has a formula, a run gives its number. `src-test/benchmark calibrate` writes this page.
+      [Real systems and published results](real-systems.md) has the comparisons with measurements.
 
       Each row about queues is the protocol [`balancer`](../systems/balancing.md) with all its checks: Poisson arrivals from ten clients, exponential
       work (constant in M/D/1), one balancer, a network that takes no time. ρ is the load, N the number of servers, and times are
       multiples of the mean work. *Measured* is the mean of the seeds 1 to 10 with its 95 %% confidence interval (Student's t), so
       about one interval in twenty misses by chance. After a warm-up each seed has 50 000 requests, 100 000 with several workers,
-      and 400 000 at ρ = 0.9. Only the figures of real systems depend on the machine.
+      and 400 000 at ρ = 0.9. No figure depends on the machine.
 
       `CalibrationTest` holds each row to its tolerance; those at ρ = 0.9 run [every night](../../CONTRIBUTING.md#the-checks).
 
-      %s## One server
+      ## One server
 
       %s
       In Little's law, L is measured at the server, λ and W at the clients.
@@ -105,19 +106,12 @@ public final class CalibrationPage {
 
   /** Writes the page to the file that is named. */
   public static void main(String[] arguments) throws IOException {
-    Path page = Path.of(arguments[0]);
-    Files.writeString(page, new CalibrationPage().text(realSystems(Files.readString(page))));
+    Files.writeString(Path.of(arguments[0]), new CalibrationPage().text());
     System.out.println("wrote " + arguments[0]);
   }
 
-  /** The sections about nginx, Kafka and staleness, which are measured elsewhere. */
-  static String realSystems(String page) {
-    return page.substring(page.indexOf("## Real "), page.indexOf("## One server"));
-  }
-
-  String text(String realSystems) {
-    return PAGE.formatted(
-            realSystems, table(Experiments.queues()), table(Experiments.balancers()), ranking())
+  String text() {
+    return PAGE.formatted(table(Experiments.queues()), table(Experiments.balancers()), ranking())
         + beyondQueues();
   }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.within;
 import dev.faultline.check.Verdict;
 import dev.faultline.simulation.RunResult;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -97,10 +96,10 @@ class CalibrationTest {
   @Test
   void thePageIsCurrent() throws IOException {
     Path page = Path.of(System.getProperty("faultline.root"), "docs/reference/calibration.md");
-    String text = Files.readString(page);
-    assertThat(text)
+    assertThat(page)
+        .content()
         .as("src-test/benchmark calibrate writes it anew")
-        .isEqualTo(new CalibrationPage().text(CalibrationPage.realSystems(text)));
+        .isEqualTo(new CalibrationPage().text());
   }
 
   @Test

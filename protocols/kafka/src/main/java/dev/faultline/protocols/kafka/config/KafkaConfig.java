@@ -40,7 +40,7 @@ public record KafkaConfig(
     @About("The share of transactions that producers abort on purpose; at most 50%.") Share aborts)
     implements RandomizableConfig {
 
-  /** From the logs of real brokers; see docs/reference/calibration.md. */
+  /** From the logs of real brokers; see docs/reference/real-systems.md. */
   private static final Distribution MEASURED_LEADER_CHANGE =
       new Distribution.Lognormal(Duration.ofMillis(11), Duration.ofMillis(51));
 

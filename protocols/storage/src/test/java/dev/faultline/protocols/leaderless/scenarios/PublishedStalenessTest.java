@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Reproduces Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums",
- * for N = 3 and R = W = 1. {@code docs/reference/calibration.md} explains the tolerances.
+ * for N = 3 and R = W = 1. {@code docs/reference/real-systems.md} explains the tolerances.
  */
 @Tag("system")
 class PublishedStalenessTest {
