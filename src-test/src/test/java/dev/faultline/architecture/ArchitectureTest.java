@@ -76,6 +76,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void thePlatformDependsOnNoFamily() {
+    Rules.platformKnowsNoFamily(FamilyCode::includes, FamilyCode.EXCEPTIONS).check(CLASSES);
+  }
+
+  @Test
   void packagesFormNoCycle() {
     Rules.noCycles(ROOT).check(CLASSES);
   }

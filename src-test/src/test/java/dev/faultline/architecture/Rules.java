@@ -21,6 +21,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -161,6 +162,50 @@ final class Rules {
               }
             })
         .allowEmptyShould(true);
+  }
+
+  /**
+   * Only a family's own code depends on it. An exception that is no longer needed fails too, so the
+   * list can only shrink.
+   *
+   * @param family selects top-level types
+   * @param exceptions the full names of top-level types
+   */
+  static ArchRule platformKnowsNoFamily(Predicate<JavaClass> family, Set<String> exceptions) {
+    return classes()
+        .that(
+            describe(
+                "belong to the platform", type -> !family.test(topLevel(type)) && !isCompat(type)))
+        .should(
+            new ArchCondition<>("depend on no family, apart from the listed exceptions") {
+              private final Set<String> unneeded = new TreeSet<>(exceptions);
+
+              @Override
+              public void check(JavaClass type, ConditionEvents events) {
+                String name = topLevel(type).getName();
+                for (Dependency use : type.getDirectDependenciesFromSelf()) {
+                  if (family.test(topLevel(use.getTargetClass().getBaseComponentType()))) {
+                    unneeded.remove(name);
+                    events.add(
+                        new SimpleConditionEvent(
+                            use, exceptions.contains(name), use.getDescription()));
+                  }
+                }
+              }
+
+              @Override
+              public void finish(ConditionEvents events) {
+                for (String name : unneeded) {
+                  events.add(
+                      SimpleConditionEvent.violated(
+                          name, name + " needs no exception: remove it from the list"));
+                }
+              }
+            });
+  }
+
+  private static JavaClass topLevel(JavaClass type) {
+    return type.getEnclosingClass().map(Rules::topLevel).orElse(type);
   }
 
   private static boolean isCompat(JavaClass type) {

@@ -10,6 +10,8 @@ import dev.faultline.architecture.ImportOrder.Rank;
 import dev.faultline.node.Node;
 import dev.faultline.trace.Fact;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every rule of {@link Rules} catches a violation, and only that. */
@@ -59,6 +61,28 @@ class RulesTest {
     assertThat(violations(Rules.textIsNotParsed(), "text"))
         .hasSize(2)
         .noneSatisfy(line -> assertThat(line).contains("printsBoth"));
+  }
+
+  @Test
+  void dependencyOnAFamilyIsCaughtUnlessItIsListed() {
+    assertThat(violations(platformKnowsNoFamily(), "order"))
+        .isNotEmpty()
+        .allSatisfy(line -> assertThat(line).contains("low.Upward", "high.Top"));
+    assertThat(violations(platformKnowsNoFamily("low.Upward"), "order")).isEmpty();
+  }
+
+  @Test
+  void exceptionThatIsNoLongerNeededIsCaught() {
+    assertThat(violations(platformKnowsNoFamily("low.Upward", "low.Library"), "order"))
+        .singleElement()
+        .asString()
+        .contains("low.Library needs no exception");
+  }
+
+  private static ArchRule platformKnowsNoFamily(String... exceptions) {
+    return Rules.platformKnowsNoFamily(
+        resideInAPackage(FIXTURE + ".order.high"),
+        Stream.of(exceptions).map((FIXTURE + ".order.")::concat).collect(Collectors.toSet()));
   }
 
   @Test

@@ -14,7 +14,6 @@ import dev.faultline.simulation.ExternalProcesses;
 import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.LayeredDeployment;
 import dev.faultline.simulation.Meters;
-import dev.faultline.simulation.Orchestration;
 import dev.faultline.trace.SilentFact;
 import dev.faultline.values.Extensions;
 import java.lang.reflect.ParameterizedType;
@@ -73,7 +72,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
   public static Vocabulary of(Deployment<?> deployment) {
     // A silent fact triggers no fault, and campaigns do not count it. The released systems
     // still list theirs, because the scenarios of their seeds depend on this list.
-    boolean withSilent = Orchestration.of(deployment).isEmpty() && !Meters.isMetered(deployment);
+    boolean withSilent = !Meters.isMetered(deployment);
     return new Vocabulary(
         deployment
             .capability(ExternalProcesses.class)

@@ -1,0 +1,18 @@
+package dev.faultline.cli.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.family.programs.ProgramsGenerator;
+import dev.faultline.family.services.campaign.ServicesCampaigns;
+import org.junit.jupiter.api.Test;
+
+class FamilyModulesDigestTest {
+
+  /** Otherwise shards that generated different scenarios for a seed could be merged. */
+  @Test
+  void coversTheModulesThatGenerateAFamilysScenarios() {
+    assertThat(CodeDigest.modules())
+        .contains(
+            CodeDigest.home(ServicesCampaigns.class), CodeDigest.home(ProgramsGenerator.class));
+  }
+}
