@@ -149,14 +149,14 @@ class OtherProtocolTest {
 
     for (String first : List.of(file, shell.results("store", 1).toString())) {
       Answer answer =
-          shell.run("compare", first, "--with", "system.protocol=multi-paxos", "--out", out);
+          shell.run("compare", first, "--with", "system.protocol=sharded-store", "--out", out);
 
       assertThat(answer.err()).contains("runs without the check writesLost of");
       assertThat(
               Shell.read(
                   shell.file(
-                      "out/store/comparison-seed-1/2-with-protocol-multi-paxos/scenario.yaml")))
-          .containsPattern("(?s)checks:.*linearizable.*multi-paxos.*sequential.*latency")
+                      "out/store/comparison-seed-1/2-with-protocol-sharded-store/scenario.yaml")))
+          .containsPattern("(?s)checks:.*linearizable.*sharded-store.*sequential.*latency")
           .doesNotContain("writesLost", "raft");
     }
   }
