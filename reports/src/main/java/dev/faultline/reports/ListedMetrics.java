@@ -32,6 +32,7 @@ public final class ListedMetrics {
     Listing listing = value.metric().alias().map(MetricAlias::listing).orElse(Listing.NEVER);
     return value.isMeasured()
         && (listing == Listing.ALWAYS
+            || listing == Listing.ONLY_IN_SWEEPS
             || (listing == Listing.UNLESS_ZERO && value.knownAmount().orElseThrow() > 0));
   }
 

@@ -1,6 +1,5 @@
 package dev.faultline.reports.page;
 
-import dev.faultline.consistency.Staleness;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.reports.story.Account;
@@ -8,7 +7,6 @@ import dev.faultline.reports.story.Story;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The input for one run on the report page.
@@ -22,7 +20,6 @@ import java.util.Optional;
  * @param limits the thresholds that its charts draw as lines
  * @param names the display names of its nodes
  * @param tiers the tier of each server, in a system that has several
- * @param staleness that of the reads, if it was measured
  * @param problems what went wrong although no check was violated
  */
 public record PageRun(
@@ -37,7 +34,6 @@ public record PageRun(
     ChartThresholds limits,
     NodeNames names,
     Map<NodeId, String> tiers,
-    Optional<Staleness> staleness,
     UncheckedProblems problems) {
   /** Creates a run without threshold lines, display names of nodes, and server tiers. */
   public PageRun(
@@ -61,7 +57,6 @@ public record PageRun(
         ChartThresholds.NONE,
         NodeNames.NONE,
         Map.of(),
-        Optional.empty(),
         UncheckedProblems.NONE);
   }
 
@@ -79,7 +74,6 @@ public record PageRun(
         limits,
         names,
         tiers,
-        staleness,
         problems);
   }
 }

@@ -184,7 +184,7 @@ final class RunData {
         symptoms.executedTwice().map(Symptoms.Counts::total).orElse(0L),
         symptoms.writesLost().map(Symptoms.Counts::total).orElse(0L),
         result.traffic().measured().counts().of(OperationClass.REFUSED),
-        run.staleness().map(RunData::staleReads));
+        result.measurements().details(Staleness.class).map(RunData::staleReads));
   }
 
   private static PageData.StaleReads staleReads(Staleness staleness) {

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param keepGoing whether the run continued after violations
  * @param wallNanos how long it took on this machine
  * @param names the display names of its nodes
+ * @param guaranteeShortfall what the system guarantees and what not, if the checks demand more
  * @param timeoutWarning says so if {@code workload.timeout} ended operations too early
  */
 public record CompletedRun(
@@ -27,7 +28,7 @@ public record CompletedRun(
     boolean keepGoing,
     long wallNanos,
     NodeNames names,
-    ConsistencySummary consistency,
+    Optional<String> guaranteeShortfall,
     Optional<String> timeoutWarning) {
   public CompletedRun {
     checkpoints = List.copyOf(checkpoints);
@@ -41,11 +42,19 @@ public record CompletedRun(
       boolean keepGoing,
       long wallNanos,
       NodeNames names,
-      ConsistencySummary consistency) {
-    this(scenario, result, checkpoints, keepGoing, wallNanos, names, consistency, Optional.empty());
+      Optional<String> guaranteeShortfall) {
+    this(
+        scenario,
+        result,
+        checkpoints,
+        keepGoing,
+        wallNanos,
+        names,
+        guaranteeShortfall,
+        Optional.empty());
   }
 
-  /** Creates a run without a {@link ConsistencySummary}. */
+  /** Creates a run whose checks demand no more than its system guarantees. */
   public CompletedRun(
       Scenario scenario,
       RunResult result,
@@ -53,7 +62,7 @@ public record CompletedRun(
       boolean keepGoing,
       long wallNanos,
       NodeNames names) {
-    this(scenario, result, checkpoints, keepGoing, wallNanos, names, ConsistencySummary.NONE);
+    this(scenario, result, checkpoints, keepGoing, wallNanos, names, Optional.empty());
   }
 
   /** Creates a run whose nodes are displayed by their ids. */

@@ -215,8 +215,7 @@ public final class Execution {
             System.nanoTime() - began,
             prepared.deployment().names(),
             ScenarioGuarantees.of(scenario, prepared.deployment(), protocols)
-                .map(guarantees -> guarantees.summarize(result))
-                .orElse(ConsistencySummary.NONE),
+                .flatMap(ScenarioGuarantees::shortfall),
             WorkloadTimeoutWarning.of(scenario, prepared.deployment(), protocols, result));
     return Optional.of(new PreparedResult(run, prepared));
   }

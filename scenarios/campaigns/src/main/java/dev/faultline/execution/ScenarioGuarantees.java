@@ -1,9 +1,6 @@
 package dev.faultline.execution;
 
 import dev.faultline.check.ConsistencyModel;
-import dev.faultline.consistency.Staleness;
-import dev.faultline.metrics.RunStaleness;
-import dev.faultline.metrics.StalenessThreshold;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
@@ -12,7 +9,6 @@ import dev.faultline.service.ConsistencyChecks;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuaranteedModels;
-import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,28 +77,18 @@ record ScenarioGuarantees(Scenario scenario, Service service, GuaranteedModels g
         .anyMatch(Service.Field::isKey);
   }
 
-  private String shortfall() {
-    return guaranteed.inWords()
-        + (guaranteed.declared().isEmpty() ? ", so not " : " and not ")
-        + unpromisedNames(" or ");
+  /** Says what the system guarantees and what it does not, if the checks demand more. */
+  Optional<String> shortfall() {
+    if (unpromised().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        guaranteed.inWords()
+            + (guaranteed.declared().isEmpty() ? ", so not " : " and not ")
+            + unpromisedNames(" or "));
   }
 
   private String unpromisedNames(String separator) {
     return unpromised().stream().map(ConsistencyModel::key).collect(Collectors.joining(separator));
-  }
-
-  /** Summarizes a run. A linearizable system's staleness is measured only if a gate asks for it. */
-  ConsistencySummary summarize(RunResult result) {
-    boolean measures =
-        !guaranteed.isLinearizable()
-            || scenario.thresholds().stream().anyMatch(StalenessThreshold.class::isInstance);
-    Optional<Staleness> staleness =
-        measures
-            ? new RunStaleness(service)
-                .measure(result.history(), result.readings().period().from(), result.measured())
-            : Optional.empty();
-    return new ConsistencySummary(
-        unpromised().isEmpty() ? Optional.empty() : Optional.of(shortfall()),
-        staleness.filter(measured -> measured.reads() > 0));
   }
 }

@@ -1,7 +1,6 @@
 package dev.faultline.sweep;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.faultline.consistency.Staleness;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.Measurements;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data that a sweep keeps of a run. Times are virtual nanoseconds.
@@ -37,7 +37,7 @@ import java.util.TreeMap;
  * @param judged the values that the gates with {@code window} or {@code during} measured
  * @param idleFaults the faults that had no effect
  * @param log what release 95fdfa03 stored in place of {@code figures} for the gate {@code log}
- * @param staleness that of the reads, if it was measured
+ * @param staleness likewise for the gate {@code staleness}
  * @param figures the system's own figures, if it has meters
  * @param problems those that no check covers, other than {@code idleFaults}
  */
@@ -62,7 +62,7 @@ public record RunSummary(
     List<WorstSloGateMeasurement> judged,
     List<IdleFault> idleFaults,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Object> log,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Staleness> staleness,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Object> staleness,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<StoredMeasurements> figures,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UncheckedProblem> problems) {
 
@@ -106,12 +106,16 @@ public record RunSummary(
 
   public RunSummary {
     // The journals of earlier versions lack these.
-    staleness = Objects.requireNonNullElse(staleness, Optional.empty());
     figures = Objects.requireNonNullElse(figures, Optional.empty());
     problems = List.copyOf(Objects.requireNonNullElse(problems, List.of()));
     judged = List.copyOf(Objects.requireNonNullElse(judged, List.of()));
     idleFaults = List.copyOf(Objects.requireNonNullElse(idleFaults, List.of()));
-    log = Collections.unmodifiableMap(new TreeMap<>(Objects.requireNonNullElse(log, Map.of())));
+    log = sorted(log);
+    staleness = sorted(staleness);
+  }
+
+  private static Map<String, Object> sorted(@Nullable Map<String, Object> stored) {
+    return stored == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(stored));
   }
 
   /** Creates the summary of a run that has no gates with {@code window} or {@code during}. */
@@ -154,7 +158,7 @@ public record RunSummary(
         List.of(),
         List.of(),
         Map.of(),
-        Optional.empty(),
+        Map.of(),
         Optional.empty(),
         List.of());
   }
@@ -226,7 +230,7 @@ public record RunSummary(
         WorstSloGateMeasurement.of(result),
         result.idleFaults(),
         Map.of(),
-        run.consistency().staleness(),
+        Map.of(),
         StoredMeasurements.of(result),
         run.uncheckedProblems().all().stream()
             .filter(problem -> !problem.kind().equals(UncheckedProblem.IDLE_FAULTS))

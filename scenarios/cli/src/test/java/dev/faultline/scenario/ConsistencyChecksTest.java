@@ -10,6 +10,7 @@ import dev.faultline.check.LinearizabilityValidation;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.consistency.Staleness;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
@@ -209,7 +210,7 @@ class ConsistencyChecksTest {
                 LOST_WRITE,
                 "checks=[{ staleness: { max: '< 2s' } }, { staleness: { p99: '< 1.9s' } }, { staleness: { share: '< 50%' } }]"));
     List<Operation> history = run.result().history();
-    assertThat(run.consistency().staleness().orElseThrow().ageNanos().max())
+    assertThat(run.result().measurements().details(Staleness.class).orElseThrow().ageNanos().max())
         .isEqualTo(history.get(1).invoked() - history.get(0).completed());
     assertThat(run.result().violations())
         .map(Violation::check)
@@ -218,8 +219,17 @@ class ConsistencyChecksTest {
 
   @Test
   void stalenessOmitsTheWarmUpFinalReadsAndLinearizableSystems() {
-    assertThat(run(load(LOST_WRITE, "measure.from=4.5s")).consistency().staleness()).isEmpty();
-    assertThat(run(load(GOSSIP, "system.config.kind=replicated")).consistency().staleness())
+    assertThat(
+            run(load(LOST_WRITE, "measure.from=4.5s"))
+                .result()
+                .measurements()
+                .details(Staleness.class))
+        .isEmpty();
+    assertThat(
+            run(load(GOSSIP, "system.config.kind=replicated"))
+                .result()
+                .measurements()
+                .details(Staleness.class))
         .isEmpty();
   }
 

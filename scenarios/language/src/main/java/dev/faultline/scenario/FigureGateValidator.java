@@ -10,6 +10,7 @@ import dev.faultline.metrics.GateAlias;
 import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.form.Words;
+import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Meters;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /** Rejects gates on a figure that the system does not measure, and limits in the wrong unit. */
-record FigureGateValidator(Scenario scenario, Deployment<?> system) {
+record FigureGateValidator(Scenario scenario, Deployment<?> system, Optional<Service> service) {
   /** Validates the scenario's checks, which were read from these values. */
   void refuse(List<Value> written) {
     for (int i = 0; i < written.size(); i++) {
@@ -36,8 +37,8 @@ record FigureGateValidator(Scenario scenario, Deployment<?> system) {
 
   /** Returns the system's metrics in the namespace of a gate. */
   private List<Metric> metricsOf(FigureThreshold gate) {
-    return Meters.of(system, scenario.extensions(), 0, scenario.duration().toNanos()).stream()
-        .flatMap(collector -> collector.metrics().stream())
+    return Meters.declared(system, scenario.extensions(), service, scenario.duration().toNanos())
+        .stream()
         .filter(metric ->
             metric.alias().map(MetricAlias::namespace).equals(gate.alias().map(GateAlias::key)))
         .toList();

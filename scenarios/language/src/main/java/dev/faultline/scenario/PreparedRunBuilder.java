@@ -7,7 +7,6 @@ import dev.faultline.check.SharedInvariant;
 import dev.faultline.check.Validation;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
-import dev.faultline.metrics.StalenessThreshold;
 import dev.faultline.random.Chance;
 import dev.faultline.service.ConsistencyChecks;
 import dev.faultline.service.Service;
@@ -177,8 +176,6 @@ final class PreparedRunBuilder {
                 ConsistencyChecks.of(service.orElseThrow(), ConsistencyModel.LINEARIZABLE));
         case Check.Consistency(ConsistencyModel model) ->
             validations.add(ConsistencyChecks.of(service.orElseThrow(), model));
-        case Check.Limit(StalenessThreshold gate) ->
-            validations.add(service.map(gate::of).orElse(gate));
         case Check.Limit(Validation threshold) -> validations.add(threshold);
         case Check.Rules rules -> {}
         case Check.Rule(String name) ->

@@ -133,7 +133,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
       family.validate(read, root, deployment);
     }
 
-    new FigureGateValidator(read, deployment).refuse(writtenChecks);
+    new FigureGateValidator(read, deployment, protocols.service(read)).refuse(writtenChecks);
     return read;
   }
 

@@ -4,9 +4,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.OutcomeThreshold;
-import dev.faultline.metrics.RunStaleness;
 import dev.faultline.metrics.ScopedThreshold;
-import dev.faultline.metrics.StalenessThreshold;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.service.Service;
 import dev.faultline.values.Durations;
@@ -32,11 +30,6 @@ final class SloGateValidator {
         Value check = written.get(i);
         if (gate instanceof OutcomeThreshold outcomes && service.isPresent()) {
           refuseUnknownOutcomes(outcomes, check.get("outcomes").orElseThrow(), service.get());
-        } else if (gate instanceof StalenessThreshold
-            && service.map(RunStaleness::new).filter(RunStaleness::applies).isEmpty()) {
-          throw check.error(
-              "staleness needs a workload whose reads can be traced to writes, such as kv"
-                  + service.map(used -> ", got " + used.name()).orElse(""));
         } else if (gate instanceof ScopedThreshold scoped && scoped.window().isPresent()) {
           Value keys = check.get("latency").or(() -> check.get("availability")).orElseThrow();
           refuseWindow(

@@ -14,7 +14,6 @@ import dev.faultline.metrics.LevelThreshold;
 import dev.faultline.metrics.MessagesPerOperation;
 import dev.faultline.metrics.OutcomeThreshold;
 import dev.faultline.metrics.ScopedThreshold;
-import dev.faultline.metrics.StalenessThreshold;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.OneOfCodec;
@@ -40,7 +39,6 @@ final class ThresholdCheckRegistry {
                 LatencyThreshold.class.getAnnotation(About.class).value(),
                 check -> ScopedThreshold.unscoped(check) instanceof LatencyThreshold,
                 new LatencyCodec())
-            .or("staleness", StalenessThreshold.class, new StalenessCodec())
             .or("outcomes", OutcomeThreshold.class, new OutcomesCodec())
             .or("gauge", LevelThreshold.class, new GaugeThresholdCodec())
             .or(

@@ -1,21 +1,48 @@
 package dev.faultline.figures;
 
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Measurements that are computed on first use, since most runs of a campaign never read them. */
 public final class LazyMeasurements {
-  private final long end;
+  private final List<Part> parts;
   private final Optional<Metric> lostWrites;
   private final Optional<Metric> duplicateWrites;
   private final Optional<String> writeNoun;
-  private @Nullable MetricCollector meter;
-  private Measurements measurements = Measurements.NONE;
+  private @Nullable Measurements all;
 
-  public LazyMeasurements(MetricCollector meter, long end) {
-    this.meter = meter;
-    this.end = end;
-    Optional<LostWritesMeter> losses = LostWritesMeter.in(meter);
+  /** A collector until it has measured, and from then on only its measurements. */
+  private static final class Part {
+    private final long end;
+    private @Nullable MetricCollector collector;
+    private Measurements measurements = Measurements.NONE;
+
+    Part(MetricCollector collector, long end) {
+      this.collector = collector;
+      this.end = end;
+    }
+
+    Measurements get() {
+      if (collector != null) {
+        measurements = collector.measure(end);
+        collector = null;
+      }
+      return measurements;
+    }
+  }
+
+  /** Returns the measurements of a run that ended at this time; empty if it has no collectors. */
+  public static Optional<LazyMeasurements> of(List<MetricCollector> collectors, long end) {
+    return collectors.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new LazyMeasurements(collectors, end));
+  }
+
+  private LazyMeasurements(List<MetricCollector> collectors, long end) {
+    this.parts = collectors.stream().map(collector -> new Part(collector, end)).toList();
+    Optional<LostWritesMeter> losses =
+        collectors.stream().flatMap(each -> LostWritesMeter.in(each).stream()).findFirst();
     this.lostWrites = losses.map(LostWritesMeter::lostWrites);
     this.duplicateWrites = losses.flatMap(LostWritesMeter::duplicateWrites);
     this.writeNoun = losses.map(LostWritesMeter::writeNoun);
@@ -38,11 +65,15 @@ public final class LazyMeasurements {
 
   /** Returns the measurements. Like the rest of a run, the first call is not thread-safe. */
   public Measurements get() {
-    if (meter != null) {
-      measurements = meter.measure(end);
-      meter = null;
+    if (all == null) {
+      all = Measurements.combined(parts.stream().map(Part::get).toList());
     }
-    return measurements;
+    return all;
+  }
+
+  /** Returns the value of a metric, and leaves the collectors after its own unmeasured. */
+  public Optional<MetricValue> value(String name) {
+    return parts.stream().flatMap(part -> part.get().value(name).stream()).findFirst();
   }
 
   @Override

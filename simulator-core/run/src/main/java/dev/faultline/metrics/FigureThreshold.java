@@ -73,7 +73,7 @@ public record FigureThreshold(
 
   @Override
   public boolean readsHistory() {
-    return false;
+    return alias.filter(GateAlias::readsHistory).isPresent();
   }
 
   @Override
@@ -108,7 +108,7 @@ public record FigureThreshold(
       List<FigureLimit> limits,
       Ending ending,
       Supplier<Optional<String>> doubt) {
-    Optional<MetricValue> value = ending.readings().measurements().value(metric);
+    Optional<MetricValue> value = ending.readings().figures().flatMap(all -> all.value(metric));
     // The value of an aliased metric says itself what an early end means for it.
     if (ending.end() < ending.readings().period().until()
         && value.flatMap(it -> it.metric().alias()).isEmpty()) {

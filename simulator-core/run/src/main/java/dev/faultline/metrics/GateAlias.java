@@ -54,6 +54,11 @@ public interface GateAlias {
 
   List<Limit> limits();
 
+  /** Returns whether its metrics need the history, which a run then keeps. */
+  default boolean readsHistory() {
+    return false;
+  }
+
   /** Returns the one of the {@link #limits} with this key. */
   default Limit limitWithKey(String key) {
     return limits().stream().filter(each -> each.key().equals(key)).findFirst().orElseThrow();

@@ -3,9 +3,15 @@ package dev.faultline.simulation;
 import dev.faultline.check.Validation;
 import dev.faultline.figures.CombinedMeter;
 import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
+import dev.faultline.history.Operation;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
+import dev.faultline.metrics.StalenessCollector;
+import dev.faultline.metrics.StalenessGate;
+import dev.faultline.service.Service;
 import dev.faultline.values.Extensions;
+import dev.faultline.work.Period;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -56,5 +62,34 @@ public final class Meters {
         "collectors",
         provider -> new CombinedMeter(provider.collectors(warmUpNanos, durationNanos)).meters(),
         List.of());
+  }
+
+  /**
+   * Returns the collector that reads the history of a finished run. The reads of a linearizable
+   * system are not stale, so they are measured only for a gate.
+   */
+  static Optional<MetricCollector> ofHistory(
+      Deployment<?> system,
+      String service,
+      List<Operation> history,
+      Period period,
+      List<Validation> gates) {
+    if (gates.stream().noneMatch(StalenessGate::is)
+        && GuaranteedModels.of(system, service).isLinearizable()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new StalenessCollector(
+            GuardedDeployment.service(service, system), history, period.from(), period.until()));
+  }
+
+  /** Returns the metrics that gates can limit in a run of a system with clients of a service. */
+  public static List<Metric> declared(
+      Deployment<?> system, Extensions sections, Optional<Service> service, long durationNanos) {
+    return Stream.concat(
+            of(system, sections, 0, durationNanos).stream(),
+            service.map(used -> new StalenessCollector(used, List.of(), 0, durationNanos)).stream())
+        .flatMap(collector -> collector.metrics().stream())
+        .toList();
   }
 }

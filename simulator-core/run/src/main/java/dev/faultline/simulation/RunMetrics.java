@@ -35,6 +35,7 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Collects the measurements of a run while it executes. */
 final class RunMetrics {
@@ -48,6 +49,7 @@ final class RunMetrics {
   private final FaultObserver watch;
   private final Deployment<?> system;
   private final Optional<String> service;
+  private final List<Validation> gates;
   private final Optional<MetricCollector> figures;
 
   RunMetrics(Deployment<?> system, RunSettings settings, Options options, FaultInjector faults) {
@@ -65,6 +67,7 @@ final class RunMetrics {
         new FaultObserver(
             period, hasFaults, system.detectsFailures(), system.lostWrites(), faults.times());
     this.system = system;
+    this.gates = options.validations();
     this.figures =
         Meters.of(system, settings.extensions(), period.from(), end, options.validations());
     this.service = settings.workload().map(WorkloadSettings::service);
@@ -128,7 +131,13 @@ final class RunMetrics {
   }
 
   /** Returns the measurements of a run that ended at {@code end}, in virtual nanoseconds. */
-  Readings read(World world, Cluster cluster, Network network, List<FaultSpan> faults, long end) {
+  Readings read(
+      World world,
+      Cluster cluster,
+      Network network,
+      List<FaultSpan> faults,
+      List<Operation> history,
+      long end) {
     counter.flush();
     figures.ifPresent(
         collector -> world.forEachCpuUsage(end, (group, usage) -> collector.on(usage, group, end)));
@@ -166,7 +175,14 @@ final class RunMetrics {
             saturation(cluster)),
         Optional.empty(),
         Optional.empty(),
-        figures.map(meter -> new LazyMeasurements(meter, end)));
+        LazyMeasurements.of(
+            Stream.concat(figures.stream(), ofHistory(history).stream()).toList(), end));
+  }
+
+  private Optional<MetricCollector> ofHistory(List<Operation> history) {
+    return service
+        .filter(name -> stats.isEmpty())
+        .flatMap(name -> Meters.ofHistory(system, name, history, period, gates));
   }
 
   private SortedMap<String, String> kinds() {

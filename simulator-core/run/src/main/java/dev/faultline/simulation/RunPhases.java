@@ -76,7 +76,13 @@ final class RunPhases {
             simulation.gauges().curves(),
             simulation
                 .metrics()
-                .read(simulation.world(), simulation.cluster(), simulation.network(), spans, now),
+                .read(
+                    simulation.world(),
+                    simulation.cluster(),
+                    simulation.network(),
+                    spans,
+                    history,
+                    now),
             spans);
     simulation.recorder().exceeded().ifPresent(undecided::add);
     if (workload != null) {

@@ -3,8 +3,8 @@ package dev.faultline.cli.check;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.HistoryReportJson;
 import dev.faultline.cli.record.JsonText;
+import dev.faultline.cli.record.MeasurementsJson;
 import dev.faultline.cli.record.ResultJson;
-import dev.faultline.cli.record.StalenessJson;
 import dev.faultline.history.Operation;
 import java.util.List;
 import tools.jackson.core.JsonGenerator;
@@ -48,9 +48,7 @@ public record CheckJson(CompletedCheck check, JsonGenerator json) {
     json.writeObjectPropertyStart("operations");
     check.input().outcomes().forEach((outcome, count) -> json.writeNumberProperty(outcome, count));
     json.writeEndObject();
-    check
-        .staleness()
-        .ifPresent(reads -> StalenessJson.write(json, reads, check.input().hasRealTimes()));
+    check.figures().ifPresent(section -> MeasurementsJson.section(json, section));
     JsonText.objects(
         json, "checks", check.reports(), new HistoryReportJson(json, this::location)::members);
     JsonText.strings(json, "warnings", check.input().warnings());

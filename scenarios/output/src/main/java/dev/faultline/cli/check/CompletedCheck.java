@@ -5,13 +5,13 @@ import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.ResultJson;
-import dev.faultline.cli.terminal.StalenessText;
-import dev.faultline.consistency.Staleness;
+import dev.faultline.figures.Section;
 import dev.faultline.histories.HistoryFormat;
 import dev.faultline.histories.HistoryReader;
 import dev.faultline.histories.RecordedHistory;
 import dev.faultline.history.Operation;
 import dev.faultline.isolation.VersionOrderAssumption;
+import dev.faultline.metrics.StalenessSection;
 import dev.faultline.reports.anomaly.CheckView;
 import dev.faultline.reports.anomaly.OperationLocator;
 import dev.faultline.reports.anomaly.ReportView;
@@ -42,7 +42,7 @@ public record CompletedCheck(
     List<String> assumptions,
     Input input,
     List<HistoryReport> reports,
-    Optional<Staleness> staleness,
+    Optional<Section> figures,
     long wallNanos,
     String command)
     implements CheckOutcome {
@@ -115,14 +115,18 @@ public record CompletedCheck(
   }
 
   /** Measures staleness, unless the history is linearizable and so has none. */
-  private static Optional<Staleness> staleness(
-      RecordedHistory history, List<HistoryReport> reports) {
+  private static Optional<Section> staleness(RecordedHistory history, List<HistoryReport> reports) {
     boolean linearizable =
         reports.stream()
             .anyMatch(report ->
                 report.model().implies(ConsistencyModel.LINEARIZABLE)
                     && report.verdict() == Verdict.PASS);
-    return linearizable ? Optional.empty() : history.staleness().filter(each -> each.reads() > 0);
+    return linearizable
+        ? Optional.empty()
+        : history
+            .staleness()
+            .filter(each -> each.reads() > 0)
+            .map(each -> StalenessSection.of(each, history.hasRealTimes()));
   }
 
   /** Returns the worst verdict of the reports. */
@@ -186,9 +190,9 @@ public record CompletedCheck(
             .map(each -> NumberFormats.count(each.getValue()) + " " + each.getKey())
             .collect(Collectors.joining(" · "));
     notes.add(new Note("operations", counts));
-    staleness
-        .map(input.hasRealTimes() ? StalenessText::of : StalenessText::inVersions)
-        .ifPresent(text -> notes.add(new Note("staleness", text)));
+    figures.stream()
+        .flatMap(section -> section.rows().stream())
+        .forEach(row -> notes.add(new Note(row.name(), String.join(" · ", row.items()))));
     if (!assumptions.isEmpty()) {
       notes.add(new Note("assumed", String.join(", ", assumptions)));
     }

@@ -81,7 +81,6 @@ public final class ComparisonJson {
     WarmUpAndServerLoadJson.write(json, result.readings());
     MeasurementsJson.write(json, result.measurements());
     MeasurementsJson.sections(json, result.measurements(), Section.Position.OPERATIONS);
-    side.run().consistency().staleness().ifPresent(reads -> StalenessJson.write(json, reads));
   }
 
   private void gauge(LevelMeasure level) {

@@ -23,14 +23,16 @@ public final class MeasurementsJson {
   /** Writes the members of the sections at a position. */
   public static void sections(
       JsonGenerator json, Measurements measured, Section.Position position) {
-    for (Section section : measured.sectionsAt(position)) {
-      section
-          .json()
-          .forEach((name, value) -> {
-            json.writeName(name);
-            JsonValues.value(json, value);
-          });
-    }
+    measured.sectionsAt(position).forEach(section -> section(json, section));
+  }
+
+  public static void section(JsonGenerator json, Section section) {
+    section
+        .json()
+        .forEach((name, value) -> {
+          json.writeName(name);
+          JsonValues.value(json, value);
+        });
   }
 
   /** Writes the system's sections, and the member {@code figures} unless it would be empty. */

@@ -46,7 +46,6 @@ public final class PageRuns {
         ChartThresholds.of(scenario.thresholds()),
         run.names(),
         tiers(recorded.prepared().deployment().groups()),
-        run.consistency().staleness(),
         run.uncheckedProblems());
   }
 

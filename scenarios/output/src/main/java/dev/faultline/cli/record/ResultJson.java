@@ -85,7 +85,6 @@ public final class ResultJson {
     latency(result.latency());
     availability(result.availability());
     MeasurementsJson.sections(json, result.measurements(), Section.Position.OPERATIONS);
-    run.consistency().staleness().ifPresent(reads -> StalenessJson.write(json, reads));
     if (!result.levels().isEmpty()) {
       JsonText.objects(json, "levels", result.levels(), this::gauge);
     }

@@ -2,7 +2,6 @@ package dev.faultline.cli.sweep;
 
 import dev.faultline.check.WorstSpan;
 import dev.faultline.cli.record.MeasurementsJson;
-import dev.faultline.consistency.Staleness;
 import dev.faultline.execution.Fingerprints;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricAlias;
@@ -68,12 +67,6 @@ final class SweepCsvTable {
     faultImpact();
     result.gates().forEach(this::gate);
     aliasedColumns();
-    if (result.rows().anyMatch(row -> row.run().staleness().isPresent())) {
-      staleness("stale_reads_percent", reads -> 100.0 * reads.staleReads() / reads.reads());
-      staleness("staleness_p50_ms", reads -> reads.ageNanos().p50() / 1e6);
-      staleness("staleness_p99_ms", reads -> reads.ageNanos().p99() / 1e6);
-      staleness("staleness_max_ms", reads -> reads.ageNanos().max() / 1e6);
-    }
     FigureSpread.figuresOf(result.rows().map(row -> row.run().measurements()).toList())
         .forEach(this::figure);
   }
@@ -141,10 +134,6 @@ final class SweepCsvTable {
         .flatMap(MetricValue::knownAmount)
         .map(amount -> MeasurementsJson.number(amount, figure.unit()))
         .map(number -> figure.unit() == MetricUnit.SHARE ? number.movePointRight(2) : number);
-  }
-
-  private void staleness(String heading, ToDoubleFunction<Staleness> measure) {
-    number(heading, run -> run.staleness().map(measure::applyAsDouble).orElse(Double.NaN));
   }
 
   private void gate(SweepView.Gate gate) {

@@ -49,7 +49,6 @@ final class SweepMarkdown {
     blocks.add(MEASURES);
     SweepSummaryTable.worstSpans(result).ifPresent(spans -> blocks.add(table(spans)));
     SweepSummaryTable.faultImpact(result).ifPresent(impact -> blocks.add(table(impact)));
-    SweepSummaryTable.staleness(result).ifPresent(reads -> blocks.add(table(reads)));
     SweepSummaryTable.sections(result).forEach(each -> blocks.add(table(each)));
     SweepFigureTables figures = SweepFigureTables.of(result);
     figures.tables().forEach(each -> blocks.add(table(each)));

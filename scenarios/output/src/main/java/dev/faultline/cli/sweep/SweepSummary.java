@@ -44,7 +44,6 @@ public final class SweepSummary {
     table(overview, rows, ink);
     SweepSummaryTable.worstSpans(result).ifPresent(spans -> table(spans, rows, ink));
     SweepSummaryTable.faultImpact(result).ifPresent(impact -> table(impact, rows, ink));
-    SweepSummaryTable.staleness(result).ifPresent(reads -> table(reads, rows, ink));
     SweepSummaryTable.sections(result).forEach(each -> table(each, rows, ink));
     SweepFigureTables figures = SweepFigureTables.of(result);
     figures.tables().forEach(each -> table(each, rows, ink));

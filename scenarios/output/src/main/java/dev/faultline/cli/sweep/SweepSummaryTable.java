@@ -1,6 +1,5 @@
 package dev.faultline.cli.sweep;
 
-import dev.faultline.consistency.Staleness;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.Section;
@@ -130,31 +129,6 @@ record SweepSummaryTable(List<List<String>> rows) {
               grid.along().map(line::holding).orElseGet(point::checks)));
     }
     return new SweepSummaryTable(rows);
-  }
-
-  /** Returns each overview point's highest staleness over all seeds; empty if none was measured. */
-  static Optional<SweepSummaryTable> staleness(SweepResult result) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(row("worst staleness", List.of("stale reads", "age p99", "age max"), ""));
-    overviewPoints(result)
-        .forEach((name, point) -> {
-          List<Staleness> seeds =
-              point.runs().stream().flatMap(run -> run.staleness().stream()).toList();
-          if (!seeds.isEmpty()) {
-            rows.add(row(name, worstStaleness(seeds), ""));
-          }
-        });
-    return rows.size() == 1 ? Optional.empty() : Optional.of(new SweepSummaryTable(rows));
-  }
-
-  private static List<String> worstStaleness(List<Staleness> seeds) {
-    return List.of(
-        NumberFormats.percent(
-            seeds.stream().mapToDouble(Staleness::staleShare).max().orElseThrow(), Rounding.DOWN),
-        NumberFormats.duration(
-            seeds.stream().mapToLong(each -> each.ageNanos().p99()).max().orElseThrow()),
-        NumberFormats.duration(
-            seeds.stream().mapToLong(each -> each.ageNanos().max()).max().orElseThrow()));
   }
 
   /** Returns the fault impact of each overview point's worst seed; empty if none was measured. */

@@ -40,7 +40,7 @@ public final class ComparisonSummary {
     new FaultRows(rows, first, Side.commonNames(sides)).write();
     rows.row("saturated", sides.stream().flatMap(side -> saturation(side).stream()).toList());
     rows.row("clients", sides.stream().flatMap(side -> clients(side).stream()).toList());
-    rows.row("staleness", sides.stream().flatMap(side -> staleness(side).stream()).toList());
+    MeasurementRows.comparedOperations(rows, sides);
     rows.row("broken", sides.stream().flatMap(side -> broken(side).stream()).toList());
     return ComparisonTable.of(sides, ink)
         + MeasurementRows.comparedSections(sides, ink)
@@ -71,14 +71,6 @@ public final class ComparisonSummary {
   private static List<String> saturation(Side side) {
     return ClientLoadWarnings.saturation(side.run())
         .map(words -> Rows.wrap(side.name() + ": " + words, Rows.VALUE_WIDTH))
-        .orElse(List.of());
-  }
-
-  private static List<String> staleness(Side side) {
-    return side.run()
-        .consistency()
-        .staleness()
-        .map(reads -> Rows.wrap(side.name() + ": " + StalenessText.of(reads), Rows.VALUE_WIDTH))
         .orElse(List.of());
   }
 

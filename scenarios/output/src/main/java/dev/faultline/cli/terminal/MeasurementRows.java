@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import dev.faultline.comparison.Side;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricAlias.Listing;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Section;
 import dev.faultline.figures.Table;
@@ -37,6 +38,20 @@ final class MeasurementRows {
         }
       }
     }
+  }
+
+  /** Adds the rows about the operations of compared runs, each after the name of its run. */
+  static void comparedOperations(Rows rows, List<Side> sides) {
+    Map<String, List<String>> byName = new LinkedHashMap<>();
+    for (Side side : sides) {
+      side.run().result().measurements().sectionsAt(Section.Position.OPERATIONS).stream()
+          .flatMap(section -> section.rows().stream())
+          .forEach(row ->
+              byName
+                  .computeIfAbsent(row.name(), name -> new ArrayList<>())
+                  .add(side.name() + ": " + String.join(" · ", row.items())));
+    }
+    byName.forEach(rows::sentences);
   }
 
   private static void table(Rows rows, Table table, Ink ink) {
@@ -120,7 +135,10 @@ final class MeasurementRows {
   static String comparedSections(List<Side> sides, Ink ink) {
     List<Measurements> runs =
         sides.stream().map(side -> side.run().result().measurements()).toList();
-    List<Metric> shown = ListedMetrics.of(runs);
+    List<Metric> shown =
+        ListedMetrics.of(runs).stream()
+            .filter(metric -> metric.alias().orElseThrow().listing() != Listing.ONLY_IN_SWEEPS)
+            .toList();
     if (shown.isEmpty()) {
       return "";
     }

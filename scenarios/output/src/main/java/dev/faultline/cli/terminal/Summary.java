@@ -156,9 +156,6 @@ public final class Summary {
       kinds(result.traffic().byKind());
     }
     MeasurementRows.sections(rows, result.measurements(), Section.Position.OPERATIONS, ink);
-    run.consistency()
-        .staleness()
-        .ifPresent(reads -> rows.row("staleness", StalenessText.of(reads)));
   }
 
   /**
@@ -274,7 +271,7 @@ public final class Summary {
     }
     rows.row("checks", lines);
     rows.sentences("note", GateNotes.of(run));
-    run.consistency().shortfall().ifPresent(words -> rows.row("guarantees", words));
+    run.guaranteeShortfall().ifPresent(words -> rows.row("guarantees", words));
     rows.row(
         "worst span", WorstSloGateMeasurement.of(result).stream().map(Summary::worstSpan).toList());
   }

@@ -152,7 +152,8 @@ class LogGateTest {
             LedgerContext.none(),
             Optional.empty(),
             Optional.empty(),
-            figures.map(each -> new LazyMeasurements(new Finished(each), seconds * SECOND)));
+            figures.flatMap(
+                each -> LazyMeasurements.of(List.of(new Finished(each)), seconds * SECOND)));
     return new Ending(
         List.of(), Math.min(60, seconds) * SECOND, seconds * SECOND, 0, 0, List.of(), readings);
   }

@@ -142,7 +142,7 @@ final class MonitoredRun {
             LedgerContext.none(),
             Optional.empty(),
             Optional.empty(),
-            figures.map(given -> new LazyMeasurements(new Given(given), end)));
+            figures.flatMap(given -> LazyMeasurements.of(List.of(new Given(given)), end)));
     return new Ending(history, end, end, 0, 0, List.of(), readings, faults);
   }
 }

@@ -8,7 +8,7 @@ import dev.faultline.check.HistoryReport;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
-import dev.faultline.metrics.RunStaleness;
+import dev.faultline.metrics.StalenessCollector;
 import dev.faultline.protocols.sharded.config.TableSettings;
 import dev.faultline.protocols.sharded.placement.Interval;
 import dev.faultline.protocols.sharded.placement.Position;
@@ -139,7 +139,12 @@ class TableChecksTest {
         .map(Finding.Witness::operation)
         .containsExactlyInAnyOrderElementsOf(history);
     assertThat(check(installed, ConsistencyModel.CAUSAL).verdict()).isEqualTo(Verdict.PASS);
-    assertThat(new RunStaleness(installed).measure(history, 0, 100).orElseThrow().staleShare())
+    assertThat(
+            new StalenessCollector(installed, history, 0, 100)
+                .measure(100)
+                .value("staleness.share")
+                .orElseThrow()
+                .amount())
         .isEqualTo(0.5);
   }
 

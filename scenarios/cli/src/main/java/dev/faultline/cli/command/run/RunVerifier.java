@@ -36,7 +36,7 @@ public final class RunVerifier {
             run.keepGoing(),
             0,
             NodeNames.NONE,
-            run.consistency());
+            run.guaranteeShortfall());
     return ResultJson.of(timeless, "", "");
   }
 

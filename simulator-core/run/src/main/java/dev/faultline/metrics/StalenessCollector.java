@@ -1,0 +1,59 @@
+package dev.faultline.metrics;
+
+import dev.faultline.consistency.Staleness;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.Section;
+import dev.faultline.history.Operation;
+import dev.faultline.service.CompositeService;
+import dev.faultline.service.Service;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Measures the staleness of the reads in the fault phase, after its warm-up, from the history of a
+ * finished run. It has no metrics unless the service's reads can be traced to its writes.
+ */
+public record StalenessCollector(
+    Service service, List<Operation> history, long warmUpNanos, long durationNanos)
+    implements MetricCollector {
+  @Override
+  public List<Metric> metrics() {
+    return measure(List.of()).isPresent() ? StalenessSection.METRICS : List.of();
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, long time) {}
+
+  @Override
+  public Measurements measure(long end) {
+    long until = Math.min(end, durationNanos);
+    List<Operation> counted =
+        history.stream()
+            .filter(each ->
+                (each.intended() >= warmUpNanos && each.intended() < until)
+                    || !service.readsOnly(each.operation()))
+            .toList();
+    return measure(counted)
+        .map(staleness ->
+            staleness.reads() > 0 ? StalenessSection.of(staleness, true) : withoutReads())
+        .map(Measurements.NONE::withSection)
+        .orElse(Measurements.NONE);
+  }
+
+  private Section withoutReads() {
+    return StalenessSection.unmeasured(
+        "no read was measured" + (warmUpNanos > 0 ? " after the warm-up" : ""));
+  }
+
+  private Optional<Staleness> measure(List<Operation> operations) {
+    if (service instanceof CompositeService composite) {
+      CompositeService.Parts parts = composite.decompose(operations);
+      return Staleness.measure(parts.model(), parts.history());
+    }
+    return service.model().flatMap(model -> Staleness.measure(model, operations));
+  }
+}

@@ -1,0 +1,58 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Validation;
+import dev.faultline.figures.MetricUnit;
+import java.util.List;
+import java.util.Optional;
+
+/** The gate {@code staleness}, on the metrics of {@link StalenessCollector}. */
+public record StalenessGate() implements GateAlias {
+  /** Returns whether a check is this gate. */
+  public static boolean is(Validation check) {
+    return check instanceof FigureThreshold gate
+        && gate.alias().equals(Optional.of(new StalenessGate()));
+  }
+
+  @Override
+  public String key() {
+    return StalenessSection.NAME;
+  }
+
+  @Override
+  public String about() {
+    return "A limit on the age of stale reads, or on their share of all reads.";
+  }
+
+  @Override
+  public String what() {
+    return "one limit such as { p99: \"< 200ms\" } or { share: \"< 1%\" }";
+  }
+
+  @Override
+  public String absence() {
+    return "cannot measure it with this workload: staleness needs reads that can be traced to writes, such as those of kv";
+  }
+
+  @Override
+  public List<Limit> limits() {
+    return List.of(
+        age("p50"),
+        age("p99"),
+        age("max"),
+        new Limit(
+            "share",
+            MetricUnit.SHARE,
+            "The limit on the share of reads that are stale.",
+            List.of()));
+  }
+
+  private static Limit age(String key) {
+    return new Limit(
+        key, MetricUnit.NANOSECONDS, "The limit on the age of stale reads.", List.of());
+  }
+
+  @Override
+  public boolean readsHistory() {
+    return true;
+  }
+}
