@@ -131,7 +131,7 @@ class OtherProtocolTest {
   }
 
   @Test
-  void onlyTheChecksThatTheOtherProtocolCannotEvaluateAreDropped() {
+  void theChecksOfAScenarioOrRecordingApplyToTheOtherProtocol() {
     String file =
         shell
             .write(
@@ -151,14 +151,47 @@ class OtherProtocolTest {
       Answer answer =
           shell.run("compare", first, "--with", "system.protocol=sharded-store", "--out", out);
 
-      assertThat(answer.err()).contains("runs without the check writesLost of");
+      assertThat(answer.err()).doesNotContain("runs without");
       assertThat(
               Shell.read(
                   shell.file(
                       "out/store/comparison-seed-1/2-with-protocol-sharded-store/scenario.yaml")))
-          .containsPattern("(?s)checks:.*linearizable.*sharded-store.*sequential.*latency")
-          .doesNotContain("writesLost", "raft");
+          .containsPattern(
+              "(?s)checks:.*linearizable.*sharded-store.*sequential.*writesLost.*latency")
+          .doesNotContain("raft");
     }
+  }
+
+  @Test
+  void aGateThatTheOtherProtocolCannotEvaluateIsDropped() {
+    String file =
+        shell
+            .write(
+                "case.yaml",
+                """
+                name: locks
+                duration: 1s
+                system: { protocol: lock }
+                workload: { clients: 1, rate: 5/s }
+                checks: [lock, { writesLost: "< 1" }, { latency: { max: "< 1us" } }]
+                """)
+            .toString();
+
+    Answer answer =
+        shell.run(
+            "compare",
+            file,
+            "--with",
+            "system.protocol=redlock",
+            "--out",
+            shell.file("out").toString());
+
+    assertThat(answer.err()).contains("runs without the check writesLost of");
+    assertThat(
+            Shell.read(
+                shell.file("out/locks/comparison-seed-1/2-with-protocol-redlock/scenario.yaml")))
+        .containsPattern("(?s)checks:.*redlock.*latency")
+        .doesNotContain("writesLost");
   }
 
   @Test
