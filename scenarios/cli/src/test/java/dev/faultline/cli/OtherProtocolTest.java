@@ -149,15 +149,15 @@ class OtherProtocolTest {
 
     for (String first : List.of(file, shell.results("store", 1).toString())) {
       Answer answer =
-          shell.run("compare", first, "--with", "system.protocol=sharded-store", "--out", out);
+          shell.run("compare", first, "--with", "system.protocol=multi-paxos", "--out", out);
 
       assertThat(answer.err()).doesNotContain("runs without");
       assertThat(
               Shell.read(
                   shell.file(
-                      "out/store/comparison-seed-1/2-with-protocol-sharded-store/scenario.yaml")))
+                      "out/store/comparison-seed-1/2-with-protocol-multi-paxos/scenario.yaml")))
           .containsPattern(
-              "(?s)checks:.*linearizable.*sharded-store.*sequential.*writesLost.*latency")
+              "(?s)checks:.*linearizable.*multi-paxos.*sequential.*writesLost.*latency")
           .doesNotContain("raft");
     }
   }
