@@ -1,6 +1,7 @@
 package dev.faultline.histories;
 
 import dev.faultline.check.Model;
+import dev.faultline.check.VacuousHistory;
 import dev.faultline.consistency.Access;
 import dev.faultline.consistency.ReadWriteModel;
 import dev.faultline.histories.model.Elements;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Compares what successful operations read and wrote, to warn of a faulty test harness. */
 record HarnessSanityCheck(Optional<Model<?, ?, ?>> model, List<Operation> operations) {
   boolean hasResults() {
-    return operations.stream().anyMatch(each -> each.outcome() instanceof Outcome.Ok);
+    return !VacuousHistory.isVacuous(operations);
   }
 
   /**
@@ -33,7 +34,7 @@ record HarnessSanityCheck(Optional<Model<?, ?, ?>> model, List<Operation> operat
    */
   Optional<String> vacuity() {
     if (!hasResults()) {
-      return Optional.of("No operation returned a result, so there was nothing to check.");
+      return Optional.of(VacuousHistory.WARNING);
     }
     if (accesses().flatMap(List::stream).noneMatch(Access::writes)
         || accesses().anyMatch(this::observesWrite)) {

@@ -8,6 +8,7 @@ import dev.faultline.reports.story.Sentence.Priority;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry.Lost;
+import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -202,7 +203,7 @@ final class OperationSentences {
   }
 
   private boolean wasRetransmitted(Step message) {
-    return TimeBinarySearch.since(message.time(), account.recording().waits(), Wait::to).stream()
+    return BinarySearch.since(message.time(), account.recording().waits(), Wait::to).stream()
         .takeWhile(wait -> wait.to() == message.time())
         .anyMatch(wait -> wait.event() == message.event() && wait.why().equals(Tape.RETRANSMITTED));
   }

@@ -4,6 +4,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
 import dev.faultline.trace.EventKind;
+import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -57,7 +58,7 @@ final class OperationTrace {
 
   /** Returns the last event before an open operation was given up, but at most {@code until}. */
   private long lastUpTo(long until) {
-    return TimeBinarySearch.since(operation.completed(), recording.steps(), Step::time).stream()
+    return BinarySearch.since(operation.completed(), recording.steps(), Step::time).stream()
         .findFirst()
         .map(step -> Math.min(until, step.event() - 1))
         .orElse(until);

@@ -4,6 +4,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Recording;
 import dev.faultline.trace.Level;
 import dev.faultline.trace.TraceEntry.Reported;
+import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +31,7 @@ final class PauseEffects {
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|", "(?<![\\w-])(", ")(?![\\w-])")));
     List<Reported> naming =
-        TimeBinarySearch.since(pause.from(), recording.facts(), Reported::time).stream()
+        BinarySearch.since(pause.from(), recording.facts(), Reported::time).stream()
             .takeWhile(fact -> fact.time() < pause.to())
             .filter(fact -> !(fact.fact() instanceof Level) && !pause.nodes().contains(fact.node()))
             .filter(fact -> name.matcher(fact.fact().inWords()).find())

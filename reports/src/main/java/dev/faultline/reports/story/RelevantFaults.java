@@ -9,6 +9,7 @@ import dev.faultline.reports.story.MessageFaultDescriber.AffectedMessage;
 import dev.faultline.reports.story.Sentence.Priority;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry.Lost;
+import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NodeId;
 import java.util.Collection;
 import java.util.HashSet;
@@ -144,7 +145,7 @@ public final class RelevantFaults {
   }
 
   private boolean hasLost(FaultSpan fault, Set<String> reasons) {
-    return TimeBinarySearch.since(begin(fault), recording.lost(), Lost::time).stream()
+    return BinarySearch.since(begin(fault), recording.lost(), Lost::time).stream()
         .takeWhile(message -> message.time() <= end(fault))
         .anyMatch(message -> reasons.contains(message.why()) && isBetween(message));
   }
@@ -156,7 +157,7 @@ public final class RelevantFaults {
             wait.why().equals(Tape.RETRANSMITTED)
                 && wait.from() >= fault.from()
                 && wait.from() <= end(fault);
-    return TimeBinarySearch.since(begin(fault), recording.waits(), Wait::to).stream()
+    return BinarySearch.since(begin(fault), recording.waits(), Wait::to).stream()
             .filter(meanwhile)
             .flatMap(wait -> recording.step(wait.event()).stream())
             .anyMatch(step ->
@@ -171,7 +172,7 @@ public final class RelevantFaults {
 
   private boolean hasHeld(FaultSpan fault) {
     return Stream.concat(
-            TimeBinarySearch.since(begin(fault), recording.waits(), Wait::to).stream(),
+            BinarySearch.since(begin(fault), recording.waits(), Wait::to).stream(),
             recording.unhandled().stream())
         .anyMatch(wait ->
             wait.why().equals(Tape.CLOGGED)

@@ -6,6 +6,7 @@ import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
 import dev.faultline.trace.EventKind;
+import dev.faultline.values.BinarySearch;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +69,7 @@ record ReplyBeforeLostWrite(Step arrival, String reply, FaultSpan crash) {
    * after the handler of {@code arrival}. An earlier sync does not cover what that handler wrote.
    */
   private static boolean isSynced(Recording recording, Step arrival, long until) {
-    return TimeBinarySearch.since(arrival.time(), recording.steps(), Step::time).stream()
+    return BinarySearch.since(arrival.time(), recording.steps(), Step::time).stream()
         .takeWhile(step -> step.event() <= until)
         .anyMatch(step ->
             step.kind() == EventKind.SYNC

@@ -4,6 +4,7 @@ import dev.faultline.recording.Happening;
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Recording;
 import dev.faultline.trace.TraceEntry.Lost;
+import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ final class SentMessages {
         byEvent.computeIfAbsent(sending.event(), event -> new ArrayList<>()).add(sending);
       }
     }
-    TimeBinarySearch.since(from, recording.lost(), Lost::time).stream()
+    BinarySearch.since(from, recording.lost(), Lost::time).stream()
         .takeWhile(message -> message.time() <= to)
         .forEach(message -> lost.put(message.message(), message));
   }

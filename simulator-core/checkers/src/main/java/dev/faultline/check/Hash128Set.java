@@ -1,15 +1,17 @@
 package dev.faultline.check;
 
 /** An insert-only hash set of uniformly distributed 128-bit keys. */
-final class Hash128Set {
+public final class Hash128Set {
   /** Two longs per key; a pair of zeros marks a free slot. */
   private long[] halves = new long[64];
 
   private int size;
 
-  void add(long high, long low) {
+  /** Adds a key, and returns whether it was new. */
+  public boolean add(long high, long low) {
     int slot = slot(high, low);
-    if (halves[slot] == 0 && halves[slot + 1] == 0) {
+    boolean isNew = halves[slot] == 0 && halves[slot + 1] == 0;
+    if (isNew) {
       halves[slot] = high;
       halves[slot + 1] = low;
       size++;
@@ -17,6 +19,7 @@ final class Hash128Set {
         grow();
       }
     }
+    return isNew;
   }
 
   boolean contains(long high, long low) {

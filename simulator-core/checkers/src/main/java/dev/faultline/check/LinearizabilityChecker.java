@@ -1,7 +1,6 @@
 package dev.faultline.check;
 
 import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,9 +57,7 @@ public final class LinearizabilityChecker implements HistoryChecker {
         specification instanceof SpecializedModel<?, ?, ?> specialized
             ? specialized.check(ordered, this::search)
             : search(specification, ordered);
-    return history.stream().anyMatch(operation -> operation.outcome() instanceof Outcome.Ok)
-        ? report
-        : report.withWarning("No operation returned a result, so there was nothing to check.");
+    return VacuousHistory.isVacuous(history) ? report.withWarning(VacuousHistory.WARNING) : report;
   }
 
   @Override

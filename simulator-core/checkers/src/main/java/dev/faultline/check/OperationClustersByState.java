@@ -2,6 +2,7 @@ package dev.faultline.check;
 
 import static dev.faultline.check.HistoryPartition.NONE;
 
+import dev.faultline.values.BinarySearch;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.IntStream;
@@ -181,17 +182,7 @@ final class OperationClustersByState {
 
   /** Returns how many clusters have a time span that begins before this time. */
   int spansBefore(long time) {
-    int low = 0;
-    int high = spans.length;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (firstEnd[spans[middle]] < time) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return BinarySearch.countWhile(spans.length, i -> firstEnd[spans[i]] < time);
   }
 
   /** Returns the cluster of an operation, or {@link HistoryPartition#NONE}. */

@@ -1,5 +1,6 @@
 package dev.faultline.consistency;
 
+import dev.faultline.values.BinarySearch;
 import java.util.List;
 
 /**
@@ -21,6 +22,6 @@ record Candidates(List<Sources> all, boolean complete) {
 
   /** Returns those whose updates had all been invoked by a time. */
   List<Sources> invokedBy(long time) {
-    return all.subList(0, SortedLists.countWhile(all, sources -> sources.invoked() <= time));
+    return all.subList(0, BinarySearch.countWhile(all, sources -> sources.invoked() <= time));
   }
 }

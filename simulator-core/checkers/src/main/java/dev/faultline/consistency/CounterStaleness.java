@@ -2,6 +2,7 @@ package dev.faultline.consistency;
 
 import dev.faultline.consistency.CounterHistory.Range;
 import dev.faultline.consistency.CounterHistory.Reading;
+import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +32,12 @@ final class CounterStaleness {
       return Optional.empty();
     }
     long invoked = read.event().invoked();
-    int before = SortedLists.countWhile(prefixes, each -> each.last().completed() < invoked);
+    int before = BinarySearch.countWhile(prefixes, each -> each.last().completed() < invoked);
     while (before < prefixes.size()
         && prefixes.get(before).last().precedesInSession(read.event())) {
       before++;
     }
-    int included = SortedLists.countWhile(prefixes, each -> each.sum() <= read.value());
+    int included = BinarySearch.countWhile(prefixes, each -> each.sum() <= read.value());
     if (included >= before) {
       return Optional.of(Lag.NONE);
     }

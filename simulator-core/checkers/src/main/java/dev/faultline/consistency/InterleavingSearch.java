@@ -1,11 +1,11 @@
 package dev.faultline.consistency;
 
 import dev.faultline.check.Finding;
+import dev.faultline.check.Hash128Set;
 import dev.faultline.check.Model.Effect;
 import dev.faultline.values.Hash;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -63,8 +63,6 @@ final class InterleavingSearch {
 
   private record Move(Call call, State before) {}
 
-  private record Fingerprint(long high, long low) {}
-
   private final Specification specification;
   private final Sessions sessions;
   private final Budget budget;
@@ -72,7 +70,7 @@ final class InterleavingSearch {
   private final int[] ranks;
   private final NavigableSet<Integer> nextWrites = new TreeSet<>();
   private final List<Move> moves = new ArrayList<>();
-  private final Set<Fingerprint> visited = new HashSet<>();
+  private final Hash128Set visited = new Hash128Set();
   private long nextStateId;
   private long high;
   private long low;
@@ -156,7 +154,7 @@ final class InterleavingSearch {
       List.copyOf(part.nextReads).forEach(rank -> executeReadsFrom(calls.get(rank).event()));
     }
     rememberIfBest();
-    if (useless || !visited.add(new Fingerprint(high, low))) {
+    if (useless || !visited.add(high, low)) {
       undoLastWrite();
       return false;
     }

@@ -1,5 +1,6 @@
 package dev.faultline.consistency;
 
+import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -104,9 +105,9 @@ final class KeyStaleness {
             .max()
             .orElse(Long.MIN_VALUE);
     int beforeRead =
-        SortedLists.countWhile(acknowledged, each -> each.completed() < read.invoked());
+        BinarySearch.countWhile(acknowledged, each -> each.completed() < read.invoked());
     Lag lag = Lag.NONE;
-    int index = SortedLists.countWhile(acknowledged, each -> each.completed() < written);
+    int index = BinarySearch.countWhile(acknowledged, each -> each.completed() < written);
     while (index < acknowledged.size() && acknowledged.get(index).completed() <= read.invoked()) {
       Acknowledged next = acknowledged.get(index);
       Event write = next.update().event();

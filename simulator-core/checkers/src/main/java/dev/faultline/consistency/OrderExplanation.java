@@ -12,6 +12,7 @@ import dev.faultline.consistency.Visibility.Scope;
 import dev.faultline.graph.IntList;
 import dev.faultline.graph.ShortestPaths;
 import dev.faultline.graph.StrongComponents;
+import dev.faultline.values.BinarySearch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,7 @@ final class OrderExplanation {
             .boxed()
             .toList();
     int closing =
-        cyclic.get(SortedLists.countWhile(cyclic, edge -> !order.components(edge + 1).hasCycle()));
+        cyclic.get(BinarySearch.countWhile(cyclic, edge -> !order.components(edge + 1).hasCycle()));
     addPath(
         path(
             order.graph.target(closing),

@@ -8,6 +8,7 @@ import static dev.faultline.check.ConsistencyModel.WRITES_FOLLOW_READS;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.graph.Digraph;
 import dev.faultline.graph.StrongComponents;
+import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -137,7 +138,7 @@ final class OrderGraph {
     List<Update> updates = read.key().updates;
     Event reader = read.event();
     int next =
-        SortedLists.countWhile(
+        BinarySearch.countWhile(
             updates,
             update ->
                 update.event().session() < reader.session()

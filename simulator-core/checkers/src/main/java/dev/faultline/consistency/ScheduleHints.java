@@ -1,6 +1,7 @@
 package dev.faultline.consistency;
 
 import dev.faultline.consistency.Schedule.Task;
+import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +50,7 @@ final class ScheduleHints {
     }
     Schedule.Key key = schedule.key(mismatch.key());
     int invoked =
-        SortedLists.countWhile(
+        BinarySearch.countWhile(
             key.writers, writer -> writer.event.invoked() <= task.event.completed());
     int end = realTime ? invoked : Math.min(key.writers.size(), invoked + WINDOW);
     List<Task> writers =

@@ -8,6 +8,7 @@ import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Finding;
 import dev.faultline.consistency.Visibility.Scope;
 import dev.faultline.graph.StrongComponents;
+import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -107,7 +108,7 @@ final class VisibilityCheck {
       List<Update> run = read.key().updates.subList(from, hidden.nextClearBit(from));
       Update first = run.getFirst();
       int length =
-          SortedLists.countWhile(
+          BinarySearch.countWhile(
               run, update -> update.event().session() == first.event().session());
       order.order(run.get(length - 1).event(), base.event(), OrderGraph.Kind.CONFLICT, read);
       budget.allocate(EDGE_BYTES);

@@ -4,6 +4,7 @@ import dev.faultline.graph.Digraph;
 import dev.faultline.graph.IntList;
 import dev.faultline.isolation.Version.Evidence;
 import dev.faultline.isolation.Version.Successor;
+import dev.faultline.values.BinarySearch;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -122,26 +123,13 @@ final class DependencyGraph {
     int chain = addChain(history.size(), transaction -> transaction);
     for (int transaction = 0; transaction < history.size(); transaction++) {
       if (history.isOk(transaction)) {
-        int next = firstAfter(invocations, history.operation(transaction).completed());
+        long completed = history.operation(transaction).completed();
+        int next = BinarySearch.countWhile(invocations.length, i -> invocations[i] <= completed);
         if (next < history.size()) {
           link(transaction, chain + next, EdgeLabel.REALTIME);
         }
       }
     }
-  }
-
-  private static int firstAfter(long[] ascending, long time) {
-    int low = 0;
-    int high = ascending.length;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (ascending[middle] > time) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
   }
 
   private void addProcessOrder(int label, IntPredicate targets) {

@@ -9,9 +9,9 @@ import dev.faultline.reports.story.Causes;
 import dev.faultline.reports.story.ClientValueFinder;
 import dev.faultline.reports.story.Sentence.Priority;
 import dev.faultline.reports.story.StoryBuilder;
-import dev.faultline.reports.story.TimeBinarySearch;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.StreamSegment;
+import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
@@ -120,7 +120,7 @@ final class ProgramOperationSentences {
   }
 
   private Stream<Step> stepsSince(long time) {
-    return TimeBinarySearch.since(time, recording.steps(), Step::time).stream()
+    return BinarySearch.since(time, recording.steps(), Step::time).stream()
         .takeWhile(step -> step.time() <= until);
   }
 }
