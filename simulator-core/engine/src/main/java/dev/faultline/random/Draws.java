@@ -13,6 +13,11 @@ public final class Draws {
     return (bits >>> 11) * 0x1.0p-53;
   }
 
+  /** Returns the bits that a {@link Sampler} reads as a quantile in [0, 1). */
+  public static long atQuantile(double quantile) {
+    return (long) (quantile * 0x1.0p63) << 1;
+  }
+
   /** Returns a number in (0, 1), both ends excluded. */
   public static double openUnit(long bits) {
     return ((bits >>> 12) + 0.5) * 0x1.0p-52;

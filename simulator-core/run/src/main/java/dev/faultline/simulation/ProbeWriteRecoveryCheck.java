@@ -4,6 +4,7 @@ import dev.faultline.check.Standstill;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessage;
+import dev.faultline.random.Draws;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -34,9 +35,6 @@ final class ProbeWriteRecoveryCheck {
    * would time out and retry, so they probe a few at a time.
    */
   private static final long CONGESTION_NANOS = Duration.ofMillis(20).toNanos();
-
-  /** The value to pass as random bits to a distribution to get its 75th percentile. */
-  private static final long UPPER_QUARTILE = 3L << 62;
 
   /** The number of clients that probe together in a wave; each wave gets the whole time limit. */
   private static final int WAVE = 4;
@@ -87,7 +85,8 @@ final class ProbeWriteRecoveryCheck {
 
   /** Returns whether this many simultaneous probes would themselves overload the system. */
   private boolean needsWaves(int clients) {
-    long each = simulation.settings().service().map(time -> time.sample(UPPER_QUARTILE)).orElse(0L);
+    long each =
+        simulation.settings().service().map(time -> time.sample(Draws.atQuantile(0.75))).orElse(0L);
     return clients > MANY_CLIENTS || (clients > FEW_CLIENTS && each > CONGESTION_NANOS / clients);
   }
 

@@ -2,6 +2,7 @@ package dev.faultline.protocols.timedlock;
 
 import dev.faultline.protocols.exclusion.LocksService;
 import dev.faultline.protocols.exclusion.LocksService.Hold;
+import dev.faultline.random.Draws;
 import dev.faultline.random.Sampler;
 import dev.faultline.simulation.RunSettings;
 import java.time.Duration;
@@ -12,8 +13,8 @@ final class LeaseOverrunEstimator {
   /** The fraction from which to warn; above 0, as most distributions have an unbounded tail. */
   static final double WARNING_THRESHOLD = 0.001;
 
-  /** The distribution is sampled at 2^BITS evenly spaced quantiles. */
-  private static final int BITS = 12;
+  /** The number of evenly spaced quantiles at which the distribution is sampled. */
+  private static final int QUANTILES = 4096;
 
   private LeaseOverrunEstimator() {}
 
@@ -34,11 +35,10 @@ final class LeaseOverrunEstimator {
   }
 
   private static double above(Sampler work, long nanos) {
-    int quantiles = 1 << BITS;
     long count =
-        LongStream.range(0, quantiles)
-            .filter(i -> work.sample(i << (Long.SIZE - BITS)) >= nanos)
+        LongStream.range(0, QUANTILES)
+            .filter(i -> work.sample(Draws.atQuantile((double) i / QUANTILES)) >= nanos)
             .count();
-    return (double) count / quantiles;
+    return (double) count / QUANTILES;
   }
 }

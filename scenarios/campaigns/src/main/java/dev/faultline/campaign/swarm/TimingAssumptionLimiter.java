@@ -6,6 +6,7 @@ import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.network.Geography;
 import dev.faultline.random.Distribution;
+import dev.faultline.random.Draws;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.SystemSection;
@@ -29,9 +30,6 @@ import java.util.Optional;
 final class TimingAssumptionLimiter {
   /** This many disk syncs fit into the tolerated pause, as one may have to wait for another. */
   private static final int SYNCS_PER_PAUSE = 8;
-
-  /** The input for which {@code Distribution.sample} returns the median: 2^63, unsigned. */
-  private static final long MEDIAN_QUANTILE = Long.MIN_VALUE;
 
   private final Budgets budgets;
   private final TimingAssumption timingBounds;
@@ -106,7 +104,7 @@ final class TimingAssumptionLimiter {
     if (drawn.longest().compareTo(most) <= 0) {
       return drawn;
     }
-    return upTo(min(most, ValueRangeSampler.duration(2.0 * drawn.sample(MEDIAN_QUANTILE))));
+    return upTo(min(most, ValueRangeSampler.duration(2.0 * drawn.sample(Draws.atQuantile(0.5)))));
   }
 
   private static Distribution upTo(Duration most) {

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.kafka.config;
 
 import dev.faultline.random.Distribution;
+import dev.faultline.random.Draws;
 import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.Set;
@@ -16,9 +17,6 @@ final class Limits {
   private static final Duration SHORTEST = Duration.ofMillis(1);
   private static final Duration LONGEST_ATTEMPT = Duration.ofMillis(Integer.MAX_VALUE);
   private static final String NAME = "(?!\\.{1,2}$)[A-Za-z0-9._-]{1,249}";
-
-  /** The random bits that a sampler reads as the quantile 0.5. */
-  private static final long MEDIAN_BITS = 1L << 63;
 
   private Limits() {}
 
@@ -40,7 +38,7 @@ final class Limits {
   }
 
   static void medianAtMost(String key, Distribution time, String boundKey, Duration bound) {
-    Duration median = Duration.ofNanos(time.sampler().sample(MEDIAN_BITS));
+    Duration median = Duration.ofNanos(time.sample(Draws.atQuantile(0.5)));
     require(
         median.compareTo(bound) <= 0, key, "a median of at most " + named(boundKey, bound), median);
   }

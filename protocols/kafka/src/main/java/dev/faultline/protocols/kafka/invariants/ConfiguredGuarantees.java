@@ -7,6 +7,7 @@ import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.KafkaConfig;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
 import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.random.Draws;
 import dev.faultline.random.Sampler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,10 +110,15 @@ public final class ConfiguredGuarantees {
   /**
    * Returns whether {@code max.poll.records} records fit into a poll interval and a transaction.
    */
-  static boolean finishesPollsInTime(GroupPlan group) {
+  private static boolean finishesPollsInTime(GroupPlan group) {
     Duration poll = meanProcessingTime(group).multipliedBy(group.consumer().maxPollRecords());
     return poll.compareTo(group.consumer().maxPollInterval()) < 0
         && (!group.exactlyOnce() || poll.compareTo(group.producer().transactionTimeout()) < 0);
+  }
+
+  /** Returns whether the group gets past every record, instead of repeating a poll without end. */
+  static boolean makesProgress(GroupPlan group) {
+    return group.async() || finishesPollsInTime(group);
   }
 
   /** Estimates the mean processing time of a record from 256 evenly spaced quantiles. */
@@ -121,7 +127,7 @@ public final class ConfiguredGuarantees {
     return Duration.ofNanos(
         (long)
             IntStream.range(0, 256)
-                .mapToLong(i -> sampler.sample((2L * i + 1) << 55))
+                .mapToLong(i -> sampler.sample(Draws.atQuantile((i + 0.5) / 256)))
                 .average()
                 .orElseThrow());
   }

@@ -115,7 +115,7 @@ final class ProgressChecker {
 
   void checkCaughtUp() {
     // An open transaction in the offsets topic blocks new owners, and is reported by itself.
-    if (!(group.async() || ConfiguredGuarantees.finishesPollsInTime(group))
+    if (!ConfiguredGuarantees.makesProgress(group)
         || (group.exactlyOnce() && !offsets.isIntact())
         || offsets.hasOpenTransaction()) {
       return;

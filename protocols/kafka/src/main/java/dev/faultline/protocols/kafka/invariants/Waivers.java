@@ -82,8 +82,7 @@ record Waivers(Setup setup, ClusterChecker cluster, boolean sawQuiescence) {
 
   private Optional<String> slowPolls() {
     return when(
-        setup.plan().groups().stream()
-            .anyMatch(group -> !group.async() && !ConfiguredGuarantees.finishesPollsInTime(group)),
+        !setup.plan().groups().stream().allMatch(ConfiguredGuarantees::makesProgress),
         "a full poll may outlast a timeout");
   }
 

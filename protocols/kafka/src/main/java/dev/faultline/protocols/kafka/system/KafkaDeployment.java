@@ -36,6 +36,7 @@ import dev.faultline.protocols.logs.InnerLog;
 import dev.faultline.protocols.logs.LogKind;
 import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.random.Distribution;
+import dev.faultline.random.Draws;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.NominalServiceTime;
 import dev.faultline.simulation.Recovery;
@@ -67,7 +68,7 @@ public final class KafkaDeployment
   private static final Duration CATCH_UP = Duration.ofMillis(20);
 
   /** The random bits that a sampler reads as a quantile of about 1 - 1e-6. */
-  private static final long TAIL_BITS = -1L << 44;
+  private static final long TAIL_BITS = Draws.atQuantile(1 - 0x1.0p-20);
 
   private final Setup setup;
   private final ClusterPlan plan;

@@ -5,6 +5,7 @@ import dev.faultline.protocols.services.config.ServiceSpec;
 import dev.faultline.protocols.services.kubelet.BackOff;
 import dev.faultline.protocols.services.plan.Plan;
 import dev.faultline.protocols.services.plan.ServicePlan;
+import dev.faultline.random.Draws;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -37,9 +38,8 @@ final class RecoveryTime {
                 probe.initialDelaySeconds()
                     + (long) probe.periodSeconds() * probe.successThreshold())
             .sum();
-    long quantile99 = (long) (0.99 * Long.MAX_VALUE) << 1;
     return Duration.ofSeconds(spec.pod().terminationGracePeriodSeconds() + probeSeconds)
-        .plusNanos(spec.process().startupTime().sample(quantile99))
+        .plusNanos(spec.process().startupTime().sample(Draws.atQuantile(0.99)))
         .plus(spec.database().map(DatabaseSpec::failover).orElse(Duration.ZERO))
         .plus(
             service.edges().stream()
