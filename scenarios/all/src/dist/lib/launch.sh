@@ -156,10 +156,11 @@ faultline_train() {
 # The method profiles in the cache hinder the C2 compiler: with them a campaign takes
 # more than twice as long. The classes in the cache still help. Any release of the JVM may drop a
 # diagnostic option, and would then refuse to start.
+faultline_no_profiles='-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining'
+
 faultline_forget_profiles() {
   if [ "${java_major:-0}" -ge 25 ]; then
-    faultline_options="$faultline_options -XX:+IgnoreUnrecognizedVMOptions"
-    faultline_options="$faultline_options -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
+    faultline_options="$faultline_options $faultline_no_profiles"
   fi
 }
 
@@ -172,8 +173,10 @@ faultline_offer_long_run() {
       *) return 0 ;;
     esac
   done
-  faultline_value=-XX:TieredStopAtLevel=4,-XX:+IgnoreUnrecognizedVMOptions,-XX:+UnlockDiagnosticVMOptions
-  faultline_options="$faultline_options -Dfaultline.longRunOptions=$faultline_value,-XX:-AOTReplayTraining"
+  faultline_options="$faultline_options -Dfaultline.longRunOptions=-XX:TieredStopAtLevel=4"
+  for faultline_word in $faultline_no_profiles; do
+    faultline_options="$faultline_options,$faultline_word"
+  done
 }
 
 # Succeeds unless the arguments ask for a time limit, or --seeds has a number of five digits or more.

@@ -2,7 +2,6 @@ package dev.faultline.execution;
 
 import dev.faultline.outside.Agent;
 import dev.faultline.scenario.SecretVariables;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -65,7 +64,7 @@ public final class DeterminismCheckJvm implements AutoCloseable {
       List<String> options, List<String> arguments, SecretVariables secrets) throws IOException {
     Path errors = Files.createTempFile("faultline-second-jvm-", ".txt");
     List<String> command = new ArrayList<>();
-    command.add(System.getProperty("java.home") + File.separator + "bin" + File.separator + "java");
+    command.add(JavaExecutable.PATH);
     command.addAll(OTHER_SETTINGS);
     command.addAll(options);
     command.addAll(Agent.options());

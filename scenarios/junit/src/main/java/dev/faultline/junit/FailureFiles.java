@@ -11,6 +11,7 @@ import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
+import dev.faultline.execution.JavaExecutable;
 import dev.faultline.execution.Progress;
 import dev.faultline.outside.Agent;
 import dev.faultline.scenario.Protocols;
@@ -114,8 +115,8 @@ final class FailureFiles {
   }
 
   private String command(String... arguments) {
-    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-    return Stream.concat(Stream.of(java.toString(), "@" + argumentFile()), Arrays.stream(arguments))
+    return Stream.concat(
+            Stream.of(JavaExecutable.PATH, "@" + argumentFile()), Arrays.stream(arguments))
         .map(ShellCommand::quoted)
         .collect(Collectors.joining(" "));
   }

@@ -2,6 +2,7 @@ package dev.faultline.cli.support;
 
 import dev.faultline.execution.ChildProcessKiller;
 import dev.faultline.execution.DeterminismCheckJvm;
+import dev.faultline.execution.JavaExecutable;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.workload.WorkloadSettings;
 import java.io.IOException;
@@ -46,12 +47,11 @@ public final class LongRunJvm {
    */
   public static OptionalInt delegate(
       CliEnvironment environment, ScenarioSource source, List<String> arguments) {
-    if (isChild()) {
-      haltWithParent();
-      return OptionalInt.empty();
-    }
     String options = System.getProperty(OPTIONS);
-    if (options == null || !isLong(source.scenario()) || !isReadableAgain(source.file())) {
+    if (isChild()
+        || options == null
+        || !isLong(source.scenario())
+        || !isReadableAgain(source.file())) {
       return OptionalInt.empty();
     }
     Process child;
@@ -72,8 +72,11 @@ public final class LongRunJvm {
     return OptionalInt.of(code);
   }
 
-  /** After SIGKILL, the parent cannot end its child. */
-  private static void haltWithParent() {
+  /** Makes a child JVM end with its parent, which cannot end it after a SIGKILL. */
+  public static void haltWithParentIfChild() {
+    if (!isChild()) {
+      return;
+    }
     Runnable halt = () -> Runtime.getRuntime().halt(KILLED);
     ProcessHandle.of(Long.getLong(PARENT, 0))
         .ifPresentOrElse(
@@ -99,7 +102,7 @@ public final class LongRunJvm {
 
   private static List<String> command(String options, List<String> arguments) {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(JavaExecutable.PATH);
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     // Of two values for one option, the JVM takes the later.
     command.addAll(List.of(options.split(",")));

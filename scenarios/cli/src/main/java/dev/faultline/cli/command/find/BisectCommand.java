@@ -10,6 +10,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.DeterminismCheckJvm;
+import dev.faultline.execution.JavaExecutable;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,9 +123,8 @@ public final class BisectCommand implements Callable<Integer> {
 
   /** Returns a java command that starts Faultline, tuned for fast startup. */
   private static List<String> java(String path) {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     return List.of(
-        java,
+        JavaExecutable.PATH,
         "-XX:TieredStopAtLevel=1",
         "-XX:+UseSerialGC",
         "-Dslf4j.internal.verbosity=ERROR",

@@ -2,15 +2,12 @@ package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignResult;
-import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.HangException;
 import dev.faultline.campaign.ReplayCheck;
-import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.FuzzFailure;
-import dev.faultline.campaign.fuzz.FuzzListener;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.fuzz.FuzzResult;
 import dev.faultline.campaign.fuzz.NondeterministicSeed;
@@ -23,18 +20,15 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.terminal.CampaignBar;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** Listens to a fuzz campaign: shows its progress, writes its files and builds its report. */
-final class FuzzReporter implements FuzzListener {
-  private final CliEnvironment environment;
+final class FuzzReporter extends TerminalFuzzListener {
   private final FuzzPlan plan;
   private final CampaignFolder folder;
   private final Function<Seeds, String> rerun;
@@ -42,7 +36,6 @@ final class FuzzReporter implements FuzzListener {
   private final List<Finding> findings = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final List<Integer> codes = new ArrayList<>();
-  private Optional<CampaignBar> bar = Optional.empty();
 
   FuzzReporter(
       CliEnvironment environment,
@@ -50,7 +43,7 @@ final class FuzzReporter implements FuzzListener {
       FuzzPlan plan,
       CampaignFolder folder,
       Function<Seeds, String> rerun) {
-    this.environment = environment;
+    super(environment);
     this.plan = plan;
     this.folder = folder;
     this.rerun = rerun;
@@ -95,38 +88,8 @@ final class FuzzReporter implements FuzzListener {
   }
 
   @Override
-  public Task startTask(String name) {
-    return environment.startTask(name);
-  }
-
-  @Override
-  public boolean isCancelled() {
-    return environment.isCancelled();
-  }
-
-  @Override
-  public void warning(String warning) {
-    environment.warn(warning);
-  }
-
-  @Override
   public void note(String note) {
     notes.add(note);
-  }
-
-  @Override
-  public void searchStarted(CampaignSettings settings) {
-    bar = Optional.of(new CampaignBar(settings, environment.ink(), environment.interactive()));
-  }
-
-  @Override
-  public void counted(SeedCounts counts, int groups, long simulatedNanos) {
-    bar.ifPresent(shown -> shown.at(counts, groups, simulatedNanos));
-  }
-
-  @Override
-  public void searchEnded() {
-    bar.ifPresent(CampaignBar::close);
   }
 
   @Override

@@ -1,11 +1,8 @@
 package dev.faultline.cli.command.find;
 
-import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.RangeResult;
-import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.FuzzCampaign;
-import dev.faultline.campaign.fuzz.FuzzListener;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.cli.shard.Part.Problem;
 import dev.faultline.cli.shard.PartWriter;
@@ -13,7 +10,6 @@ import dev.faultline.cli.shard.Shard;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.terminal.CampaignBar;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;
@@ -24,19 +20,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** One shard of {@code fuzz}: runs its seeds of each scenario, and keeps its part up to date. */
-final class FuzzShard implements FuzzListener {
-  private final CliEnvironment environment;
+final class FuzzShard extends TerminalFuzzListener {
   private final Shard shard;
   private final PartWriter writer;
   private final List<RangeResult> ranges = new ArrayList<>();
   private int finished;
   private Optional<Problem> problem = Optional.empty();
-  private Optional<CampaignBar> bar = Optional.empty();
 
   /** Writes a part without results, which replaces any earlier one. */
   FuzzShard(CliEnvironment environment, Shard shard, PartWriter writer, Seeds all, int scenarios)
       throws IOException {
-    this.environment = environment;
+    super(environment);
     this.shard = shard;
     this.writer = writer;
     shard
@@ -98,35 +92,5 @@ final class FuzzShard implements FuzzListener {
             new Problem(
                 scenario + ": " + abort.message(),
                 abort.hang().isPresent() ? ExitCode.NOT_AS_EXPECTED : ExitCode.INTERNAL_ERROR));
-  }
-
-  @Override
-  public Task startTask(String name) {
-    return environment.startTask(name);
-  }
-
-  @Override
-  public boolean isCancelled() {
-    return environment.isCancelled();
-  }
-
-  @Override
-  public void warning(String warning) {
-    environment.warn(warning);
-  }
-
-  @Override
-  public void searchStarted(CampaignSettings settings) {
-    bar = Optional.of(new CampaignBar(settings, environment.ink(), environment.interactive()));
-  }
-
-  @Override
-  public void counted(SeedCounts counts, int groups, long simulatedNanos) {
-    bar.ifPresent(shown -> shown.at(counts, groups, simulatedNanos));
-  }
-
-  @Override
-  public void searchEnded() {
-    bar.ifPresent(CampaignBar::close);
   }
 }

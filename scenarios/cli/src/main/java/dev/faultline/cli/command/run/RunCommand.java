@@ -89,6 +89,7 @@ public final class RunCommand implements Callable<Integer> {
     checkOptions();
     ScenarioSource source = new ScenarioSource(environment, options);
     List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
+    LongRunJvm.haltWithParentIfChild();
     return LongRunJvm.delegate(environment, source, arguments).orElseGet(() -> run(source));
   }
 
