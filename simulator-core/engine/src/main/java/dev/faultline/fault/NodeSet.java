@@ -15,7 +15,14 @@ final class NodeSet {
   /** The named containers and container groups, which may not exist yet; never iterated. */
   private final Set<NodeId> containers = new HashSet<>();
 
+  private final boolean isAll;
+
+  private NodeSet() {
+    isAll = true;
+  }
+
   NodeSet(Cluster cluster, Collection<NodeId> nodes) {
+    isAll = false;
     for (NodeId node : nodes) {
       if (cluster.containers().covers(node)) {
         containers.add(node);
@@ -25,9 +32,14 @@ final class NodeSet {
     }
   }
 
+  /** Returns the set of all nodes, including later ones. It names no container. */
+  static NodeSet all() {
+    return new NodeSet();
+  }
+
   boolean contains(Endpoint node) {
     Endpoint host = node.host();
-    return indexes.get((host == null ? node : host).index()) || isNamed(node);
+    return isAll || indexes.get((host == null ? node : host).index()) || isNamed(node);
   }
 
   /**
@@ -36,10 +48,13 @@ final class NodeSet {
   boolean linksTo(NodeSet receivers, Endpoint from, Endpoint to) {
     return contains(from)
         && receivers.contains(to)
-        && (!isInsideHost(from, to) || isNamed(from) || receivers.isNamed(to));
+        && (!isInsideHost(from, to)
+            || (isAll && receivers.isAll)
+            || isNamed(from)
+            || receivers.isNamed(to));
   }
 
-  static boolean isInsideHost(Endpoint one, Endpoint other) {
+  private static boolean isInsideHost(Endpoint one, Endpoint other) {
     return one.host() != null && one.host() == other.host();
   }
 

@@ -55,17 +55,9 @@ record PartitionFilters(Cluster cluster) {
 
   /** Returns the links from one set of nodes to another; an empty list means all nodes. */
   LinkFilter oneWay(List<NodeId> from, List<NodeId> to) {
-    NodeSet senders = set(from);
-    NodeSet receivers = set(to);
-    boolean anySender = from.isEmpty();
-    boolean anyReceiver = to.isEmpty();
-    return (a, b) ->
-        (anySender || senders.contains(a))
-            && (anyReceiver || receivers.contains(b))
-            && (!NodeSet.isInsideHost(a, b)
-                || (anySender && anyReceiver)
-                || senders.isNamed(a)
-                || receivers.isNamed(b));
+    NodeSet senders = from.isEmpty() ? NodeSet.all() : set(from);
+    NodeSet receivers = to.isEmpty() ? NodeSet.all() : set(to);
+    return (a, b) -> senders.linksTo(receivers, a, b);
   }
 
   private LinkFilter between(List<List<NodeId>> groups) {
