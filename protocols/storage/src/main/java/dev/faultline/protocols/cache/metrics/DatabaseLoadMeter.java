@@ -14,6 +14,7 @@ import dev.faultline.protocols.cache.StoreAdapter;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.work.Period;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -34,7 +35,7 @@ public final class DatabaseLoadMeter implements MetricCollector {
       new Metric("peakDatabaseReads", "database reads at the peak", MetricUnit.PER_SECOND);
 
   private final StoreAdapter store;
-  private final MeasuredPeriod period;
+  private final Period period;
   private final List<String> notes;
   private final long bucketNanos;
   private final Series lookups;
@@ -73,7 +74,7 @@ public final class DatabaseLoadMeter implements MetricCollector {
     }
   }
 
-  public DatabaseLoadMeter(StoreAdapter store, MeasuredPeriod period, List<String> notes) {
+  public DatabaseLoadMeter(StoreAdapter store, Period period, List<String> notes) {
     this.store = store;
     this.period = period;
     this.notes = notes;

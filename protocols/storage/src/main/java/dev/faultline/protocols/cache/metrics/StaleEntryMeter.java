@@ -14,6 +14,7 @@ import dev.faultline.protocols.cache.CacheFact.EntryStored;
 import dev.faultline.protocols.cache.StoreAdapter;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.work.Period;
 import java.util.List;
 
 /** Counts the overwritten values that cache nodes store and serve. */
@@ -25,7 +26,7 @@ public final class StaleEntryMeter implements MetricCollector {
 
   private final StoreAdapter store;
   private final WriteOrder order;
-  private final MeasuredPeriod period;
+  private final Period period;
   private final Count sets = new Count();
   private final Count hits = new Count();
   private boolean sawWrite;
@@ -53,7 +54,7 @@ public final class StaleEntryMeter implements MetricCollector {
     }
   }
 
-  public StaleEntryMeter(StoreAdapter store, MeasuredPeriod period) {
+  public StaleEntryMeter(StoreAdapter store, Period period) {
     this.store = store;
     this.order = new WriteOrder(store);
     this.period = period;

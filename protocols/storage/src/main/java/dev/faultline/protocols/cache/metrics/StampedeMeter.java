@@ -13,6 +13,7 @@ import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.work.Period;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class StampedeMeter implements MetricCollector {
   private static final Metric PER_EXPIRY =
       new Metric("recomputationsPerExpiry", "recomputations per expiry", MetricUnit.RATIO);
 
-  private final MeasuredPeriod period;
+  private final Period period;
   private final Map<NodeId, Map<String, Stampede>> ongoing = new HashMap<>();
   private final Map<RequestId, Stampede> misses = new HashMap<>();
   private final List<Stampede> ended = new ArrayList<>();
@@ -36,7 +37,7 @@ public final class StampedeMeter implements MetricCollector {
     long reads;
   }
 
-  public StampedeMeter(MeasuredPeriod period) {
+  public StampedeMeter(Period period) {
     this.period = period;
   }
 

@@ -17,7 +17,6 @@ import dev.faultline.protocols.cache.client.CachingClient;
 import dev.faultline.protocols.cache.invariants.CacheInvariants;
 import dev.faultline.protocols.cache.invariants.DatabaseHistoryCheck;
 import dev.faultline.protocols.cache.metrics.DatabaseLoadMeter;
-import dev.faultline.protocols.cache.metrics.MeasuredPeriod;
 import dev.faultline.protocols.cache.metrics.StaleEntryMeter;
 import dev.faultline.protocols.cache.metrics.StampedeMeter;
 import dev.faultline.service.ConsistencyChecks;
@@ -35,6 +34,7 @@ import dev.faultline.simulation.Timeout;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
+import dev.faultline.work.Period;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -137,7 +137,7 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    MeasuredPeriod period = new MeasuredPeriod(warmUpNanos, durationNanos);
+    Period period = new Period(warmUpNanos, durationNanos, /* window= */ 1);
     String promise =
         "Reads through the cache have no consistency model: a hit returns a value that the database held, for up to "
             + Durations.format(cache.config().ttl())

@@ -16,7 +16,6 @@ import dev.faultline.protocols.leaderless.QuorumFact.HintExpired;
 import dev.faultline.protocols.leaderless.QuorumFact.HintStored;
 import dev.faultline.protocols.leaderless.QuorumFact.HintWindowExceeded;
 import dev.faultline.protocols.leaderless.QuorumFact.ReadReturned;
-import dev.faultline.protocols.leaderless.QuorumFact.RingChanged;
 import dev.faultline.protocols.leaderless.QuorumFact.RowUpdated;
 import dev.faultline.protocols.leaderless.QuorumFact.Speculated;
 import dev.faultline.protocols.leaderless.QuorumFact.TimedOut;
@@ -29,7 +28,6 @@ import dev.faultline.protocols.leaderless.invariants.Findings;
 import dev.faultline.protocols.leaderless.invariants.Findings.Excuse;
 import dev.faultline.protocols.leaderless.invariants.Promises;
 import dev.faultline.protocols.leaderless.invariants.Property;
-import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Durations;
@@ -41,15 +39,13 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Counts anomalies, hints and repairs over the whole run, including the recovery phase, in which
- * many show. Requests are counted only between the warm-up and the end of the load. Range movements
- * are timed only until then, because the recovery phase lifts the limits of the network.
+ * many show. Requests are counted only between the warm-up and the end of the load.
  */
 public final class QuorumMeter implements LostWritesMeter {
   private static final int CHART_POINTS = 500;
@@ -100,12 +96,11 @@ public final class QuorumMeter implements LostWritesMeter {
   private final long warmUpNanos;
   private final long durationNanos;
   private final Auditor auditor;
-  private final BlockedRingChange blockedChange = new BlockedRingChange();
+  private final RangeMovementTimer movements;
   private final Map<Measure, Long> amounts = new EnumMap<>(Measure.class);
   private final List<Panel.Point> pendingHints = new ArrayList<>(List.of(new Panel.Point(0, 0)));
   private final NavigableSet<Long> crashes = new TreeSet<>();
   private final List<Long> lossTimes = new ArrayList<>();
-  private OptionalLong movingSince = OptionalLong.empty();
   private long appends;
   private boolean finished;
 
@@ -113,6 +108,7 @@ public final class QuorumMeter implements LostWritesMeter {
     this.config = config;
     this.warmUpNanos = warmUpNanos;
     this.durationNanos = durationNanos;
+    this.movements = new RangeMovementTimer(durationNanos);
     this.auditor = new Auditor(config, new AnomalyCounter());
   }
 
@@ -181,9 +177,9 @@ public final class QuorumMeter implements LostWritesMeter {
     }
     auditor.on(new Sighting(fact, node, time, 0));
     sampleHints(time);
-    blockedChange.on(fact, node, /* inRecovery= */ time >= durationNanos);
+    movements.on(fact, node, time);
     if (fact instanceof QuorumFact event) {
-      countBackgroundWork(event, time);
+      countBackgroundWork(event);
       if (time >= warmUpNanos && time <= durationNanos) {
         countRequest(event);
       }
@@ -207,7 +203,7 @@ public final class QuorumMeter implements LostWritesMeter {
     }
   }
 
-  private void countBackgroundWork(QuorumFact fact, long time) {
+  private void countBackgroundWork(QuorumFact fact) {
     switch (fact) {
       case RowUpdated row when row.source() == Source.HINT -> count(Measure.HINT_REPAIRS);
       case RowUpdated row when row.source() == Source.READ_REPAIR -> count(Measure.READ_REPAIRS);
@@ -222,11 +218,6 @@ public final class QuorumMeter implements LostWritesMeter {
               chunk.source() == Source.ANTI_ENTROPY ? Measure.REPAIR_BYTES : Measure.BYTES_MOVED,
               chunk.bytes(),
               Long::sum);
-      case RingChanged(RingState ring) when time < durationNanos -> {
-        long since = movingSince.orElse(time);
-        amounts.merge(Measure.MOVE_TIME, time - since, Math::max);
-        movingSince = ring.isStable() ? OptionalLong.empty() : OptionalLong.of(since);
-      }
       default -> {}
     }
   }
@@ -291,7 +282,7 @@ public final class QuorumMeter implements LostWritesMeter {
 
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
-    blockedChange.note().ifPresent(notes::add);
+    movements.note().ifPresent(notes::add);
     if (amounts.containsKey(Measure.FAILOVERS)) {
       notes.add(
           "A client waits up to three times clientHeartbeat ("
@@ -315,9 +306,9 @@ public final class QuorumMeter implements LostWritesMeter {
           config.isDynamo() ? config.dynamo().asyncReadRepair() : config.hasBlockingReadRepair();
       case ANTI_ENTROPY_REPAIRS, REPAIR_BYTES -> config.repairInterval().isPresent();
       case RESURRECTED -> amounts.containsKey(Measure.PURGED);
-      case BYTES_MOVED -> amounts.containsKey(Measure.MOVE_TIME) || amounts.containsKey(measure);
-      case FAILOVERS, SPECULATIONS, HINTS_DROPPED, PURGED, MOVE_TIME ->
-          amounts.containsKey(measure);
+      case MOVE_TIME -> movements.hasMoved();
+      case BYTES_MOVED -> movements.hasMoved() || amounts.containsKey(measure);
+      case FAILOVERS, SPECULATIONS, HINTS_DROPPED, PURGED -> amounts.containsKey(measure);
     };
   }
 
@@ -329,23 +320,8 @@ public final class QuorumMeter implements LostWritesMeter {
               ? figure.exactly(amount(measure))
               : figure.ratio(
                   (long) amount(Measure.LOST_UPDATES), appends, "no append was acknowledged");
-      case MOVE_TIME -> moveTime(figure, end);
+      case MOVE_TIME -> movements.longest(figure, end);
       default -> figure.exactly(amount(measure));
     };
-  }
-
-  private MetricValue moveTime(Metric figure, long end) {
-    double longest = amount(Measure.MOVE_TIME);
-    if (blockedChange.outlastedLoad()) {
-      return figure.unmeasured("it was stuck until the recovery phase restarted a dead server");
-    }
-    if (movingSince.isPresent()) {
-      return figure.atLeast(
-          Math.max(longest, (double) (Math.min(end, durationNanos) - movingSince.getAsLong())),
-          "a range movement had not finished when the load ended; raise duration");
-    }
-    return amounts.containsKey(Measure.MOVE_TIME)
-        ? figure.exactly(longest)
-        : figure.unmeasured("no server joined or left during the load");
   }
 }
