@@ -92,11 +92,6 @@ final class ChartLayout {
         numbers, List.of(), panels, GAP, new LegendItemCollection(), heightOfStack(panels));
   }
 
-  /** Like {@link #stack(String, List)}, with a legend for the data and the annotations. */
-  ChartWithHeight stack(String numbers, List<Panel> panels, List<LegendItem> legend) {
-    return stack(numbers, List.of(), panels, legend);
-  }
-
   /** Stacks panels that have no time axis above the lanes, and the others below them. */
   ChartWithHeight stack(
       String numbers, List<Panel> above, List<Panel> below, List<LegendItem> legend) {

@@ -56,14 +56,6 @@ final class Participant implements Role<TwoPhaseMessage> {
       Context<TwoPhaseMessage> context,
       List<NodeId> coordinators,
       TwoPhaseConfig config,
-      TwoPhaseRules rules) {
-    this(context, coordinators, config, rules, Optional.empty());
-  }
-
-  Participant(
-      Context<TwoPhaseMessage> context,
-      List<NodeId> coordinators,
-      TwoPhaseConfig config,
       TwoPhaseRules rules,
       Optional<Workflow> workflow) {
     this.context = context;

@@ -41,7 +41,8 @@ class ParticipantIsolationTest {
         context,
         List.of(COORDINATOR),
         Settings.with(config, "compactEvery", Optional.of(compactEvery)),
-        new TwoPhaseRules());
+        new TwoPhaseRules(),
+        Optional.empty());
   }
 
   private static Txid at(long timestamp) {

@@ -13,11 +13,6 @@ public record LossRisk(
     return new LossEstimator(sets, failures).estimate();
   }
 
-  /** Returns the mean number of lost blocks, given that some are lost. */
-  public double blocksPerLoss() {
-    return meanBlocks / probability;
-  }
-
   public double bytesPerLoss() {
     return meanBytes / probability;
   }

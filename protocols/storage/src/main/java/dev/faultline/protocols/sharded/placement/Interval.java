@@ -11,10 +11,6 @@ public record Interval(Position from, Position to) {
     return !position.isBefore(from) && position.isBefore(to);
   }
 
-  public boolean overlaps(Interval other) {
-    return from.isBefore(other.to) && other.from.isBefore(to);
-  }
-
   /** Returns the part that it shares with an overlapping interval. */
   public Interval intersection(Interval other) {
     return new Interval(
