@@ -298,7 +298,15 @@ public class InvariantRunner implements Verdicts {
 
   /** Returns each invariant's result; undecided if it saw no fact, or no quiescence it needs. */
   public List<CheckResult> results() {
-    return states.stream().filter(state -> !state.isIdle()).map(InvariantRunner::result).toList();
+    return states.stream().flatMap(state -> resultUnlessIdle(state).stream()).toList();
+  }
+
+  private static Optional<CheckResult> resultUnlessIdle(InvariantState state) {
+    try {
+      return state.isIdle() ? Optional.empty() : Optional.of(result(state));
+    } catch (Throwable thrown) { // from the status or the counter of a shared invariant
+      return Optional.of(undecided(state, "its checker threw " + thrown));
+    }
   }
 
   private static CheckResult result(InvariantState state) {

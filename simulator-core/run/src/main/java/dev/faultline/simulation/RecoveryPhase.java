@@ -4,6 +4,7 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
 import dev.faultline.node.Machine;
 import dev.faultline.service.ConvergenceValidation;
 import dev.faultline.values.NodeId;
@@ -35,7 +36,12 @@ final class RecoveryPhase {
 
   /** Heals the faults, runs the phase and returns the results of its checks. */
   List<CheckResult> run(Workload workload) {
-    invariantRunner.onRecoveryStart();
+    try {
+      invariantRunner.onRecoveryStart();
+    } catch (Throwable thrown) { // whatever it is, a checker threw it
+      checkerThrew(thrown, "at the start of the recovery phase");
+      return checks;
+    }
     Recovery recovery = simulation.deployment().recovery(simulation.settings().semantics());
     Optional<ConvergenceValidation> eventual =
         simulation.options().validations().stream()
@@ -110,11 +116,26 @@ final class RecoveryPhase {
       simulation.runUntil(Duration.ofNanos(begin + limit));
       return;
     }
-    for (long waited = 0;
-        waited < limit && !simulation.isStopped() && !invariantRunner.isQuiescent(); ) {
+    for (long waited = 0; waited < limit && !simulation.isStopped() && !isQuiescent(); ) {
       waited = Math.min(limit, waited + Math.max(MIN_POLL_NANOS, waited / 8));
       simulation.runUntil(Duration.ofNanos(begin + waited));
     }
+  }
+
+  private boolean isQuiescent() {
+    try {
+      return invariantRunner.isQuiescent();
+    } catch (Throwable thrown) { // whatever it is, a checker threw it
+      checkerThrew(thrown, "while checking for quiescence");
+      return true;
+    }
+  }
+
+  private void checkerThrew(Throwable thrown, String when) {
+    String what = "a property checker threw " + thrown + " " + when;
+    long now = simulation.engine().now();
+    invariantRunner.add(
+        Violation.thrown(what, thrown, now, simulation.recorder().events()).foundInRecovery());
   }
 
   /** Lets the system become quiescent without faults or load, then checks its final state. */

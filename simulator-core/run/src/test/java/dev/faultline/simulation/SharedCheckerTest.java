@@ -1,6 +1,7 @@
 package dev.faultline.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Invariant;
@@ -102,12 +103,16 @@ class SharedCheckerTest {
   }
 
   private static RunResult runWithWorkOf(Duration length) {
+    return run(new WorkFinishes(), length);
+  }
+
+  private static RunResult run(Invariant invariant, Duration length) {
     return new Stage()
         .recovering(2, LIMIT)
         .serving((context, operation, done) -> done.accept(new Outcome.Ok<>("done")))
         .opening((id, context) ->
             context.timer("work", () -> context.report(new Stage.Seen("done"))).restart(length))
-        .judgedBy(new WorkFinishes())
+        .judgedBy(invariant)
         .play(
             new Runs()
                 .lasting(Duration.ofSeconds(1))
@@ -135,6 +140,40 @@ class SharedCheckerTest {
         .asString()
         .startsWith("unfinished work");
     assertThat(Duration.ofNanos(result.end())).isGreaterThanOrEqualTo(LIMIT);
+  }
+
+  @Test
+  void anExceptionInTheTestForQuiescenceIsAViolation() {
+    assertViolation(
+        new WorkFinishes() {
+          @Override
+          public boolean isQuiescent() {
+            throw new IllegalStateException("broken");
+          }
+        },
+        "while checking for quiescence");
+  }
+
+  @Test
+  void anExceptionAtTheStartOfRecoveryIsAViolation() {
+    assertViolation(
+        new WorkFinishes() {
+          @Override
+          public void onRecoveryStart() {
+            throw new IllegalStateException("broken");
+          }
+        },
+        "at the start of the recovery phase");
+  }
+
+  private static void assertViolation(Invariant throwing, String when) {
+    assertThat(run(throwing, Duration.ofSeconds(5)).violations())
+        .extracting(Violation::check, Violation::message, Violation::needsRecovery)
+        .containsExactly(
+            tuple(
+                "exception",
+                "a property checker threw java.lang.IllegalStateException: broken " + when,
+                true));
   }
 
   /** Sees facts, none of which tests it. */

@@ -168,6 +168,14 @@ public final class CheckedProperty {
     return applies;
   }
 
+  long ownEvaluations() {
+    return evaluations;
+  }
+
+  void resetEvaluations(long earlier) {
+    evaluations = earlier;
+  }
+
   void clearFinding() {
     finding = null;
   }

@@ -60,7 +60,8 @@ public abstract class PropertyChecker {
 
   /**
    * Checks the quiescent state, like {@link Invariant#atRest}. Unless {@link #isQuiescent} is
-   * overridden it is also called for that test, so it must do nothing but report violations.
+   * overridden it is also called for that test, so it must not change the checker's own state.
+   * Violations and evaluations count only in the final call.
    */
   protected void checkAtRest() {}
 
@@ -69,8 +70,12 @@ public abstract class PropertyChecker {
    * #checkAtRest} finds no violation. The run then ends, so a generous time limit costs nothing.
    */
   protected boolean isQuiescent() {
+    long[] counts = properties.stream().mapToLong(CheckedProperty::ownEvaluations).toArray();
     begin(null);
     checkAtRest();
+    for (int i = 0; i < counts.length; i++) {
+      properties.get(i).resetEvaluations(counts[i]);
+    }
     return !hasFindings;
   }
 

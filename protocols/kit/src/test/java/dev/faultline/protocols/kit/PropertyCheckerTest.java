@@ -115,6 +115,30 @@ class PropertyCheckerTest {
   }
 
   @Test
+  void waitingForQuiescenceCountsNoEvaluations() {
+    PropertyChecker onlyAtRest =
+        new PropertyChecker(List.of(Balance.class)) {
+          private final CheckedProperty settled = property("account/settled", "").checkedAtRest();
+
+          @Override
+          protected void check(Fact fact, NodeId node) {}
+
+          @Override
+          protected void checkAtRest() {
+            settled.require(true, () -> "unsettled");
+          }
+        };
+    InvariantRunner runner = run(onlyAtRest.invariants());
+
+    assertThat(runner.isQuiescent()).isTrue();
+    runner.atRest(1, 1);
+
+    assertThat(runner.results())
+        .extracting(CheckResult::verdict, CheckResult::evaluations)
+        .containsExactly(tuple(Verdict.PASS, 1L));
+  }
+
+  @Test
   void aViolationAtRestCitesNoCurrentFact() {
     InvariantRunner runner = run(account.invariants(), 2, -2);
     runner.atRest(2, 2);
@@ -174,6 +198,20 @@ class PropertyCheckerTest {
   void aCheckThatGaveUpIsUndecidedAndKeepsItsEvaluations() {
     assertThat(resultWith(new Undecided("too long"), 2))
         .isEqualTo(result(Verdict.UNDECIDED, 1, "too long"));
+  }
+
+  @Test
+  void aPropertyWhoseStatusThrowsIsUndecided() {
+    account.even.status(() -> {
+      throw new IllegalStateException("no status");
+    });
+
+    assertThat(run(List.of(account.even.invariant()), 2).results())
+        .containsExactly(
+            result(
+                Verdict.UNDECIDED,
+                0,
+                "its checker threw java.lang.IllegalStateException: no status"));
   }
 
   @Test
