@@ -104,7 +104,7 @@ class ReplicaSweepTest {
     String summary = sweep(API, REPLICAS + "2,3", "faults[0].crash.target=api-1,api-3");
     Path files = folder.resolve("api/sweep-replicas-target");
     String answer = "at every value tried, but a fault never acted";
-    String idle = "crash api-3: nobody to hit (1 of 4 points)";
+    String idle = "crash api-3: no node matched the target (1 of 4 points)";
 
     assertThat(summary)
         .contains(

@@ -28,7 +28,7 @@ final class ServerGroups {
       }
       if (some.isEmpty() || !known.containsAll(some)) {
         throw new IllegalArgumentException(
-            "the group '" + name + "' must be a subset of " + servers + ", got " + some);
+            "the group '" + name + "' must be a non-empty subset of " + servers + ", got " + some);
       }
       checked.put(name, some.stream().distinct().sorted().toList());
     });

@@ -104,7 +104,7 @@ class GroupsTest {
     stage.grouping("zones", 0, "n5", "n6");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> stage.play(runs()))
-        .withMessageContaining("'zones' must be a subset of");
+        .withMessageContaining("'zones' must be a non-empty subset of");
   }
 
   @Test

@@ -104,6 +104,7 @@ class LinkInvariantsTest {
     Fact early = new FrameTimedOut(0, 9_999_999);
     afterOneFrame(early).finds("c1 timed out early on message 0", early);
     Fact late = new SenderIdle(1, 10_000_000);
-    afterOneFrame(late).finds("c1 did not retransmit message 0 after its timeout", late);
+    afterOneFrame(late)
+        .finds("c1 plans to wait beyond the retransmission timeout of message 0", late);
   }
 }

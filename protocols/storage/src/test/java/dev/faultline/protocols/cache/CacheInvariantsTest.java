@@ -101,7 +101,7 @@ class CacheInvariantsTest {
   void valuesComeFromTheSameKeyAndFromWritesThatHappened() {
     lastViolates(
         "values-from-database",
-        "a for k2",
+        "cached the value a for k2",
         new DatabaseCalled(id(1), "k1"),
         new DatabaseReturned(id(1), new Outcome.Ok<>("a")),
         stored("k1"),
@@ -112,6 +112,10 @@ class CacheInvariantsTest {
         new DatabaseCalled(id(1), "k1=a"),
         new DatabaseReturned(id(1), new Outcome.Ok<>("mismatch")),
         stored("k1"));
+    lastViolates(
+        "values-from-database",
+        "read the value a for k1",
+        new CallFinished(id(1), "k1", new Outcome.Ok<>("a"), AnswerSource.DATABASE));
   }
 
   @Test

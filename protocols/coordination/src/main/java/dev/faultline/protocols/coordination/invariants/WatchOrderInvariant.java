@@ -22,7 +22,7 @@ final class WatchOrderInvariant extends WatchInvariant {
           List.of(verdicts.sighting()),
           ViolationMessage.withSignature(
               "%s heard of a change of %s that fired none of its watches",
-              "%s was notified of a change of %s that matches none of its watches",
+              "%s was notified of a change of %s, although none of its watches had fired",
               client,
               heard.watch()));
     } else if (!first.get().matches(heard)) {

@@ -49,7 +49,7 @@ class CoordinationInvariantsTest {
     new InvariantHarness(new WatchOrderInvariant("s"))
         .sees("n1", bothChanged)
         .sees("c1", ofA, ofB, ofB)
-        .finds("c1 was notified of a change of /b that matches none of its watches", ofB);
+        .finds("c1 was notified of a change of /b, although none of its watches had fired", ofB);
   }
 
   @Test

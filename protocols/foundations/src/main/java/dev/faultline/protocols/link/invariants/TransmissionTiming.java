@@ -73,7 +73,9 @@ public final class TransmissionTiming extends RootCauseInvariant {
             List.of(verdicts.sighting()),
             ViolationMessage.withSignature(
                 "%s stays idle beyond the timeout of message %d",
-                "%s did not retransmit message %d after its timeout", node, oldest.position()));
+                "%s plans to wait beyond the retransmission timeout of message %d",
+                node,
+                oldest.position()));
       }
     } else if (fact instanceof MessageConfirmed confirmed) {
       state.outstanding.remove(confirmed.position());

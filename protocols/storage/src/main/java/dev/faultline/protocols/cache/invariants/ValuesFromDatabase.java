@@ -44,10 +44,12 @@ final class ValuesFromDatabase extends NamedInvariant {
     } else if (fact instanceof DatabaseReturned call) {
       learn(Objects.requireNonNull(open.remove(call.id())), call.outcome());
     } else if (fact instanceof EntryStored stored) {
-      check(new Row(stored.key(), stored.value().result()), node, verdicts);
+      check(new Row(stored.key(), stored.value().result()), node, "cached", verdicts);
     } else if (fact instanceof CallFinished call
         && call.outcome() instanceof Outcome.Ok<Object>(Object result)) {
-      store.keyRead(call.operation()).ifPresent(key -> check(new Row(key, result), node, verdicts));
+      store
+          .keyRead(call.operation())
+          .ifPresent(key -> check(new Row(key, result), node, "read", verdicts));
     }
   }
 
@@ -62,16 +64,17 @@ final class ValuesFromDatabase extends NamedInvariant {
     }
   }
 
-  private void check(Row row, NodeId node, Verdicts verdicts) {
+  private void check(Row row, NodeId node, String verb, Verdicts verdicts) {
     if (!held.contains(row) && !row.result().equals(store.initialResult(row.key()))) {
       verdicts.violated(
           evidence(null, verdicts),
           ViolationMessage.withSignature(
               "%s has %s for %s, which the database neither returned nor acknowledged",
-              "%s caches the value %s for %s, which the database neither returned nor acknowledged",
+              "%1$s %4$s the value %2$s for %3$s, which the database neither returned nor acknowledged",
               node,
               row.result(),
-              row.key()));
+              row.key(),
+              verb));
     }
   }
 }

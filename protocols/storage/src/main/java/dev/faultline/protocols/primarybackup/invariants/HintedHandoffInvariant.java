@@ -61,7 +61,7 @@ final class HintedHandoffInvariant extends NamedInvariant {
           List.of(left.getValue()),
           ViolationMessage.withSignature(
               "%s stood in for %s, which never reached its group",
-              "%s stored a hint for %s, but never handed it off to its replica group",
+              "%s stored a hint for %s, which its replica group never acknowledged",
               left.getValue().node(),
               left.getKey()));
     }

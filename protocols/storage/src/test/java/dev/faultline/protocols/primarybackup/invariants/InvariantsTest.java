@@ -118,7 +118,7 @@ class InvariantsTest {
                 new Hinted(id(3)));
     rule.atRest(court);
     court.finds(
-        "n2 stored a hint for write 3 of c1, but never handed it off to its replica group",
+        "n2 stored a hint for write 3 of c1, which its replica group never acknowledged",
         new Hinted(id(3)));
   }
 }
