@@ -14,6 +14,13 @@ import org.junit.jupiter.api.Test;
 
 class DrawsTest {
   @Test
+  void theBitsAtAQuantileAreReadAsThatQuantile() {
+    assertThat(List.of(0.0, 0.5, 0.75, 0.99, 1 - 0x1.0p-20))
+        .allSatisfy(
+            quantile -> assertThat(Draws.unit(Draws.atQuantile(quantile))).isEqualTo(quantile));
+  }
+
+  @Test
   @DisplayName("units go from 0 to just below 1, open units exclude both ends")
   void units() {
     assertThat(Draws.unit(0)).isZero();
