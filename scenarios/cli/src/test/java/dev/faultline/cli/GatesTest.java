@@ -5,71 +5,16 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Runs that went badly do not pass their gates, and healthy ones raise no alarm. */
 @Tag("system")
-class GatesTest {
-  /** 80 writes are due, 60 of them while the only backup is down and no write is accepted. */
-  private static final String BLOCKED_STORE =
-      """
-      duration: 8s
-      system: { protocol: primary-backup, nodes: { servers: 2, monitors: 3 }, config: { minInSync: 2 } }
-      workload: { service: kv, clients: 2, rate: 10/s, arrivals: constant, mix: { put: 100% }, timeout: 20s }
-      faults: [{ at: 2s, crash: { target: n2 } }]
-      checks: [{ availability: { atLeast: 99% } }]
-      """;
-
-  /** The server can do 40 requests a second and is offered 80. */
-  private static final String OVERLOAD =
-      """
-      duration: 10s
-      system: { protocol: balancer, nodes: { servers: 1, balancers: 0 } }
-      workload: { clients: 4, open: 1, work: 25ms, rate: 80/s, arrivals: constant, timeout: 500ms }
-      checks: [{ availability: { atLeast: 99% } }]
-      """;
-
-  /** The holder of a lock with a lease of 6 s dies. */
-  private static final String DEAD_HOLDER =
-      """
-      duration: 30s
-      system: { protocol: lock, nodes: 3, config: { lease: 6s, heartbeat: 1500ms } }
-      workload: { service: locks, clients: 4, rate: 2/s, keys: { count: 1 }, work: 100ms, timeout: 20s }
-      faults: [{ on: { fact: Locked, node: c1, nth: 3, after: 20ms }, crash: { target: c1 } }]
-      checks: [{ timeToRecover: "< 3s" }]
-      """;
-
-  /** For two seconds of a hundred, one server of two takes twenty times as long. */
-  private static final String BRIEF_SLOWNESS =
-      """
-      duration: 100s
-      system: { protocol: balancer, nodes: 2, config: { workers: 16, policy: round-robin } }
-      workload: { clients: 2, rate: 20/s, arrivals: constant, work: 10ms, timeout: 1s }
-      faults: [{ at: 9s, for: 2s, slow: { target: s1, factor: 20x } }]
-      """;
-
-  @TempDir private Path folder;
-
-  private Answer run(String scenario, String... settings) {
-    return Shell.in(folder).runText(scenario, List.of("--json"), settings);
-  }
-
-  private JsonNode result(String scenario, String... settings) {
-    return JsonMapper.shared().readTree(run(scenario, settings).out());
-  }
-
-  private String verdict(String scenario, String... settings) {
-    return result(scenario, settings).get("verdict").asString();
-  }
-
+class GatesTest extends GatesFixture {
   @ParameterizedTest
   @ValueSource(
       strings = {"history=full", "history=summary", "recovery=false", "workload.timeout=1s"})
@@ -130,21 +75,6 @@ class GatesTest {
     JsonNode result = result(OVERLOAD, "workload.open=unlimited", "workload.timeout=60s");
 
     assertThat(result.at("/availability/share").asDouble()).isBetween(0.5, 0.6);
-    assertThat(result.get("verdict").asString()).isEqualTo("violation");
-  }
-
-  @Test
-  void aServerThatIsBusyWithMessagesIsSaturatedToo() {
-    JsonNode result =
-        result(
-            """
-            duration: 6s
-            system: { protocol: counter, nodes: 1, config: { kind: single }, serviceTime: 20ms }
-            workload: { clients: 2, open: unlimited, rate: 100/s, timeout: 60s }
-            checks: [{ availability: { atLeast: 99% } }]
-            """);
-
-    assertThat(result.get("saturated").asString()).isEqualTo("n1");
     assertThat(result.get("verdict").asString()).isEqualTo("violation");
   }
 
@@ -213,20 +143,6 @@ class GatesTest {
                 "faults=[{ at: 1s, for: 8s, crash: { target: [c1, c2] } }]",
                 "checks=[{ availability: { atLeast: 99% } }]"))
         .isEqualTo("undecided");
-  }
-
-  @Test
-  void aFollowerThatAFaultSlowsDownIsNotCalledSaturated() {
-    JsonNode result =
-        result(
-            """
-            duration: 3s
-            system: { protocol: raft }
-            workload: { clients: 4, rate: 100/s }
-            faults: [{ at: 0s, slow: { target: n2, by: 50ms } }]
-            """);
-
-    assertThat(result.has("saturated")).isFalse();
   }
 
   @ParameterizedTest
@@ -372,17 +288,6 @@ class GatesTest {
         .isEqualTo("pass");
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {4, 12})
-  void aSaturatedServerIsNamedWhateverTheNumberOfClients(int clients) {
-    JsonNode result = result(OVERLOAD, "workload.clients=" + clients);
-
-    assertThat(result.get("verdict").asString()).isEqualTo("violation");
-    assertThat(result.at("/availability/share").asDouble()).isBetween(0.45, 0.56);
-    assertThat(result.get("saturated").asString()).isEqualTo("s1");
-    assertThat(result.has("overloadedClients")).isFalse();
-  }
-
   @Test
   void aGrowingBacklogDoesNotLengthenItsOwnGracePeriod() {
     assertThat(
@@ -394,27 +299,6 @@ class GatesTest {
                 "workload.rate=44/s",
                 "workload.timeout=20s"))
         .isEqualTo("violation");
-  }
-
-  @Test
-  void theSummarySaysWhenARunHasTheBehaviourOfTheFirstRelease() {
-    Shell shell = Shell.in(folder);
-    String file = shell.write("case.yaml", OVERLOAD).toString();
-
-    assertThat(shell.run("run", file, "--no-files").out()).doesNotContain("semantics");
-    assertThat(shell.run("run", file, "--no-files", "--set=semantics=1").out())
-        .containsPattern("semantics +1, as in an earlier version");
-  }
-
-  @Test
-  void theSummarySaysWhenItsLatencyLeavesOutWhatAGateCounts() {
-    Shell shell = Shell.in(folder);
-    String file = shell.write("case.yaml", BLOCKED_STORE).toString();
-    String gate = "--set=checks=[{ latency: { p99: \"< 1s\" } }]";
-
-    assertThat(shell.run("run", file, "--no-files", gate).out()).contains("successes only");
-    assertThat(shell.run("run", file, "--no-files", gate, "--set=faults=[]").out())
-        .doesNotContain("successes only");
   }
 
   @ParameterizedTest

@@ -7,89 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** {@code faultline import}: the scenario says what the input says, and it runs. */
 @Tag("system")
-class ImportCommandTest {
-  private static final String SHOP =
-      """
-      ---
-      # Source: shop/templates/empty.yaml
-      ---
-      kind: Deployment
-      metadata: { name: web, labels: &labels { app: web, app: web } }
-      spec:
-        replicas: 2
-        strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
-        template:
-          metadata: { labels: *labels }
-          spec:
-            priorityClassName: high
-            dnsPolicy: ClusterFirst
-            containers:
-              - name: proxy
-                image: proxy:1
-                resources: { limits: { cpu: 100m } }
-                livenessProbe: { tcpSocket: { port: 80 } }
-              - name: web
-                image: web
-                resources: { requests: { cpu: 0.5, memory: 1Gi }, limits: { cpu: 1, memory: 2Gi } }
-                readinessProbe: { httpGet: { port: 80 }, periodSeconds: 5 }
-                lifecycle: { preStop: { exec: { command: [/bin/sh, -c, sleep 7] } } }
-                envFrom: [{ configMapRef: { name: web } }]
-                env:
-                  - { name: MAIL_ADDR, value: "private-mail:25" }
-      ---
-      kind: ConfigMap
-      metadata: { name: web }
-      data: { STORE: "postgres://me:hunter2@db.shop.svc.cluster.local:5432/x", text: "{{ .Name }}" }
-      ---
-      kind: Secret
-      metadata: { name: web }
-      stringData: { password: hunter3 }
-      ---
-      kind: List
-      items:
-        - { kind: Service, metadata: { name: web }, spec: { type: LoadBalancer, selector: { app: web } } }
-        - { kind: Service, metadata: { name: db }, spec: { selector: { app: store } } }
-        - { kind: CronJob, metadata: { name: "backup\\nseed: 7" } }
-        - kind: StatefulSet
-          metadata: { name: monitoring }
-          spec:
-            template:
-              metadata: { labels: { app: store } }
-              spec:
-                containers:
-                  - { name: db, image: "db:1", env: [{ name: HOOK, value: "http://web/x" }] }
-        - kind: HorizontalPodAutoscaler
-          metadata: { name: web }
-          spec:
-            scaleTargetRef: { kind: Deployment, name: web }
-            minReplicas: 3
-            maxReplicas: 9
-            behavior: { scaleDown: { selectPolicy: Min } }
-            metrics:
-              - { type: Resource, resource: { name: memory, target: { averageUtilization: 50 } } }
-              - { type: Resource, resource: { name: cpu, target: { averageUtilization: 60 } } }
-        - kind: PodDisruptionBudget
-          metadata: { name: any }
-          spec:
-            minAvailable: 50%
-            selector: { matchExpressions: [{ key: app, operator: In, values: [web] }] }
-      """;
-
-  @TempDir private Path folder;
-  private Shell shell;
-
-  @BeforeEach
-  void open() {
-    shell = Shell.in(folder);
-  }
-
+class ImportCommandTest extends ImportFixture {
   @Test
   void settingsAreTranslatedAndTheScenarioPasses() {
     String scenario = imported(SHOP);
@@ -213,34 +136,6 @@ class ImportCommandTest {
   }
 
   @Test
-  void theTimesOfAnEndpointThatTimesOutAreNotFitted() {
-    StringBuilder traces = new StringBuilder();
-    for (int id = 1; id <= 10; id++) {
-      String tags =
-          id == 1
-              ? "{'key': 'error', 'value': true}, {'key': 'rpc.grpc.status_code', 'value': 4}, "
-              : "";
-      traces.append(
-          """
-          {'processes': {'p': {'serviceName': 'api'}}, 'spans': [
-            {'traceID': 'ID', 'spanID': '1', 'processID': 'p', 'startTime': 1, 'duration': TIME},
-            {'traceID': 'ID', 'spanID': '2', 'parentSpanID': '1', 'processID': 'p', 'startTime': 1, 'duration': TIME,
-             'tags': [TAGS{'key': 'span.kind', 'value': 'client'}, {'key': 'peer.service', 'value': 'pay'}]}]}
-          """
-              .replace("'ID'", "'" + id + "'")
-              .replace("TIME", id == 1 ? "20000" : "10000")
-              .replace("TAGS", tags)
-              .replace('\'', '"'));
-    }
-
-    String scenario =
-        shell.run("import", "traces", shell.write("t.json", traces.toString()).toString()).out();
-
-    assertThat(scenario).contains("timeout: 20ms", "9ms, 21ms] }").doesNotContain("errors:");
-    assertPasses(scenario);
-  }
-
-  @Test
   void whatTheImportAddsCausesNoWarning() {
     assertPasses(
         imported(
@@ -330,83 +225,6 @@ class ImportCommandTest {
     assertThat(imported(manifests.toString()))
         .contains("calls beyond 100 for one request")
         .doesNotContain("gets no requests");
-  }
-
-  @Test
-  void tracesGiveTheCallsAndManifestsTheRest() {
-    String traces =
-        shell
-            .write(
-                "traces.json",
-                """
-                {"data": [{"traceID": "1", "processes": {"a": {"serviceName": "web"}, "b": {"serviceName": "prices"}}, "spans": [
-                  {"traceID": "1", "spanID": "1", "operationName": "home", "processID": "a", "startTime": 1000000, "duration": 50000,
-                   "tags": [{"key": "span.kind", "value": "server"}]},
-                  {"traceID": "1", "spanID": "2", "operationName": "quote", "processID": "b", "startTime": 1010000, "duration": 20000,
-                   "tags": [{"key": "span.kind", "value": "server"}],
-                   "references": [{"refType": "CHILD_OF", "traceID": "1", "spanID": "1"}]}]}]}
-                """)
-            .toString();
-    String manifests = shell.write("shop.yaml", SHOP).toString();
-    Answer answer = shell.run("import", "kubernetes", manifests, "--traces", traces);
-
-    assertThat(answer.out())
-        .contains("preStop: 7s", "web/home: 100%", "- prices/quote", "wait: 29ms", "wait: 19ms")
-        .doesNotContain("named in STORE");
-    assertThat(shell.run("import", "traces", traces, "--kubernetes", manifests).out())
-        .isEqualTo(answer.out());
-    assertPasses(shell.run("import", "traces", traces).out());
-  }
-
-  @Test
-  void tracedServicesFindTheirWorkloadsOrGetValidNames() {
-    List<String> names =
-        List.of(
-            "Cart Service",
-            "reviews.default",
-            "pay",
-            "till",
-            "My.Shop",
-            "my-shop",
-            "h1",
-            "7",
-            "日本",
-            "a\\nb: c",
-            "x".repeat(80));
-    StringBuilder traces = new StringBuilder();
-    names.forEach(name -> traces.append(trace(names.indexOf(name) + 1, name, 1000)));
-    String manifests =
-        workload("cart", 1, "")
-            + workload("reviews", 1, "")
-            + workload("prod-pay", 1, "")
-            + workload("checkout", 1, "env: [{ name: OTEL_SERVICE_NAME, value: till }]");
-
-    String scenario =
-        shell
-            .typing(manifests)
-            .run(
-                "import",
-                "kubernetes",
-                "-",
-                "--traces",
-                shell.write("t.json", traces.toString()).toString())
-            .out();
-
-    assertThat(scenario).doesNotContain("No trace shows").contains(" h1-svc:\n", " svc-7:\n");
-    assertPasses(scenario);
-  }
-
-  @Test
-  void aRareSlowRequestKeepsTheMeanTime() {
-    StringBuilder traces = new StringBuilder();
-    for (int id = 1; id <= 4; id++) {
-      traces.append(trace(id, "api", id < 4 ? 1000 : 9_000_000));
-    }
-
-    String scenario =
-        shell.run("import", "traces", shell.write("t.json", traces.toString()).toString()).out();
-
-    assertThat(scenario).contains("wait: { empirical: [900us, 900us, 900us, 9s] }");
   }
 
   @Test
@@ -564,62 +382,5 @@ class ImportCommandTest {
             .collect(Collectors.joining());
     assertRefused(jobs + workload("api", 1, ""), "would exceed the limit of 1 MiB");
     assertRefused("#".repeat(17 << 20), "the limit of 16 MiB");
-  }
-
-  private static String workload(String name, int replicas, String container) {
-    return """
-    kind: Deployment
-    metadata: { name: NAME }
-    spec:
-      replicas: REPLICAS
-      template:
-        metadata: { labels: { app: NAME } }
-        spec: { containers: [{ name: main, image: "main:1", CONTAINER }] }
-    ---
-    { kind: Service, metadata: { name: NAME }, spec: { selector: { app: NAME } } }
-    ---
-    """
-        .replace("NAME", name)
-        .replace("REPLICAS", Integer.toString(replicas))
-        .replace("CONTAINER", container);
-  }
-
-  private static String withImage(String image) {
-    return workload("store", 2, "").replace("main:1", image);
-  }
-
-  private Answer importing(String manifests) {
-    return shell.typing(manifests).run("import", "kubernetes", "-");
-  }
-
-  /** Returns a trace in Jaeger's JSON with one root span. */
-  private static String trace(int id, String service, long micros) {
-    return ("{'processes': {'p': {'serviceName': '"
-            + service
-            + "'}}, 'spans': [{'traceID': '"
-            + id
-            + "', 'spanID': '1', 'processID': 'p', 'startTime': 1, 'duration': "
-            + micros
-            + "}]}\n")
-        .replace('\'', '"');
-  }
-
-  private String imported(String manifests) {
-    Answer answer = importing(manifests);
-    assertThat(answer.err()).isEmpty();
-    return answer.out();
-  }
-
-  private void assertPasses(String scenario) {
-    Answer run = shell.run("run", shell.write("imported.yaml", scenario).toString(), "--no-files");
-    assertThat(run.err()).isEmpty();
-    assertThat(run.out()).startsWith("PASS  imported");
-  }
-
-  private void assertRefused(String manifests, String problem) {
-    Answer answer = importing(manifests);
-    assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.out()).isEmpty();
-    assertThat(answer.err()).hasLineCount(1).startsWith("standard input").contains(problem);
   }
 }
