@@ -13,6 +13,7 @@ import dev.faultline.values.NodeNames;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
@@ -20,8 +21,8 @@ import org.apiguardian.api.API;
 
 /**
  * A deployment that wraps another, and forwards every method and capability that it does not
- * override or implement itself. Overloads are forwarded separately, so override both {@code
- * recovery} methods or neither.
+ * override or implement itself. An optional interface that it implements replaces that of the
+ * wrapped deployment as a whole.
  *
  * @param <M> the messages of the protocol
  */
@@ -141,8 +142,12 @@ public interface ForwardingDeployment<M> extends Deployment<M>, ConsistencyGuara
     return delegate().recovery();
   }
 
+  /**
+   * Returns the delegate's recovery, unless {@link #recovery()} is overridden to return another.
+   */
   @Override
   default Recovery recovery(Semantics semantics) {
-    return delegate().recovery(semantics);
+    Recovery own = recovery();
+    return Objects.equals(own, delegate().recovery()) ? delegate().recovery(semantics) : own;
   }
 }
