@@ -1,5 +1,6 @@
 package dev.faultline.campaign.swarm;
 
+import dev.faultline.scenario.FamilyModules;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
@@ -29,6 +30,7 @@ public record PinnedScenarioSections(
 
   /** Also keeps the sections that the scenario's family keeps. */
   static PinnedScenarioSections of(Scenario base, Protocols protocols) {
+    FamilyModules.requireForCampaigns(base, protocols);
     Optional<FamilyGenerator> generator =
         Families.providers(FamilyGenerator.class).stream()
             .filter(family -> family.appliesTo(base, protocols))

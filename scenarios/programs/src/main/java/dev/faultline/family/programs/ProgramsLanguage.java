@@ -12,6 +12,10 @@ import java.util.Optional;
 
 /** Rejects a scenario whose programs cannot be started, before or after their upgrade. */
 public final class ProgramsLanguage implements FamilyLanguage {
+  @Override
+  public String artifact() {
+    return "scenarios-programs";
+  }
 
   @Override
   public void validateEnvironment(Scenario scenario, Value root, Protocols protocols) {

@@ -22,6 +22,11 @@ public final class PagingLanguage implements FamilyLanguage {
   private static final String TIME_TO_PAGE = "timeToPage";
 
   @Override
+  public String artifact() {
+    return "scenarios-services";
+  }
+
+  @Override
   public LanguageExtensions extend(LanguageExtensions language) {
     return language
         .withGate(TIME_TO_PAGE, TimeToPage.class, TimeToPageCodec::of)
