@@ -30,8 +30,12 @@ public record EnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
   private static final int LONG_TAIL = 100;
 
   public NetworkSection network(List<NodeId> nodes, SeededRandom random) {
+    return network(nodes, false, random);
+  }
+
+  NetworkSection network(List<NodeId> nodes, boolean needsTcp, SeededRandom random) {
     boolean reliable = random.at("faultless").chance(RELIABLE_PROBABILITY);
-    Optional<TcpSettings> tcp = tcp(random.at("tcp"));
+    Optional<TcpSettings> tcp = tcp(needsTcp, random.at("tcp"));
     return new NetworkSection(
             latency(random.at("latency")),
             share(fuzz.loss(), DefaultFuzzRanges.LOSS, reliable, random.at("loss")),
@@ -70,11 +74,14 @@ public record EnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
         new Domains(regions, List.of(), racks), matrix, Duration.ZERO, Optional.empty());
   }
 
-  /** Sometimes enables TCP, unless {@code fuzz} specifies ordering or duplication. */
-  private Optional<TcpSettings> tcp(SeededRandom random) {
+  /**
+   * Enables TCP if needed and else sometimes, unless {@code fuzz} specifies ordering or
+   * duplication.
+   */
+  private Optional<TcpSettings> tcp(boolean isNeeded, SeededRandom random) {
     if (fuzz.fifo().isPresent()
         || fuzz.duplicate().isPresent()
-        || !random.chance(TCP_PROBABILITY)) {
+        || !(isNeeded || random.chance(TCP_PROBABILITY))) {
       return Optional.empty();
     }
     return Optional.of(

@@ -27,11 +27,11 @@ import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.GuaranteedModels;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.RandomizableConfig;
+import dev.faultline.simulation.RequiredFeatures;
 import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
@@ -108,7 +108,7 @@ public final class ScenarioGenerator {
     if (!pinned.includes(Kept.SYSTEM)) {
       draft.system = limiter.system(draft.system);
     }
-    fillEnvironment(draft, world, deployment.budget(), limiter);
+    fillEnvironment(draft, world, deployment, limiter);
     draft.recovery = recovery(draft.system);
     if (!pinned.includes(Kept.CHECKS)) {
       Optional<Service> used = draft.workload.flatMap(clients -> service);
@@ -253,13 +253,15 @@ public final class ScenarioGenerator {
   private void fillEnvironment(
       ScenarioDraft draft,
       EnvironmentGenerator world,
-      FaultBudget budget,
+      Deployment<?> deployment,
       TimingAssumptionLimiter limiter) {
     if (!pinned.includes(Kept.NETWORK)) {
       SeededRandom own = random.at("network");
       boolean slowest = fuzz.latency().isEmpty() && own.at("slowest").chance(0.5);
       NetworkSection drawn =
-          world.network(draft.system.servers(), own).withTopologyOf(base.network());
+          world
+              .network(draft.system.servers(), RequiredFeatures.of(deployment).tcp(), own)
+              .withTopologyOf(base.network());
       if (mayDrawRegions() && !regions(draft.system).isEmpty()) {
         drawn =
             drawn.with(
@@ -272,7 +274,8 @@ public final class ScenarioGenerator {
     }
     if (!pinned.includes(Kept.CLOCKS)) {
       ClockSettings drawn = world.clocks(random.at("clocks"));
-      draft.clocks = new ClockSettings(budget.clocks().nearest(drawn.drift()), drawn.offset());
+      draft.clocks =
+          new ClockSettings(deployment.budget().clocks().nearest(drawn.drift()), drawn.offset());
     }
   }
 

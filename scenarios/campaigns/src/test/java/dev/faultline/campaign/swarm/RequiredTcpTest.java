@@ -1,0 +1,77 @@
+package dev.faultline.campaign.swarm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.network.TcpSettings;
+import dev.faultline.protocols.raft.RaftConfig;
+import dev.faultline.protocols.raft.system.RaftProtocol;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.ForwardingDeployment;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunRequirements;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Campaigns of a user's protocol that communicates only over TCP. */
+class RequiredTcpTest {
+  private static final RaftProtocol RAFT = new RaftProtocol();
+  private static final Protocols PROTOCOLS = Protocols.of(List.of(new RaftOverTcp()));
+
+  private final Scenario base =
+      new ScenarioLoader(PROTOCOLS).parse("system: { protocol: over-tcp }", "base", List.of());
+
+  @Test
+  void aScenarioGetsTcpWithoutStatingIt() {
+    assertThat(base.network().tcp()).contains(TcpSettings.DEFAULT);
+  }
+
+  @Test
+  void everySeedDrawsItsOwnNetworkWithTcp() {
+    Swarm swarm = new Swarm(PROTOCOLS);
+
+    assertThat(LongStream.rangeClosed(1, 30).mapToObj(seed -> swarm.draw(base, seed).network()))
+        .allMatch(network -> network.tcp().isPresent())
+        .doesNotContain(base.network());
+  }
+
+  private record OverTcp<M>(Deployment<M> delegate)
+      implements ForwardingDeployment<M>, RunRequirements {
+    @Override
+    public boolean needsTcp() {
+      return true;
+    }
+  }
+
+  private static final class RaftOverTcp implements Protocol<RaftConfig> {
+    @Override
+    public String name() {
+      return "over-tcp";
+    }
+
+    @Override
+    public String about() {
+      return "Raft over TCP.";
+    }
+
+    @Override
+    public RaftConfig defaults() {
+      return RAFT.defaults();
+    }
+
+    @Override
+    public List<String> services() {
+      return RAFT.services();
+    }
+
+    @Override
+    public Deployment<?> deploy(RaftConfig config, List<NodeId> nodes, Optional<String> flaw) {
+      return new OverTcp<>(RAFT.deploy(config, nodes, flaw));
+    }
+  }
+}
