@@ -4,6 +4,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.Problem;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.OperationClass;
@@ -13,6 +14,7 @@ import dev.faultline.metrics.ImpactThreshold;
 import dev.faultline.metrics.OutcomeThreshold;
 import dev.faultline.metrics.ScopedThreshold;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -32,20 +34,38 @@ record GateCoverage(List<Validation> gates, ClassCounts outcomes) {
             gate -> check.equals(AVAILABILITY) ? boundsLosses(gate) : gate.name().equals(check));
   }
 
-  /** Returns whether a gate limits this metric, or each subject's part of it that is not zero. */
-  boolean limits(Metric metric, Measurements measured) {
-    List<Metric> parts =
-        Stream.concat(measured.values().stream(), measured.aliasedValues().stream())
-            .filter(value -> value.knownAmount().orElse(0.0) != 0)
-            .map(MetricValue::metric)
-            .filter(part ->
-                !part.subject().isSystem()
-                    && part.name().equals(metric.about(part.subject()).name()))
-            .toList();
-    return has(metric.checkName())
-        || (metric.subject().isSystem()
-            && !parts.isEmpty()
-            && parts.stream().allMatch(part -> has(part.checkName())));
+  /**
+   * Returns what no gate covers of a problem. Gates on single subjects cover their part of a count,
+   * and any other problem only if each subject whose value is not zero has one.
+   */
+  Optional<Problem> uncovered(Problem problem, Measurements measured) {
+    if (has(problem.metric().checkName())) {
+      return Optional.empty();
+    }
+    List<MetricValue> parts = nonZeroParts(problem.metric(), measured);
+    List<MetricValue> ungated =
+        parts.stream().filter(part -> !has(part.metric().checkName())).toList();
+    if (ungated.size() == parts.size()) {
+      return Optional.of(problem);
+    }
+    if (ungated.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean isSum = problem.count().equals(Optional.of(sum(parts)));
+    return Optional.of(isSum ? problem.withCount(sum(ungated)) : problem);
+  }
+
+  /** Returns the values that single subjects have for a metric of the whole system. */
+  private static List<MetricValue> nonZeroParts(Metric whole, Measurements measured) {
+    return Stream.concat(measured.values().stream(), measured.aliasedValues().stream())
+        .filter(value -> value.knownAmount().orElse(0.0) != 0)
+        .filter(value -> whole.subject().isSystem() && !value.metric().subject().isSystem())
+        .filter(value -> value.metric().name().equals(whole.about(value.metric().subject()).name()))
+        .toList();
+  }
+
+  private static long sum(List<MetricValue> values) {
+    return Math.round(values.stream().mapToDouble(each -> each.knownAmount().orElseThrow()).sum());
   }
 
   /** A limit on failures says nothing about a run whose operations timed out, and vice versa. */

@@ -78,7 +78,7 @@ public final class UncheckedProblemFinder {
   private Stream<UncheckedProblem> ofMeters(List<Problem> problems, boolean areAliased) {
     return problems.stream()
         .filter(problem -> problem.metric().alias().isPresent() == areAliased)
-        .filter(problem -> !gates.limits(problem.metric(), result.measurements()))
+        .flatMap(problem -> gates.uncovered(problem, result.measurements()).stream())
         .filter(problem -> equivalentChecks(problem).noneMatch(gates::has))
         .map(problem ->
             new UncheckedProblem(

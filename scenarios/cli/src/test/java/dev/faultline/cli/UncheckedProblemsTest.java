@@ -266,6 +266,32 @@ class UncheckedProblemsTest {
   }
 
   @Test
+  void theLossesOfATopicWithAGateAreNotCountedAsUnchecked() {
+    String scenario =
+        """
+        duration: 30s
+        system:
+          protocol: kafka
+          nodes: { brokers: 3, controllers: 1, consumers: 0 }
+          config:
+            broker: { num.partitions: 3, default.replication.factor: 3 }
+            producer: { acks: 1, enable.idempotence: false }
+            topics: { orders: {}, payments: {} }
+        workload: { clients: 1, rate: 20/s, keys: { count: 1000 }, timeout: 2m }
+        faults: [{ at: 5s, for: 15s, partition: [[b1], [b2, b3, controllers]] }]
+        checks: [{ log: { topic: orders, lost: "< 700" } }%s]
+        """;
+
+    var partly = json(run(scenario.formatted(""), "--json"));
+    assertThat(partly.at("/log/topics/0/lost").asInt()).isPositive();
+    assertThat(partly.at("/uncheckedProblems/0/summary").asString())
+        .isEqualTo(partly.at("/log/topics/1/lost").asInt() + " acknowledged records were lost");
+    assertThat(run(scenario.formatted(", { log: { topic: payments, lost: '< 700' } }")).out())
+        .startsWith("PASS")
+        .doesNotContain("unchecked");
+  }
+
+  @Test
   void aSlowGroupIsToldToAddConsumers() {
     assertThat(run(SLOW_CONSUMER.formatted("80ms")).out().replaceAll("\\s+", " "))
         .contains("can process 12.5/s", "Add consumers, up to one for each of the 2 partitions");

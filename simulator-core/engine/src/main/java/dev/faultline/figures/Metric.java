@@ -1,6 +1,5 @@
 package dev.faultline.figures;
 
-import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -150,7 +149,7 @@ public final class Metric {
 
   /** Returns a problem with this metric, whose suggested gate requires it to be zero. */
   public Problem problem(String summary) {
-    return new Problem(this, summary, Optional.empty(), "<= 0", List.of());
+    return new Problem(this, summary, Optional.empty());
   }
 
   /**
@@ -161,9 +160,10 @@ public final class Metric {
    */
   public Optional<Problem> problemIfAny(long count, String noun, String fate) {
 
+    Problem.Count found = new Problem.Count(count, noun, fate);
     return count == 0
         ? Optional.empty()
-        : Optional.of(problem(NumberFormats.countWithVerb(count, noun) + " " + fate));
+        : Optional.of(new Problem(this, found.summary(), Optional.of(found)));
   }
 
   @Override

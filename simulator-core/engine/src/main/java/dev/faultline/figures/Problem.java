@@ -1,5 +1,6 @@
 package dev.faultline.figures;
 
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -17,28 +18,42 @@ public final class Problem {
   private final Optional<String> cause;
   private final String limit;
   private final List<String> equivalentChecks;
+  private final Optional<Count> count;
 
-  Problem(
+  /** The parts of a summary such as {@code 3 results were lost}. */
+  record Count(long amount, String noun, String fate) {
+    String summary() {
+      return NumberFormats.countWithVerb(amount, noun) + " " + fate;
+    }
+  }
+
+  Problem(Metric metric, String summary, Optional<Count> count) {
+    this(metric, summary, Optional.empty(), "<= 0", List.of(), count);
+  }
+
+  private Problem(
       Metric metric,
       String summary,
       Optional<String> cause,
       String limit,
-      List<String> equivalentChecks) {
+      List<String> equivalentChecks,
+      Optional<Count> count) {
     this.metric = metric;
     this.summary = summary;
     this.cause = cause;
     this.limit = limit;
     this.equivalentChecks = equivalentChecks;
+    this.count = count;
   }
 
   /** Returns a copy with a sentence that explains it, with the settings involved. */
   public Problem withCause(String sentence) {
-    return new Problem(metric, summary, Optional.of(sentence), limit, equivalentChecks);
+    return new Problem(metric, summary, Optional.of(sentence), limit, equivalentChecks, count);
   }
 
   /** Returns a copy that suggests a limit such as {@code < 5s}, which this run has to violate. */
   public Problem withLimit(String comparison) {
-    return new Problem(metric, summary, cause, comparison, equivalentChecks);
+    return new Problem(metric, summary, cause, comparison, equivalentChecks, count);
   }
 
   /** Suggests a round limit well below the measured count or duration, which must be positive. */
@@ -51,7 +66,21 @@ public final class Problem {
    * Each covers this problem too, and this problem replaces the one that would suggest it.
    */
   public Problem withEquivalentChecks(String... names) {
-    return new Problem(metric, summary, cause, limit, List.of(names));
+    return new Problem(metric, summary, cause, limit, List.of(names), count);
+  }
+
+  /** Returns the number in the summary, if {@link Metric#problemIfAny} created this problem. */
+  @API(status = API.Status.INTERNAL)
+  public Optional<Long> count() {
+    return count.map(Count::amount);
+  }
+
+  /** Returns a copy of a problem that has a {@link #count}, with another number. */
+  @API(status = API.Status.INTERNAL)
+  public Problem withCount(long amount) {
+    Count old = count.orElseThrow();
+    Count part = new Count(amount, old.noun(), old.fate());
+    return new Problem(metric, part.summary(), cause, limit, equivalentChecks, Optional.of(part));
   }
 
   public Metric metric() {
