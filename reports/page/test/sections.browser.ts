@@ -58,7 +58,7 @@ test('a section has its rows, and charts that describe what is pointed at', asyn
     write(
       samplePage(20, {
         measurements,
-        leaders: [{ node: 0, term: 2, from: 0, to: END }],
+        leaders: [{ node: 0, term: 0, from: 0, to: END }],
         measured: END,
         end: END,
       }),
@@ -73,7 +73,7 @@ test('a section has its rows, and charts that describe what is pointed at', asyn
     ['lag of 2 groups', 'billing 40 · audit 7'],
     ['rebalances', 'group billing: r2 left'],
     ['most affected of 90', 'orders-0: n1 · ISR n1 n2'],
-    ['Leaders and faults', 'leads the first partition in epoch 2'],
+    ['Leaders and faults', 'leads the first partition in epoch 0'],
   ]) {
     const chart = page.locator('.charts .chart', { hasText: title });
     await chart.locator('.u-over').hover();

@@ -67,8 +67,12 @@ export function lanesChart(run: Run): Chart | null {
   };
 }
 
+const LEADS_TERM = 'leads term';
+
 function leadership({ data }: Run, term: number): string {
-  return term > 0 ? `${data.measurements?.leadership ?? 'leads term'} ${term}` : 'leads';
+  const words = data.measurements?.leadership ?? LEADS_TERM;
+  // Term 0 means that a system has no terms, unless it names them itself, as Kafka does its epochs.
+  return term === 0 && words === LEADS_TERM ? 'leads' : `${words} ${term}`;
 }
 
 function warmUpOf({ data }: Run): Span[] {
