@@ -42,20 +42,22 @@ public record Table(String heading, List<String> columns, List<Row> rows, Option
   }
 
   private static Table of(String kind, List<MetricValue> values) {
-    List<String> columns = List.copyOf(grouped(values, Metric::description).keySet());
+    Map<String, List<MetricValue>> columns = grouped(values, Metric::key);
     List<Row> rows = new ArrayList<>();
     grouped(values, metric -> metric.subject().toString())
         .forEach((subject, own) -> {
-          Map<String, List<MetricValue>> cells = grouped(own, Metric::description);
+          Map<String, List<MetricValue>> cells = grouped(own, Metric::key);
           rows.add(
               new Row(
                   subject,
-                  columns.stream()
+                  columns.keySet().stream()
                       .map(each ->
                           cells.containsKey(each) ? cells.get(each).getFirst().text() : NONE)
                       .toList()));
         });
-    return new Table(kind, columns, rows, Optional.empty());
+    List<String> headings =
+        columns.values().stream().map(column -> column.getFirst().metric().description()).toList();
+    return new Table(kind, headings, rows, Optional.empty());
   }
 
   private static Map<String, List<MetricValue>> grouped(
