@@ -91,8 +91,18 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
     }
 
     @Override
+    public void onOperation(long scheduled, long ended, boolean succeeded) {
+      if (method.equals("onOperation")) {
+        throw new IllegalStateException("a bug in onOperation");
+      }
+    }
+
+    @Override
     public Measurements measure(long end) {
-      throw new IllegalStateException("a bug in measure");
+      if (method.equals("measure")) {
+        throw new IllegalStateException("a bug in measure");
+      }
+      return new MoveMeter(1).measure(end);
     }
   }
 

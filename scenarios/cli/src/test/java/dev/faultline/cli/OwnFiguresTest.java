@@ -104,11 +104,12 @@ class OwnFiguresTest {
   @ParameterizedTest
   @CsvSource({
     "measure, 2, a bug in measure",
+    "onOperation, 2, a bug in onOperation",
     "on, 1, a bug in on",
     "metrics, 1, two figures have the same key"
   })
   void aBugInACollectorIsReportedAsTheProtocols(String method, int code, String message) {
-    String checks = method.equals("measure") ? "[{figure: {writes: '>= 1'}}]" : "[linearizable]";
+    String checks = code == 2 ? "[{figure: {writes: '>= 0'}}]" : "[linearizable]";
     Shell.Answer answer =
         run("run", "--no-files", "--set=system.config.broken=" + method, "--set=checks=" + checks);
 

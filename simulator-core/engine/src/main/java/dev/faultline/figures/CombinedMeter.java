@@ -3,18 +3,31 @@ package dev.faultline.figures;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** All meters of a system as one. */
-public record CombinedMeter(List<MetricCollector> meters) implements MetricCollector {
-  public CombinedMeter {
-    meters = List.copyOf(meters);
+public final class CombinedMeter implements MetricCollector {
+  private final List<MetricCollector> meters;
+
+  /** The first exception of {@link #onOperation} in each meter, by its index. */
+  private final Map<Integer, String> failures = new TreeMap<>();
+
+  public CombinedMeter(List<MetricCollector> meters) {
+    this.meters = List.copyOf(meters);
     List<String> keys =
         meters.stream().flatMap(meter -> meter.metrics().stream()).map(Metric::name).toList();
     if (keys.stream().distinct().count() < keys.size()) {
       throw new IllegalStateException("two figures have the same key: " + keys);
     }
+  }
+
+  public List<MetricCollector> meters() {
+    return meters;
   }
 
   /** Returns the part of a run's collector that has this type, if any. */
@@ -39,7 +52,11 @@ public record CombinedMeter(List<MetricCollector> meters) implements MetricColle
   @Override
   public void onOperation(long scheduled, long ended, boolean succeeded) {
     for (int i = 0; i < meters.size(); i++) {
-      meters.get(i).onOperation(scheduled, ended, succeeded);
+      try {
+        meters.get(i).onOperation(scheduled, ended, succeeded);
+      } catch (RuntimeException thrown) {
+        failures.putIfAbsent(i, describe(meters.get(i), "onOperation", thrown));
+      }
     }
   }
 
@@ -50,24 +67,34 @@ public record CombinedMeter(List<MetricCollector> meters) implements MetricColle
 
   @Override
   public Measurements measure(long end) {
-    return Measurements.combined(meters.stream().map(meter -> measure(meter, end)).toList());
+    return Measurements.combined(
+        IntStream.range(0, meters.size()).mapToObj(i -> measure(i, end)).toList());
   }
 
   /**
    * The run has its verdict by now, so a collector that throws can only leave its gates undecided.
    */
-  private static Measurements measure(MetricCollector meter, long end) {
-    try {
-      return meter.measure(end);
-    } catch (RuntimeException thrown) {
-      String reason =
-          meter.getClass().getName()
-              + ".measure() threw "
-              + thrown
-              + Stream.of(thrown.getStackTrace()).findFirst().map(at -> " at " + at).orElse("");
-      List<MetricValue> values =
-          meter.metrics().stream().map(metric -> metric.unmeasured(reason)).toList();
-      return new Measurements(values, List.of(), values.isEmpty() ? List.of(reason) : List.of());
+  private Measurements measure(int index, long end) {
+    MetricCollector meter = meters.get(index);
+    String failure = failures.get(index);
+    if (failure != null) {
+      return unmeasured(meter, failure);
     }
+    try {
+      return Objects.requireNonNull(meter.measure(end), "it must not return null");
+    } catch (RuntimeException thrown) {
+      return unmeasured(meter, describe(meter, "measure", thrown));
+    }
+  }
+
+  private static String describe(MetricCollector meter, String method, RuntimeException thrown) {
+    String place = Stream.of(thrown.getStackTrace()).findFirst().map(at -> " at " + at).orElse("");
+    return meter.getClass().getName() + "." + method + "() threw " + thrown + place;
+  }
+
+  private static Measurements unmeasured(MetricCollector meter, String reason) {
+    List<MetricValue> values =
+        meter.metrics().stream().map(metric -> metric.unmeasured(reason)).toList();
+    return new Measurements(values, List.of(), values.isEmpty() ? List.of(reason) : List.of());
   }
 }
