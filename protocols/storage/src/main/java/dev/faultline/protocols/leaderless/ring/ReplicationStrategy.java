@@ -13,13 +13,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Places keys on fixed members. Cassandra's SimpleStrategy ignores failure domains, and its
@@ -34,7 +32,9 @@ final class ReplicationStrategy {
   /** The replication factor of each region, for NetworkTopologyStrategy; otherwise empty. */
   private final SortedMap<String, Integer> factors = new TreeMap<>();
 
-  private final Map<NodeId, Locality> racks = new HashMap<>();
+  /** Empty before semantics 6, when racks of one zone count like those of different zones. */
+  private final Map<String, Integer> zonesByRegion = new HashMap<>();
+
   private final Map<String, Integer> racksByRegion = new HashMap<>();
   private final Optional<FailureDomains> spread;
 
@@ -45,34 +45,26 @@ final class ReplicationStrategy {
         new Ring(
             members.stream().map(member -> new Member(member.node(), 1)).toList(),
             config.server().numTokens());
-    Map<String, List<Endpoint>> regions =
-        members.stream()
-            .collect(
-                Collectors.groupingBy(
-                    member -> member.locality().region(), TreeMap::new, Collectors.toList()));
-    boolean zonesFirst = semantics.isAtLeast(Semantics.V6);
-    regions.forEach((region, inRegion) -> assignRacks(region, inRegion, zonesFirst));
     factors.putAll(config.replicasByRegion());
     List<Locality> locations = members.stream().map(Endpoint::locality).toList();
+    locations.stream()
+        .distinct()
+        .forEach(rack -> racksByRegion.merge(rack.region(), 1, Integer::sum));
+    if (semantics.isAtLeast(Semantics.V6)) {
+      locations.stream()
+          .map(at -> new Locality(at.region(), at.zone(), ""))
+          .distinct()
+          .forEach(zone -> zonesByRegion.merge(zone.region(), 1, Integer::sum));
+    }
     boolean spreads =
         factors.isEmpty()
             && config.spreadsReplicas(semantics)
             && locations.stream().distinct().count() > 1;
-    if (spreads && !config.isDynamo() && regions.size() == 1) {
+    if (spreads && !config.isDynamo() && racksByRegion.size() == 1) {
       factors.put(locations.getFirst().region(), replicas);
     }
     spread =
         spreads && factors.isEmpty() ? Optional.of(FailureDomains.of(locations)) : Optional.empty();
-  }
-
-  /** Before semantics 6, racks of one zone count as racks like those of different zones. */
-  private void assignRacks(String region, List<Endpoint> inRegion, boolean zonesFirst) {
-    List<Locality> locations = inRegion.stream().map(Endpoint::locality).toList();
-    List<Locality> assigned = zonesFirst ? FailureDomains.asRacks(locations) : locations;
-    for (int i = 0; i < inRegion.size(); i++) {
-      racks.put(inRegion.get(i).node(), assigned.get(i));
-    }
-    racksByRegion.put(region, (int) assigned.stream().distinct().count());
   }
 
   List<NodeId> replicas(long token) {
@@ -89,17 +81,30 @@ final class ReplicationStrategy {
     return found;
   }
 
-  /** Uses a rack again only as often as the region has more replicas than racks. */
+  /**
+   * Uses a zone or a rack again only as often as the region has more replicas than it has those.
+   */
   private List<NodeId> replicasIn(String region, int factor, long token) {
-    Set<Locality> used = new HashSet<>();
-    int[] repeats = {factor - racksByRegion.getOrDefault(region, 0)};
+    Set<String> zones = new HashSet<>();
+    Set<Locality> racks = new HashSet<>();
+    int zoneRepeats = factor - zonesByRegion.getOrDefault(region, 0);
+    int rackRepeats = factor - racksByRegion.getOrDefault(region, 0);
+    int[] taken = {0};
     return walk(
         token,
         factor,
-        member ->
-            member.locality().region().equals(region)
-                && (used.add(Objects.requireNonNull(racks.get(member.node())))
-                    || repeats[0]-- > 0));
+        member -> {
+          Locality at = member.locality();
+          if (!at.region().equals(region)
+              || (zones.contains(at.zone()) && taken[0] - zones.size() >= zoneRepeats)
+              || (racks.contains(at) && taken[0] - racks.size() >= rackRepeats)) {
+            return false;
+          }
+          zones.add(at.zone());
+          racks.add(at);
+          taken[0]++;
+          return true;
+        });
   }
 
   /** Offers each member once, clockwise from a token, until enough are accepted. */

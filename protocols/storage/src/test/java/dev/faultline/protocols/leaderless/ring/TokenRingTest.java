@@ -55,6 +55,35 @@ class TokenRingTest {
   }
 
   @Test
+  void aZoneThatTakesTwoReplicasHasThemInDifferentRacks() {
+    List<Endpoint> members =
+        IntStream.range(0, 12)
+            .mapToObj(i ->
+                new Endpoint(
+                    NodeId.of("n" + (i + 1)), new Locality("eu", "z" + i % 2, "r" + i % 6)))
+            .toList();
+    TokenRing spread =
+        new TokenRing(
+            new RingState(0, RingState.Phase.STABLE, members, members),
+            Configs.with("replication", new TreeMap<>(Map.of("eu", 3))),
+            Semantics.CURRENT);
+
+    for (String key : KEYS) {
+      List<NodeId> replicas = spread.replicas(key);
+      List<Locality> locations =
+          members.stream()
+              .filter(member -> replicas.contains(member.node()))
+              .map(Endpoint::locality)
+              .toList();
+      assertThat(locations)
+          .hasSize(3)
+          .doesNotHaveDuplicates()
+          .map(Locality::zone)
+          .contains("z0", "z1");
+    }
+  }
+
+  @Test
   void writesReachOldAndNewReplicasWhileReadsSwitch() {
     RingState leaving = STABLE.movingTo(MEMBERS.subList(1, MEMBERS.size()));
     TokenRing streaming = new TokenRing(leaving, CONFIG, Semantics.CURRENT);
