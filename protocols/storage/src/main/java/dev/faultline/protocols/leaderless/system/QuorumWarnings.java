@@ -143,22 +143,8 @@ final class QuorumWarnings {
             regionProblem(region, factor, servers)
                 .ifPresent(
                     problem -> misfits.add(new Misfit("replication." + region, problem, true))));
-    if (!config.isDynamo()
-        && config.replicasByRegion().isEmpty()
-        && servers.size() > 1
-        && config
-            .cassandra()
-            .strategy()
-            .equals(Optional.of(CassandraSettings.Strategy.NETWORK_TOPOLOGY))) {
-      misfits.add(
-          new Misfit(
-              "class",
-              "with several regions, NetworkTopologyStrategy needs a factor for each, as in replication: { "
-                  + servers.firstKey()
-                  + ": 3, "
-                  + servers.lastKey()
-                  + ": 3 }",
-              true));
+    if (!config.isDynamo() && config.replicasByRegion().isEmpty()) {
+      strategyProblem(setup, run, servers).ifPresent(misfits::add);
     }
     BiConsumer<String, ConsistencyLevel> check =
         (setting, level) ->
@@ -179,6 +165,38 @@ final class QuorumWarnings {
               true));
     }
     return misfits;
+  }
+
+  /** Cassandra has no default strategy, and ours was SimpleStrategy before semantics 6. */
+  private static Optional<Misfit> strategyProblem(
+      Setup setup, RunSettings run, SortedMap<String, Integer> regions) {
+    QuorumConfig config = setup.config();
+    if (!config.spreadsReplicas(run.semantics())) {
+      return Optional.empty();
+    }
+    String perRegion =
+        "replication: { " + regions.firstKey() + ": 3, " + regions.lastKey() + ": 3 }";
+    if (config.cassandra().strategy().isPresent()) {
+      return Optional.of(
+              new Misfit(
+                  "class",
+                  "with several regions, NetworkTopologyStrategy needs a factor for each, as in "
+                      + perRegion,
+                  true))
+          .filter(misfit -> regions.size() > 1);
+    }
+    long domains = setup.members().stream().map(run.placement()::locality).distinct().count();
+    if (domains == 1 || config.replicas() == 1 || config.replicas() >= setup.members().size()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Misfit(
+            "class",
+            regions.size() == 1
+                ? "not set, so replicas are spread over zones and racks; set NetworkTopologyStrategy to confirm that, or SimpleStrategy to ignore them"
+                : "not set, so the replicas are spread over the regions, which no strategy of Cassandra does with one factor; set SimpleStrategy to ignore them, or "
+                    + perRegion,
+            false));
   }
 
   private static Optional<String> regionProblem(
