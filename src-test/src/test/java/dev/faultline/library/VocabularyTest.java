@@ -10,14 +10,18 @@ import dev.faultline.fault.Target;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.Roster;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.TierNames;
 import dev.faultline.testkit.scenario.Scenarios;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.PlainUnit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +61,7 @@ class VocabularyTest {
           sharded-store  | valueSize: 2kB        | table: { valueSize: 2kB }
           primary-backup | shards: 3             | groups: 3
           mapreduce      | heartbeat: 2s         | heartbeatInterval: 2s
+          mapreduce      | failureTimeout: 90s   | hadoop: { yarn.nm.liveness-monitor.expiry-interval-ms: 90000 }
           block-store    | heartbeat: 2s         | hdfs: { dfs.heartbeat.interval: 2 }
           paxos          | backoff: 10ms..90ms, snapshotEvery: 7 | backOff: 10ms..90ms, compactEvery: 7
           coap           | maxInflight: 3, ACK_TIMEOUT: 1.5 | NSTART: 3, ACK_TIMEOUT: 1500ms
@@ -132,6 +137,67 @@ class VocabularyTest {
   }
 
   @Test
+  void anAliasInAPropertiesFileIsNoTypo(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("a.properties"), "num.partitions=4\nreplicas=2\n");
+
+    assertThat(remarks(system("kafka", "broker: '" + file + "'")))
+        .singleElement()
+        .asString()
+        .endsWith("line 2 (unknown)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kafka", "block-store", "stream", "raft"})
+  void aCommonTimeNeedsAUnitInEveryProtocol(String protocol) {
+    assertThatThrownBy(() -> parse(system(protocol, "heartbeat: 2")))
+        .hasMessageContaining("system.config.heartbeat: expected a duration with a unit");
+  }
+
+  @Test
+  void aDefaultFactorBesideThoseOfRegionsIsRefused() {
+    assertThatThrownBy(
+            () -> parse(system("quorum-store", "replication: { replication_factor: 3, eu: 2 }")))
+        .hasMessageContaining("replication.replication_factor: must be the only number here");
+  }
+
+  @Test
+  void anUnknownPlainUnitIsRefusedAndNotTakenForMinutes() {
+    record Timeouts(@PlainUnit("millis") Duration tick) {}
+
+    assertThatThrownBy(() ->
+            new Codecs(Path.of("."), new Roster(List.of(), List.of()))
+                .record(new Timeouts(Duration.ZERO))
+                .codec("tick"))
+        .hasMessageContaining("@PlainUnit must be ms, seconds");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          replication_factor: 3          | zones: [a, b, c] | 6 | spread over zones and racks
+          replication_factor: 3          | regions: [a, b]  | 6 | no strategy of Cassandra
+          replication_factor: 3          | zones: [a, b, c] | 5 |
+          replication_factor: 6          | zones: [a, b, c] | 6 |
+          replication_factor: 3          | loss: 0%         | 6 |
+          class: SimpleStrategy          | zones: [a, b, c] | 6 |
+          class: NetworkTopologyStrategy | zones: [a, b, c] | 6 |
+          mode: dynamo                   | zones: [a, b, c] | 6 |
+          """)
+  void cassandraWarnsIfTheOmittedStrategyDecidesThePlacement(
+      String config, String network, int semantics, String warning) {
+    List<String> misfits =
+        misfits(
+            parse(
+                system("quorum-store", config) + "network: { " + network + " }",
+                "system.nodes=6",
+                "semantics=" + semantics));
+
+    assertThat(misfits).hasSize(warning == null ? 0 : 1).allMatch(line -> line.contains(warning));
+  }
+
+  @Test
   void campaignsAcceptTheCommonKey() {
     assertThat(parse(system("block-store", "") + "fuzz: { config: { replicas: 2 } }"))
         .isEqualTo(
@@ -156,6 +222,14 @@ class VocabularyTest {
           services      | services: { a: { replication_factor: 3 } } | it is called replicas
           quorum-store  | work: 1ms                    | it belongs at workload.work
           block-store   | dfs.namenode.handler.count: 1 | it belongs at system.config.hdfs.dfs.namenode.handler.count
+          block-store   | failureTimeout: 5s           | recheck-interval for data nodes, or failoverTimeout
+          stream        | groups: { a: {} }            | it is a setting of
+          mqtt          | cleansession: true           | did you mean 'cleanSession'?
+          block-store   | hdfs: { dfs.replication.factor: 3 } | unknown key
+          services      | services: { a: { lifecycle: { preStop: {} } } } | write the sleep of the preStop hook as preStop: 5s
+          services      | services: { a: { tolerations: [] } } | as tolerationSeconds: 300
+          services      | services: { a: { affinity: {} } } | as podAntiAffinity
+          services      | monitoring: { alerts: { a: { labels: { severity: ticket } } } } | the key severity
           block-store   | replicaz: 3                  | did you mean 'replicas'?
           quorum-store  | concurent_reads: 3           | did you mean 'concurrent_reads'?
           mqtt          | max_inflight_mesages: 3      | did you mean 'max_inflight_messages'?
@@ -184,6 +258,9 @@ class VocabularyTest {
           mqtt         | max_inflight_messages: 20, password_file: /a   | system.config: max_inflight_messages (see maxInflight), password_file
           coap         | PROBING_RATE: 1                                | system.config: PROBING_RATE
           block-store  | hdfs: { dfs.datanode.failed.volumes.tolerated: 1 } | system.config.hdfs: dfs.datanode.failed.volumes.tolerated
+          block-store  | hdfs: { dfs.datanode.data.transfer.bandwidthPerSec: 1 } | system.config.hdfs: dfs.datanode.data.transfer.bandwidthPerSec (see copyBandwidth)
+          block-store  | hdfs: { dfs.namenode.servicerpc-address.ns1.nn1: a } | system.config.hdfs: dfs.namenode.servicerpc-address.ns1.nn1
+          quorum-store | allow_auto_snapshot: true, extensions: {}      | system.config: allow_auto_snapshot, extensions
           mapreduce    | hadoop: { mapreduce.map.output.compress: true } | system.config.hadoop: mapreduce.map.output.compress
           stream       | flink: { execution.runtime-mode: STREAMING }   | system.config.flink: execution.runtime-mode
           mapreduce    | speculation: { mapreduce.job.speculative.slowtaskthreshold: 1 } | system.config.speculation: mapreduce.job.speculative.slowtaskthreshold (see slowTaskThreshold)
@@ -203,7 +280,7 @@ class VocabularyTest {
           readinessProbe: { httpGet: { path: /healthz } } | api.readinessProbe: httpGet (see endpoint)
           livenessProbe: { tcpSocket: { port: 80 } }      | api.livenessProbe: tcpSocket (see endpoint)
           startupProbe: { exec: { command: [ls] } }       | api.startupProbe: exec (see endpoint)
-          lifecycle: { preStop: {} }, image: a            | api: image, lifecycle (see preStop)
+          initContainers: [], image: a                    | api: image, initContainers (see startupTime)
           topologySpreadConstraints: [{ topologyKey: kubernetes.io/hostname, labelSelector: {} }] | [0]: labelSelector
           """)
   void keysOfAManifestThatAreNotSimulatedAreNamedInOneWarning(String settings, String named) {

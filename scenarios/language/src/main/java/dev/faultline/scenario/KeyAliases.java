@@ -1,5 +1,6 @@
 package dev.faultline.scenario;
 
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Overrides;
@@ -12,6 +13,7 @@ import dev.faultline.scenario.tree.Tree.Sequence;
 import dev.faultline.scenario.tree.TreePrinter;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.TierNames;
+import dev.faultline.values.CommonKey;
 import dev.faultline.values.DeclaredKeys;
 import dev.faultline.values.DeclaredKeys.Spelling;
 import dev.faultline.values.PropertySection;
@@ -33,6 +35,9 @@ final class KeyAliases {
   /** The moves that the scenario's aliases need, from each alias to its settings. */
   private final Map<List<String>, List<Target>> moves = new LinkedHashMap<>();
 
+  /** The aliases that are names in a map, such as {@code replication.replication_factor}. */
+  private final List<List<String>> inMaps = new ArrayList<>();
+
   private record Target(List<String> path, String unit) {}
 
   private KeyAliases() {}
@@ -50,16 +55,38 @@ final class KeyAliases {
       return root;
     }
     Tree tree = root.tree();
-    for (Map.Entry<List<String>, List<Target>> move : of(protocol.get(), tree).moves.entrySet()) {
+    KeyAliases aliases = of(protocol.get(), tree);
+    for (Map.Entry<List<String>, List<Target>> move : aliases.moves.entrySet()) {
       Optional<Entry> stated = find(tree, move.getKey());
       if (stated.isPresent()) {
         tree = without(tree, move.getKey());
+        if (isNumber(stated.get())) {
+          aliases.checkNumber(tree, move.getKey(), stated.get());
+        }
         for (Target target : move.getValue()) {
           tree = moved(tree, move.getKey(), stated.get(), target);
         }
       }
     }
     return new Value(tree, root.path(), root.files());
+  }
+
+  /** Refuses a number that would be ignored, or whose unit would depend on the protocol. */
+  private void checkNumber(Tree rest, List<String> alias, Entry stated) {
+    if (CommonKey.needsUnit(alias.getLast())) {
+      Codecs.DURATION.read(new Value(stated.value(), dotted(alias)));
+    }
+    if (inMaps.contains(alias)
+        && entries(rest, alias.subList(0, alias.size() - 1)).stream()
+            .anyMatch(KeyAliases::isNumber)) {
+      throw new InputException(
+          stated.place(),
+          dotted(alias) + ": must be the only number here; give each name its own number instead");
+    }
+  }
+
+  private static boolean isNumber(Entry entry) {
+    return entry.value() instanceof Scalar scalar && scalar.kind() == Kind.NUMBER;
   }
 
   /** Returns the paths of all other names of a setting, which a removal has to remove too. */
@@ -108,6 +135,9 @@ final class KeyAliases {
       List<String> alias = aliasPath(path, spelling.alias(), declared);
       if (!steps.isEmpty() && !alias.isEmpty()) {
         add(alias, new Target(append(path, steps), spelling.unit()));
+        if (alias.size() > path.size() + 1) {
+          inMaps.add(alias);
+        }
       }
     }
     for (Entry entry : entries(root, path)) {

@@ -31,7 +31,12 @@ final class OtherProtocolKeys {
         entry.value() instanceof Tree.Mapping section
             ? section.entries().stream().map(each -> entry.key() + "." + each.key())
             : Stream.empty();
-    return Stream.concat(Stream.of(entry.key()), inner)
+    // A section such as Kafka's groups is not the number that has this key in another protocol.
+    Stream<String> itself =
+        Stream.of(entry.key())
+            .filter(key ->
+                !(entry.value() instanceof Tree.Mapping) || CommonKey.meantBy(key).isPresent());
+    return Stream.concat(itself, inner)
         .flatMap(word ->
             synonyms(word)
                 .filter(key -> accepts(protocol, key))

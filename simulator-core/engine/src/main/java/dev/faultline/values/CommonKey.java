@@ -14,7 +14,7 @@ public enum CommonKey {
   SHARDS("shards", "numShards shardCount partitions num.partitions"),
   VALUE_SIZE("valueSize", "valueBytes recordBytes recordSize writeBytes"),
   HEARTBEAT("heartbeat", "heartbeatInterval heartbeatPeriod heartbeatEvery"),
-  FAILURE_TIMEOUT("failureTimeout", "failoverTimeout heartbeatTimeout"),
+  FAILURE_TIMEOUT("failureTimeout", "heartbeatTimeout"),
   GOSSIP_INTERVAL("gossipInterval", "gossipPeriod gossipEvery"),
   CLIENT_RETRY("clientRetry", "rpcRetry clientRetryInterval"),
   BACKOFF("backoff", "retryBackoff reconnectBackoff"),
@@ -32,6 +32,11 @@ public enum CommonKey {
 
   public String key() {
     return key;
+  }
+
+  /** Returns whether a key is that of a time for which the real systems have different units. */
+  public static boolean needsUnit(String key) {
+    return key.equals(HEARTBEAT.key) || key.equals(FAILURE_TIMEOUT.key);
   }
 
   /** Returns the common key that a word stands for, whatever its case and its separators. */

@@ -15,7 +15,7 @@ import java.lang.annotation.Target;
 @Repeatable(KeyHint.All.class)
 public @interface KeyHint {
 
-  /** The unknown keys; {@code map.name} stands for a name in a component that is a map. */
+  /** The unknown keys. */
   String[] keys();
 
   /** What to write instead, in words that follow "unknown key; ". */

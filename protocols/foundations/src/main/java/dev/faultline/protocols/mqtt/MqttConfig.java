@@ -19,8 +19,8 @@ import java.util.List;
 @NotSimulated(MosquittoKeys.ALL)
 @NotSimulated(value = "max_inflight_messages", see = "maxInflight")
 @NotSimulated(value = "max_keepalive keepalive_interval", see = "keepAlive")
-@NotSimulated(value = "max_qos", see = "qos")
-@NotSimulated(value = "persistence cleansession local_cleansession", see = "cleanSession")
+@NotSimulated(value = "max_qos maximum_qos", see = "qos")
+@NotSimulated(value = "local_cleansession", see = "cleanSession")
 @NotSimulated(value = "restart_timeout", see = "reconnectBackoff")
 public record MqttConfig(
     @About("The QoS at which devices publish: 0, 1 or 2.") int qos,

@@ -8,6 +8,7 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.PlainUnit;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -21,6 +22,18 @@ record PlainUnitCodec<T>(Codec<T> own, boolean isDuration, String unit) implemen
   private static final String BYTES = "bytes";
   private static final String NUMBER = "[0-9]*\\.?[0-9]+";
   private static final String WITH_UNIT = "^" + NUMBER + " *[a-zA-Zµ]+$";
+
+  private static final Map<String, String> SUFFIXES =
+      Map.of("ms", "ms", "seconds", "s", "minutes", "m", "hours", "h");
+
+  PlainUnitCodec {
+    if (!SUFFIXES.containsKey(unit) && (isDuration || !unit.equals(BYTES))) {
+      throw new IllegalArgumentException(
+          "@PlainUnit must be ms, seconds, minutes, hours or, for an int, bytes, got '"
+              + unit
+              + "'");
+    }
+  }
 
   @Override
   public String what() {
@@ -53,7 +66,7 @@ record PlainUnitCodec<T>(Codec<T> own, boolean isDuration, String unit) implemen
   }
 
   private String suffix() {
-    return unit.equals("ms") ? unit : unit.substring(0, 1);
+    return SUFFIXES.getOrDefault(unit, unit);
   }
 
   @Override

@@ -110,8 +110,9 @@ record PropertyKeys(List<String> own, DeclaredKeys declared, PropertyCatalog cat
     return catalog.placeOf(key).isPresent() ? catalog.hasEffectElsewhere(key) : isTypo(key);
   }
 
+  /** A file is the real system's, which has none of our aliases. */
   private boolean isTypo(String key) {
-    return Spelling.isWithin(MAX_TYPO_EDITS, dotted(key), known());
+    return Spelling.isWithin(MAX_TYPO_EDITS, dotted(key), known(declared.ignoredKeys()));
   }
 
   private String advice(String key) {
@@ -119,7 +120,7 @@ record PropertyKeys(List<String> own, DeclaredKeys declared, PropertyCatalog cat
     if (place.isPresent()) {
       return " here, it belongs " + place.get();
     }
-    String hint = Spelling.hint(dotted(key), known());
+    String hint = Spelling.hint(dotted(key), known(declared.otherKeys()));
     if (!hint.isEmpty()) {
       return hint;
     }
@@ -129,10 +130,8 @@ record PropertyKeys(List<String> own, DeclaredKeys declared, PropertyCatalog cat
         : ", expected " + Words.either(longer);
   }
 
-  private List<String> known() {
-    return Stream.of(own, declared.otherKeys(), List.of(PropertySection.FILE))
-        .flatMap(List::stream)
-        .toList();
+  private List<String> known(List<String> others) {
+    return Stream.of(own, others, List.of(PropertySection.FILE)).flatMap(List::stream).toList();
   }
 
   private static String dotted(String key) {

@@ -151,7 +151,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   }
 
   /** Returns the alias or unsimulated key that an unknown key is closer to than to any setting. */
-  public Optional<String> nearestOtherKey(String key) {
+  private Optional<String> nearestOtherKey(String key) {
     List<String> others = declared().otherKeys();
     return Spelling.nearest(key, Stream.concat(names().stream(), others.stream()).toList())
         .filter(others::contains);
@@ -194,9 +194,6 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
       return known;
     }
     Codec<Object> codec = codec(component);
-    if ((Codec<?>) codec instanceof NamedValuesCodec<?>) {
-      keys.mapping().get(key).ifPresent(map -> rejectHintedNames(key, map.keys(codec)));
-    }
     Optional<Object> given = keys.read(key, codec);
     Object otherwise = defaults.get(key);
     if (isOptional(component) && !(given.isPresent() && isSection(component))) {
@@ -205,16 +202,6 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
     return given
         .or(() -> Optional.ofNullable(otherwise))
         .orElseThrow(() -> keys.missing(key, codec.what()));
-  }
-
-  private void rejectHintedNames(String key, List<Value> names) {
-    for (Value name : names) {
-      String text = Codecs.TEXT.read(name);
-      Optional<String> advice = hint(key + "." + text);
-      if (advice.isPresent()) {
-        throw name.error("unknown key '" + text + "'; " + advice.get());
-      }
-    }
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.faultline.values.About;
 import dev.faultline.values.Alias;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.Inline;
+import dev.faultline.values.KeyHint;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
@@ -20,6 +21,10 @@ import java.util.Optional;
 
 /** The configuration of the protocol {@code block-store}. */
 @Alias(value = "heartbeat", of = "hdfs.dfs.heartbeat.interval")
+@KeyHint(
+    keys = "failureTimeout",
+    advice =
+        "set hdfs.dfs.namenode.heartbeat.recheck-interval for data nodes, or failoverTimeout for the name node")
 public record BlockStoreConfig(
     @Inline @About("The name nodes, data nodes and clients.") StorageConfig storage,
     @About(

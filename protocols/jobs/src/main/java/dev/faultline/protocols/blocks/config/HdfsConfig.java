@@ -16,7 +16,14 @@ import java.util.List;
 /** The settings that have the keys and defaults of {@code hdfs-default.xml}. */
 @NotSimulated(HdfsKeys.ALL)
 @NotSimulated(value = "dfs.block.replicator.classname", see = "placement")
-@NotSimulated(value = "dfs.datanode.balance.bandwidthPerSec", see = "copyBandwidth")
+@NotSimulated(value = "dfs.datanode.data.transfer.bandwidthPerSec", see = "copyBandwidth")
+@NotSimulated(value = "dfs.datanode.socket.write.timeout", see = "dfs.client.socket-timeout")
+@NotSimulated(
+    value = "dfs.block.scanner.volume.bytes.per.second",
+    see = "dfs.datanode.scan.period.hours")
+@NotSimulated(
+    value = "dfs.client.block.write.replace-datanode-on-failure.enable",
+    see = "dfs.client.block.write.replace-datanode-on-failure.policy")
 public record HdfsConfig(
     @Spelled("dfs.replication")
         @About("The number of replicas of each block; 1 to 16.")

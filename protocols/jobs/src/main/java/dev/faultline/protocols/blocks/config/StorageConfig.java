@@ -31,7 +31,6 @@ public record StorageConfig(
         Optional<Integer> maxCopies,
     @About(
             "A standby name node takes over when a majority of journal nodes have not heard from the active one for this time.")
-        @Alias("failureTimeout")
         Duration failoverTimeout,
     @About(
             "Another writer may take over a file whose lease is not renewed for this time. Writers renew after half of it.")

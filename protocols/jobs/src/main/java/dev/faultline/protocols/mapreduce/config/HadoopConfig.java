@@ -18,11 +18,16 @@ import java.time.Duration;
 @NotSimulated(value = "mapreduce.job.maps", see = "job.input")
 @NotSimulated(
     value =
-        "mapreduce.map.memory.mb mapreduce.map.cpu.vcores mapreduce.reduce.memory.mb mapreduce.reduce.cpu.vcores",
+        "mapreduce.map.memory.mb mapreduce.map.cpu.vcores mapreduce.reduce.memory.mb mapreduce.reduce.cpu.vcores yarn.nodemanager.resource.memory-mb yarn.nodemanager.resource.cpu-vcores",
     see = "slots")
 @NotSimulated(
     value = "mapreduce.job.speculative.slowtaskthreshold",
     see = "speculation.slowTaskThreshold")
+@NotSimulated(
+    value =
+        "yarn.resourcemanager.nodemanagers.heartbeat-interval-ms yarn.app.mapreduce.am.scheduler.heartbeat.interval-ms",
+    see = "heartbeatInterval")
+@NotSimulated(value = "yarn.resourcemanager.am.max-attempts", see = HadoopConfig.MASTER_ATTEMPTS)
 public record HadoopConfig(
     @Spelled(MAP_ATTEMPTS)
         @About("The job fails when a task that reads no shuffle has failed this often; 1 to 100.")

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The configuration of the protocol {@code mapreduce}. */
+@Alias(value = "failureTimeout", of = "hadoop." + HadoopConfig.WORKER_EXPIRY)
 public record MapReduceConfig(
     @About("The job that each operation submits.") JobSettings job,
     @About("When slow tasks get a backup attempt.") SpeculationSettings speculation,

@@ -17,7 +17,7 @@ import java.util.Optional;
     advice =
         "there is no PromQL: write a metric and a threshold, as in { metric: error-ratio, above: 1% }")
 @KeyHint(keys = "threshold", advice = "write above: 1%")
-@NotSimulated(value = "labels", see = "severity")
+@KeyHint(keys = "labels", advice = "omit it; the only label is the key severity: page or ticket")
 @NotSimulated("annotations")
 public record AlertRule(
     @About(

@@ -5,7 +5,7 @@ import dev.faultline.values.NotSimulated;
 import java.util.Optional;
 
 /** A pod disruption budget. Percentages are rounded up. */
-@NotSimulated("selector")
+@NotSimulated("selector unhealthyPodEvictionPolicy")
 public record DisruptionBudget(
     @About("How many pods must stay ready.") Optional<PodCount> minAvailable,
     @About("How many of the replicas may be unready.") Optional<PodCount> maxUnavailable) {

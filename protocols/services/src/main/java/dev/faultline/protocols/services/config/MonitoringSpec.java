@@ -3,6 +3,7 @@ package dev.faultline.protocols.services.config;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
+import dev.faultline.values.KeyHint;
 import dev.faultline.values.NotSimulated;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
@@ -16,8 +17,14 @@ import java.util.TreeMap;
 /** A Prometheus server with its alerting rules. */
 @NotSimulated({
   "external_labels query_log_file scrape_protocols body_size_limit sample_limit label_limit target_limit",
-  "rule_files scrape_configs alerting remote_write remote_read"
+  "rule_query_offset scrape_failure_log_file label_name_length_limit label_value_length_limit keep_dropped_targets",
+  "metric_name_validation_scheme metric_name_escaping_scheme scrape_native_histograms extra_scrape_metrics",
+  "convert_classic_histograms_to_nhcb always_scrape_classic_histograms",
+  "runtime alerting scrape_config_files storage tracing remote_write remote_read otlp"
 })
+@NotSimulated(value = "rule_files", see = "alerts")
+@NotSimulated(value = "scrape_configs", see = "scrape_interval")
+@KeyHint(keys = "global", advice = "write its settings, such as scrape_interval, directly here")
 public record MonitoringSpec(
     @Spelled("scrape_interval") @About("How often each pod and ingress is scraped; whole seconds.")
         Duration scrapeInterval,

@@ -14,18 +14,24 @@ import java.util.Optional;
     keys = {"apiVersion", "kind", "metadata", "spec", "template", "containers"},
     advice =
         "write resources and probes directly under the service, or convert the manifest with faultline import kubernetes")
-@NotSimulated(value = "lifecycle", see = "preStop")
+@KeyHint(keys = "lifecycle", advice = "write the sleep of the preStop hook as preStop: 5s")
+@KeyHint(
+    keys = "affinity",
+    advice =
+        "write required anti-affinity as podAntiAffinity: kubernetes.io/hostname; other affinities are not simulated")
+@KeyHint(
+    keys = "tolerations",
+    advice = "write how long a pod stays on an unreachable host as tolerationSeconds: 300")
 @NotSimulated(value = "initContainers", see = "startupTime")
-@NotSimulated(value = "affinity", see = "podAntiAffinity")
-@NotSimulated(value = "tolerations", see = "tolerationSeconds")
 @NotSimulated({
   "name image command args env envFrom ports labels selector volumes volumeMounts",
-  "securityContext serviceAccountName nodeSelector priorityClassName imagePullSecrets"
-})
-@NotSimulated({
+  "securityContext serviceAccountName nodeSelector priorityClassName imagePullSecrets",
   "revisionHistoryLimit paused annotations restartPolicy dnsPolicy dnsConfig hostNetwork hostAliases hostname",
   "subdomain nodeName schedulerName runtimeClassName priority automountServiceAccountToken enableServiceLinks",
-  "shareProcessNamespace readinessGates workingDir terminationMessagePath terminationMessagePolicy"
+  "shareProcessNamespace readinessGates workingDir terminationMessagePath terminationMessagePolicy",
+  "ephemeralContainers activeDeadlineSeconds serviceAccount hostPID hostIPC hostUsers preemptionPolicy overhead",
+  "setHostnameAsFQDN hostnameOverride os schedulingGates resourceClaims resizePolicy restartPolicyRules",
+  "volumeDevices stdin stdinOnce tty"
 })
 public record PodSpec(
     @About("The CPU and memory of a pod.") Resources resources,

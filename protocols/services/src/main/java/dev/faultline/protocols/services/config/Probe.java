@@ -8,6 +8,7 @@ import java.util.Optional;
 
 /** A probe of the kubelet. */
 @NotSimulated(value = "httpGet tcpSocket grpc exec path port", see = "endpoint")
+@NotSimulated("terminationGracePeriodSeconds")
 public record Probe(
     @About("How long after the start of the container the first probe may be sent.")
         int initialDelaySeconds,

@@ -2,6 +2,7 @@ package dev.faultline.protocols.services.config;
 
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.NotSimulated;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.util.List;
@@ -27,6 +28,7 @@ public record ScalingBehavior(
   }
 
   /** The rules for one direction. */
+  @NotSimulated("tolerance")
   public record Rules(
       @About("For how long earlier recommendations hold back a change; 0 to 3600.")
           int stabilizationWindowSeconds,

@@ -7,7 +7,7 @@ import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 
 /** A topology spread constraint. It selects all pods of its own service. */
-@NotSimulated("labelSelector matchLabelKeys")
+@NotSimulated("labelSelector matchLabelKeys minDomains nodeAffinityPolicy nodeTaintsPolicy")
 public record SpreadConstraint(
     @About("By how many pods a domain may exceed the emptiest one.") int maxSkew,
     @About("Whether the domains are hosts or zones.") TopologyKey topologyKey,

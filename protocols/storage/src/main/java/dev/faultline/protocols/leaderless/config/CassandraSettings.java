@@ -26,7 +26,7 @@ import java.util.TreeMap;
 @NotSimulated(
     value = "endpoint_snitch initial_location_provider",
     see = "network.regions, zones and racks")
-@NotSimulated(value = "auto_repair", see = "repairInterval")
+@NotSimulated(value = "auto_repair repair", see = "repairInterval")
 @NotSimulated(
     value = "request_timeout request_timeout_in_ms",
     see = "read_request_timeout and write_request_timeout")
@@ -37,7 +37,7 @@ public record CassandraSettings(
         @Alias({"replicas", "replication.replication_factor"})
         int replicationFactor,
     @About(
-            "Cassandra: the number of replicas in each region, spread over its zones and racks (NetworkTopologyStrategy). ")
+            "Cassandra: the number of replicas in each region, spread over its zones and racks (NetworkTopologyStrategy).")
         SortedMap<String, Integer> replication,
     @About("Cassandra: the consistency level of reads that state none.")
         ConsistencyLevel readConsistency,
