@@ -313,7 +313,7 @@ export interface FaultData {
   impact?: ImpactData[];
 }
 
-/** `docs/reference/running.md` defines each figure. */
+/** `docs/reference/figures.md` defines each figure. */
 export interface ImpactData {
   served: number;
   lost: number;

@@ -23,6 +23,21 @@ class ReferencesTest {
   private static final Pattern LINK = Pattern.compile("\\[[^\\]]*\\]\\(([^)\\s]+)\\)");
   private static final Pattern ARTIFACT = Pattern.compile("<artifactId>([^<]+)</artifactId>");
 
+  /** The pages that define keys, besides the generated ones of protocols. */
+  private static final List<String> PAGES_OF_KEYS =
+      List.of(
+          "reference/scenarios",
+          "reference/workloads",
+          "reference/data-files",
+          "reference/faults",
+          "reference/checks",
+          "reference/swarm",
+          "reference/service-settings",
+          "reference/kafka-settings",
+          "systems/consensus",
+          "systems/sagas",
+          "systems/mapreduce");
+
   @Test
   @DisplayName("every relative link leads to a file, and to a heading where it names one")
   void links() throws IOException {
@@ -109,10 +124,9 @@ class ReferencesTest {
     Set<String> keys = new TreeSet<>();
     collectKeys(schema, keys);
     assertThat(keys).contains("electionTimeout", "oneWay", "messagesPerOperation");
-    keys.retainAll(missing(keys, "docs/reference/scenarios.md"));
-    keys.retainAll(missing(keys, "docs/systems/sagas.md"));
-    keys.retainAll(missing(keys, "docs/systems/mapreduce.md"));
-    keys.retainAll(missing(keys, "docs/reference/kafka-settings.md"));
+    for (String page : PAGES_OF_KEYS) {
+      keys.retainAll(missing(keys, "docs/" + page + ".md"));
+    }
     for (Page page : Page.all()) {
       if (page.file().startsWith(ProtocolPage.FOLDER)) {
         String settings = page.text();

@@ -10,7 +10,7 @@ import org.apiguardian.api.API;
 public enum Semantics {
   /** The behaviour of the first release. */
   V1(1),
-  /** Adds seeded timer phases, and other fixes listed in {@code docs/reference/scenarios.md}. */
+  /** Adds seeded timer phases, and other fixes listed in {@code docs/reference/semantics.md}. */
   V2(2),
   /** A client's operations end when it crashes; also corrects the recovery phase. */
   V3(3),

@@ -3,7 +3,7 @@
 
 - title: Faults
   chinese: 故障
-  page: reference/scenarios.md#faults
+  page: reference/faults.md
   concepts:
     - terms: [network partition, netsplit]
       chinese: [网络分区]
