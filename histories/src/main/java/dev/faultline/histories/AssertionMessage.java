@@ -2,7 +2,7 @@ package dev.faultline.histories;
 
 import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ record AssertionMessage(RecordedHistory history, HistoryReport report) {
     Stream.concat(report.warnings().stream(), history.warnings().stream())
         .forEach(warning -> lines.add("warning: " + warning));
     return lines.stream()
-        .map(line -> Values.shorten(line, MAX_LINE_LENGTH))
+        .map(line -> ParsedValueHelpers.shorten(line, MAX_LINE_LENGTH))
         .collect(Collectors.joining("\n"));
   }
 

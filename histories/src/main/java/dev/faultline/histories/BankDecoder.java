@@ -3,7 +3,7 @@ package dev.faultline.histories;
 import dev.faultline.histories.model.BankChecker;
 import dev.faultline.histories.model.BankOperation;
 import dev.faultline.histories.syntax.Interner;
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.history.Outcome;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -17,16 +17,18 @@ import org.jspecify.annotations.Nullable;
  * Decodes read and transfer of Jepsen's bank. Accounts are compared as text, because JSON turns
  * those that are keys of a map into strings.
  */
-final class BankDecoder implements Decoder {
+final class BankDecoder implements JepsenOperationDecoder {
   private static final Record READ = new BankOperation.Read();
 
   private final Interner interner = new Interner();
   private final BankChecker checker;
 
-  BankDecoder(Options options) {
+  BankDecoder(HistoryReaderOptions options) {
     checker =
         new BankChecker(
-            options.totalAmount, options.accounts, options.has(Options.NEGATIVE_BALANCES));
+            options.totalAmount,
+            options.accounts,
+            options.has(HistoryReaderOptions.NEGATIVE_BALANCES));
   }
 
   @Override
@@ -34,13 +36,13 @@ final class BankDecoder implements Decoder {
     return switch (event.function()) {
       case "read" -> READ;
       case "transfer" -> {
-        Map<?, ?> fields = Values.map(event.value(), "a map with from, to and amount");
+        Map<?, ?> fields = ParsedValueHelpers.map(event.value(), "a map with from, to and amount");
         yield new BankOperation.Transfer(
-            account(Values.field(fields, "from")),
-            account(Values.field(fields, "to")),
-            money(Values.field(fields, "amount"), "the amount"));
+            account(ParsedValueHelpers.field(fields, "from")),
+            account(ParsedValueHelpers.field(fields, "to")),
+            money(ParsedValueHelpers.field(fields, "amount"), "the amount"));
       }
-      default -> throw Decoder.unknownFunction(event, "read", "transfer");
+      default -> throw JepsenOperationDecoder.unknownFunction(event, "read", "transfer");
     };
   }
 
@@ -57,19 +59,19 @@ final class BankDecoder implements Decoder {
       case List<?> list ->
           list.forEach(value -> balances.put(account(balances.size()), balance(value)));
       case Object other ->
-          Values.map(other, "a map from accounts to balances")
+          ParsedValueHelpers.map(other, "a map from accounts to balances")
               .forEach((name, value) -> balances.put(account(name), balance(value)));
     }
     return new Outcome.Ok<>(new BankOperation.Balances(balances, total(balances)));
   }
 
   @Override
-  public Specification specification() {
-    return new Specification(Optional.empty(), List.of(checker), false);
+  public HistorySpecification specification() {
+    return new HistorySpecification(Optional.empty(), List.of(checker), false);
   }
 
   private String account(@Nullable Object name) {
-    return interner.intern(Values.scalar(name, "an account").toString());
+    return interner.intern(ParsedValueHelpers.scalar(name, "an account").toString());
   }
 
   private static OptionalLong balance(@Nullable Object value) {
@@ -82,10 +84,10 @@ final class BankDecoder implements Decoder {
       try {
         return new BigDecimal(number.toString()).longValueExact();
       } catch (ArithmeticException | NumberFormatException e) {
-        throw Values.expected("a 64-bit integer as " + what, value);
+        throw ParsedValueHelpers.expected("a 64-bit integer as " + what, value);
       }
     }
-    return Values.integer(value, what);
+    return ParsedValueHelpers.integer(value, what);
   }
 
   private static long total(Map<String, OptionalLong> balances) {

@@ -2,19 +2,22 @@ package dev.faultline.histories;
 
 import dev.faultline.histories.model.CounterModel;
 import dev.faultline.histories.model.CounterOperation;
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.history.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes add and read of a counter. */
-final class CounterDecoder implements Decoder {
+final class CounterDecoder implements JepsenOperationDecoder {
   private final long initial;
 
   /** The sum of all magnitudes, which bounds every value of the counter. */
   private double magnitude;
 
-  CounterDecoder(Options options) {
-    initial = options.has(Options.INITIAL) ? amount(options.initial, Options.INITIAL) : 0;
+  CounterDecoder(HistoryReaderOptions options) {
+    initial =
+        options.has(HistoryReaderOptions.INITIAL)
+            ? amount(options.initial, HistoryReaderOptions.INITIAL)
+            : 0;
   }
 
   @Override
@@ -22,7 +25,7 @@ final class CounterDecoder implements Decoder {
     return switch (event.function()) {
       case "add" -> new CounterOperation.Add(amount(event.value(), "the value of add"));
       case "read" -> new CounterOperation.Read();
-      default -> throw Decoder.unknownFunction(event, "add", "read");
+      default -> throw JepsenOperationDecoder.unknownFunction(event, "add", "read");
     };
   }
 
@@ -30,21 +33,22 @@ final class CounterDecoder implements Decoder {
   public Outcome<?> ok(Record request, Event event) {
     if (request instanceof CounterOperation.Read) {
       return new Outcome.Ok<>(
-          new CounterOperation.Count(Values.integer(event.value(), "the value of read")));
+          new CounterOperation.Count(
+              ParsedValueHelpers.integer(event.value(), "the value of read")));
     }
     requireSameArgument(request, event);
     return DONE;
   }
 
   @Override
-  public Specification specification() {
-    return Specification.of(new CounterModel(initial));
+  public HistorySpecification specification() {
+    return HistorySpecification.of(new CounterModel(initial));
   }
 
   private long amount(@Nullable Object value, String what) {
-    long amount = Values.integer(value, what);
+    long amount = ParsedValueHelpers.integer(value, what);
     magnitude += Math.abs((double) amount);
-    Values.require(
+    ParsedValueHelpers.require(
         magnitude < 0x1p62, "expected amounts whose magnitudes add up to less than 2^61");
     return amount;
   }

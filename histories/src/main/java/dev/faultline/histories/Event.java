@@ -1,6 +1,6 @@
 package dev.faultline.histories;
 
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import java.util.Map;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +34,6 @@ public record Event(long process, Type type, String function, Map<?, ?> fields) 
    * @throws IllegalArgumentException if the event has no field {@code value}
    */
   public @Nullable Object value() {
-    return Values.field(fields, "value");
+    return ParsedValueHelpers.field(fields, "value");
   }
 }

@@ -7,7 +7,7 @@ import dev.faultline.consistency.ReadWriteModel;
 import dev.faultline.histories.model.Elements;
 import dev.faultline.histories.model.Keyed;
 import dev.faultline.histories.model.QueueOperation;
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.isolation.MicroOp;
@@ -56,9 +56,9 @@ record HarnessSanityCheck(Optional<Model<?, ?, ?>> model, List<Operation> operat
         .findFirst()
         .map(value ->
             "The value "
-                + Values.show(value)
+                + ParsedValueHelpers.show(value)
                 + " was read and "
-                + Values.show(byText.get(value.toString()))
+                + ParsedValueHelpers.show(byText.get(value.toString()))
                 + " was written; their types differ.");
   }
 

@@ -1,10 +1,10 @@
 package dev.faultline.histories;
 
-import dev.faultline.histories.syntax.EntrySink;
-import dev.faultline.histories.syntax.LineException;
+import dev.faultline.histories.syntax.HistoryEntrySink;
+import dev.faultline.histories.syntax.MalformedLineException;
 
 /** Builds a history from the entries of a file. */
-interface HistoryBuilder extends EntrySink {
+interface HistoryBuilder extends HistoryEntrySink {
   /** Returns the history; {@code source} names it in messages. */
   RecordedHistory build(String source);
 
@@ -12,10 +12,11 @@ interface HistoryBuilder extends EntrySink {
   static void atLine(long line, Runnable step) {
     try {
       step.run();
-    } catch (LineException e) {
+    } catch (MalformedLineException e) {
       throw e;
     } catch (IllegalArgumentException | ArithmeticException e) {
-      LineException located = new LineException(line, String.valueOf(e.getMessage()));
+      MalformedLineException located =
+          new MalformedLineException(line, String.valueOf(e.getMessage()));
       located.initCause(e);
       throw located;
     }

@@ -1,6 +1,6 @@
 package dev.faultline.histories;
 
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -29,7 +29,7 @@ public enum HistoryFormat {
   public static HistoryFormat named(String key) {
     List<String> keys = Stream.of(values()).map(HistoryFormat::key).toList();
     if (!keys.contains(key)) {
-      throw Values.unknown("--format", key, keys);
+      throw ParsedValueHelpers.unknown("--format", key, keys);
     }
     return values()[keys.indexOf(key)];
   }
@@ -48,7 +48,7 @@ public enum HistoryFormat {
     if (startsWith(start, "(\\d++|:\\S++)\\s++:")) {
       return JEPSEN_TEXT;
     }
-    throw Values.expected(
+    throw ParsedValueHelpers.expected(
         "a history as JSON, EDN or Jepsen's history.txt", start.lines().findFirst().orElse(""));
   }
 

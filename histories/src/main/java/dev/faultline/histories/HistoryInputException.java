@@ -1,6 +1,6 @@
 package dev.faultline.histories;
 
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,10 @@ public final class HistoryInputException extends IllegalArgumentException {
 
   HistoryInputException(String source, long line, String problem, @Nullable Throwable cause) {
     super(
-        source + (line > 0 ? ":" + line : "") + ": " + Values.shorten(problem, MAX_PROBLEM_LENGTH),
+        source
+            + (line > 0 ? ":" + line : "")
+            + ": "
+            + ParsedValueHelpers.shorten(problem, MAX_PROBLEM_LENGTH),
         cause);
     this.line = line;
   }

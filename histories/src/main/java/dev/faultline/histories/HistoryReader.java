@@ -1,8 +1,8 @@
 package dev.faultline.histories;
 
-import dev.faultline.histories.syntax.EdnEntries;
-import dev.faultline.histories.syntax.LineException;
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.EdnEntryReader;
+import dev.faultline.histories.syntax.MalformedLineException;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.isolation.VersionOrderAssumption;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,10 +27,10 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public final class HistoryReader {
-  private final NamedModel model;
-  private final Options options;
+  private final ModelNameResolver model;
+  private final HistoryReaderOptions options;
 
-  private HistoryReader(NamedModel model, Options options) {
+  private HistoryReader(ModelNameResolver model, HistoryReaderOptions options) {
     this.model = model;
     this.options = options;
   }
@@ -42,22 +42,22 @@ public final class HistoryReader {
 
   /** Returns a reader for a model that is built in, or that the loader finds. */
   public static HistoryReader of(String model, ClassLoader loader) {
-    return new HistoryReader(NamedModel.find(model, loader), new Options());
+    return new HistoryReader(ModelNameResolver.find(model, loader), new HistoryReaderOptions());
   }
 
   /** Returns a reader for a data type of your own. */
   public static HistoryReader of(DataType type) {
-    return new HistoryReader(NamedModel.of(type), new Options());
+    return new HistoryReader(ModelNameResolver.of(type), new HistoryReaderOptions());
   }
 
   /** Returns the names of the built-in models, the installed data types and checkable services. */
   public static List<String> modelNames(ClassLoader loader) {
-    return NamedModel.names(loader);
+    return ModelNameResolver.names(loader);
   }
 
   /** Returns a copy that expects this format instead of detecting one. */
   public HistoryReader withFormat(HistoryFormat format) {
-    Options changed = options.copy();
+    HistoryReaderOptions changed = options.copy();
     changed.format = format;
     return new HistoryReader(model, changed);
   }
@@ -65,9 +65,11 @@ public final class HistoryReader {
   /** Returns a copy with the initial value of registers, keys or a counter, written in EDN. */
   public HistoryReader withInitial(String edn) {
     try {
-      return with(Options.INITIAL, changed -> changed.initial = new EdnEntries().parse(edn, 1));
-    } catch (LineException e) {
-      throw new IllegalArgumentException(Options.INITIAL + ": " + e.getMessage(), e);
+      return with(
+          HistoryReaderOptions.INITIAL,
+          changed -> changed.initial = new EdnEntryReader().parse(edn, 1));
+    } catch (MalformedLineException e) {
+      throw new IllegalArgumentException(HistoryReaderOptions.INITIAL + ": " + e.getMessage(), e);
     }
   }
 
@@ -75,7 +77,8 @@ public final class HistoryReader {
   public HistoryReader assuming(Set<VersionOrderAssumption> assumptions) {
     return assumptions.equals(options.assumptions)
         ? this
-        : with(Options.ASSUME, changed -> changed.assumptions = Set.copyOf(assumptions));
+        : with(
+            HistoryReaderOptions.ASSUME, changed -> changed.assumptions = Set.copyOf(assumptions));
   }
 
   /**
@@ -83,7 +86,7 @@ public final class HistoryReader {
    * its limit. By default the verdict is then that of Elle's inference, with a warning.
    */
   public HistoryReader exhaustive() {
-    return with(Options.EXHAUSTIVE, changed -> {});
+    return with(HistoryReaderOptions.EXHAUSTIVE, changed -> {});
   }
 
   /**
@@ -91,51 +94,57 @@ public final class HistoryReader {
    * pass has a warning.
    */
   public HistoryReader jepsenCompatible() {
-    return with(Options.JEPSEN_COMPATIBLE, changed -> {});
+    return with(HistoryReaderOptions.JEPSEN_COMPATIBLE, changed -> {});
   }
 
   /** Returns a copy for a bank whose balances add up to this amount, instead of a guessed one. */
   public HistoryReader withTotalAmount(long amount) {
-    return with(Options.TOTAL_AMOUNT, changed -> changed.totalAmount = OptionalLong.of(amount));
+    return with(
+        HistoryReaderOptions.TOTAL_AMOUNT,
+        changed -> changed.totalAmount = OptionalLong.of(amount));
   }
 
   /** Returns a copy for a bank with these accounts, which are compared as text. */
   public HistoryReader withAccounts(Collection<?> accounts) {
-    Values.require(!accounts.isEmpty(), Options.ACCOUNTS + ": expected at least one account");
+    ParsedValueHelpers.require(
+        !accounts.isEmpty(), HistoryReaderOptions.ACCOUNTS + ": expected at least one account");
     Set<String> names = accounts.stream().map(String::valueOf).collect(Collectors.toSet());
-    return with(Options.ACCOUNTS, changed -> changed.accounts = Optional.of(names));
+    return with(HistoryReaderOptions.ACCOUNTS, changed -> changed.accounts = Optional.of(names));
   }
 
   /** Returns a copy for a bank whose accounts may be overdrawn. */
   public HistoryReader allowingNegativeBalances() {
-    return with(Options.NEGATIVE_BALANCES, changed -> {});
+    return with(HistoryReaderOptions.NEGATIVE_BALANCES, changed -> {});
   }
 
   /** Returns a copy for which a pass with a warning, of reading or of checking, is undecided. */
   public HistoryReader strict() {
-    return with(Options.STRICT, changed -> {});
+    return with(HistoryReaderOptions.STRICT, changed -> {});
   }
 
   /** Returns a copy whose searches are undecided after this many steps. */
   public HistoryReader withMaxSteps(long maxSteps) {
-    Values.require(maxSteps > 0, Options.MAX_STEPS + ": expected at least 1, got " + maxSteps);
-    return with(Options.MAX_STEPS, changed -> changed.maxSteps = maxSteps);
+    ParsedValueHelpers.require(
+        maxSteps > 0, HistoryReaderOptions.MAX_STEPS + ": expected at least 1, got " + maxSteps);
+    return with(HistoryReaderOptions.MAX_STEPS, changed -> changed.maxSteps = maxSteps);
   }
 
   /** Returns a copy for which eventual consistency means convergence this long after a write. */
   public HistoryReader withSettleTime(Duration time) {
-    Values.require(!time.isNegative(), Options.SETTLE_TIME + ": expected at least 0, got " + time);
-    return with(Options.SETTLE_TIME, changed -> changed.settleTime = time);
+    ParsedValueHelpers.require(
+        !time.isNegative(),
+        HistoryReaderOptions.SETTLE_TIME + ": expected at least 0, got " + time);
+    return with(HistoryReaderOptions.SETTLE_TIME, changed -> changed.settleTime = time);
   }
 
   /** Returns a copy that takes every value as a {@code [key value]} tuple, and checks each key. */
   public HistoryReader independent() {
-    return with(Options.INDEPENDENT, changed -> {});
+    return with(HistoryReaderOptions.INDEPENDENT, changed -> {});
   }
 
   /** Returns a copy for files without invocations, whose operations all count as concurrent. */
   public HistoryReader completionsOnly() {
-    return with(Options.COMPLETIONS_ONLY, changed -> {});
+    return with(HistoryReaderOptions.COMPLETIONS_ONLY, changed -> {});
   }
 
   /**
@@ -144,22 +153,23 @@ public final class HistoryReader {
    * @throws HistoryInputException if it is missing, malformed, too large, or outside the model
    */
   public RecordedHistory read(Path file) {
-    return HistoryFiles.read(file, model, options);
+    return HistoryFileReader.read(file, model, options);
   }
 
   /** Starts to record a history in memory. */
   public HistoryRecorder recorder() {
-    options.refuse("a recorder", Options.COMPLETIONS_ONLY);
-    Values.require(options.format == null, "--format has no effect on a recorder");
-    return new HistoryRecorder(new EventHistoryBuilder(model, options));
+    options.refuse("a recorder", HistoryReaderOptions.COMPLETIONS_ONLY);
+    ParsedValueHelpers.require(options.format == null, "--format has no effect on a recorder");
+    return new HistoryRecorder(new JepsenHistoryBuilder(model, options));
   }
 
-  private HistoryReader with(String option, Consumer<Options> change) {
-    Options changed = options.copy();
+  private HistoryReader with(String option, Consumer<HistoryReaderOptions> change) {
+    HistoryReaderOptions changed = options.copy();
     changed.given.add(option);
     change.accept(changed);
-    Values.require(
-        !(changed.has(Options.EXHAUSTIVE) && changed.has(Options.JEPSEN_COMPATIBLE)),
+    ParsedValueHelpers.require(
+        !(changed.has(HistoryReaderOptions.EXHAUSTIVE)
+            && changed.has(HistoryReaderOptions.JEPSEN_COMPATIBLE)),
         "--exhaustive contradicts --jepsen-compatible, which gives the verdict of Elle's"
             + " inference; use one of them");
     // Refuses the option now, and not after a long file has been read.

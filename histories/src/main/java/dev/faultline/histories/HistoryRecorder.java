@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryRecorder {
   private static final Set<String> READS = Set.of("read", "get", "dequeue");
 
-  private final EventHistoryBuilder builder;
+  private final JepsenHistoryBuilder builder;
   private final boolean customType;
   private long events;
   private @Nullable RuntimeException firstRejection;
 
-  HistoryRecorder(EventHistoryBuilder builder) {
+  HistoryRecorder(JepsenHistoryBuilder builder) {
     this.builder = builder;
     customType = builder.hasCustomType();
   }

@@ -1,6 +1,6 @@
 package dev.faultline.histories;
 
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.history.Outcome;
 import dev.faultline.service.KvModel;
 import dev.faultline.service.KvOperation;
@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes Porcupine's store of strings, in which a key that was never written is empty. */
-record KvDecoder(@Nullable Object initial) implements Decoder {
+record KvDecoder(@Nullable Object initial) implements JepsenOperationDecoder {
   @Override
   public Record request(Event event) {
     return switch (event.function()) {
@@ -18,10 +18,11 @@ record KvDecoder(@Nullable Object initial) implements Decoder {
       case "put" -> new KvOperation.Put(key(event), text(event.value()));
       case "append" -> new KvOperation.Append(key(event), text(event.value()));
       case "cas" -> {
-        List<?> pair = Values.tuple(event.value(), 2, "[expected new] as the value of cas");
+        List<?> pair =
+            ParsedValueHelpers.tuple(event.value(), 2, "[expected new] as the value of cas");
         yield new KvOperation.CompareAndSet(key(event), text(pair.get(0)), text(pair.get(1)));
       }
-      default -> throw Decoder.unknownFunction(event, "get", "put", "append", "cas");
+      default -> throw JepsenOperationDecoder.unknownFunction(event, "get", "put", "append", "cas");
     };
   }
 
@@ -30,7 +31,7 @@ record KvDecoder(@Nullable Object initial) implements Decoder {
     if (request instanceof KvOperation.Get) {
       return new Outcome.Ok<>(new KvResult.Found(Optional.of(text(event.value()))));
     }
-    Values.require(
+    ParsedValueHelpers.require(
         !(request instanceof KvOperation.CompareAndSet
             && Boolean.FALSE.equals(event.fields().get("value"))),
         "expected the type fail for a cas that did not match, got ok with the value false");
@@ -46,15 +47,16 @@ record KvDecoder(@Nullable Object initial) implements Decoder {
   }
 
   @Override
-  public Specification specification() {
-    return Specification.of(new KvModel(Optional.of(text(initial))));
+  public HistorySpecification specification() {
+    return HistorySpecification.of(new KvModel(Optional.of(text(initial))));
   }
 
   private static String key(Event event) {
-    return Values.scalar(Values.field(event.fields(), "key"), "the key").toString();
+    return ParsedValueHelpers.scalar(ParsedValueHelpers.field(event.fields(), "key"), "the key")
+        .toString();
   }
 
   private static String text(@Nullable Object value) {
-    return value == null ? "" : Values.scalar(value, "the value").toString();
+    return value == null ? "" : ParsedValueHelpers.scalar(value, "the value").toString();
   }
 }

@@ -7,12 +7,12 @@ import dev.faultline.isolation.Transaction;
 import java.util.List;
 
 /** Decodes Knossos's transactions over registers, whose values need not be unique. */
-final class MultiRegisterDecoder implements Decoder {
+final class MultiRegisterDecoder implements JepsenOperationDecoder {
   private final TransactionParser parser = new TransactionParser(false);
-  private final InitialValue initial;
+  private final InitialRegisterValue initial;
 
-  MultiRegisterDecoder(Options options, Warnings warnings) {
-    initial = new InitialValue(options, warnings);
+  MultiRegisterDecoder(HistoryReaderOptions options, HistoryParseWarnings warnings) {
+    initial = new InitialRegisterValue(options, warnings);
   }
 
   @Override
@@ -34,8 +34,8 @@ final class MultiRegisterDecoder implements Decoder {
   }
 
   @Override
-  public NilReads nilReads() {
-    return new NilReads(initial.hasNilReads(), MultiRegisterDecoder::withoutNilReads);
+  public NilRegisterReads nilReads() {
+    return new NilRegisterReads(initial.hasNilReads(), MultiRegisterDecoder::withoutNilReads);
   }
 
   private static Outcome<?> withoutNilReads(Outcome<?> outcome) {
@@ -50,9 +50,9 @@ final class MultiRegisterDecoder implements Decoder {
   }
 
   @Override
-  public Specification specification() {
-    MultiRegisterModel model = InitialValue.byKey(initial.get(), MultiRegisterModel::new);
-    return Specification.of(model);
+  public HistorySpecification specification() {
+    MultiRegisterModel model = InitialRegisterValue.byKey(initial.get(), MultiRegisterModel::new);
+    return HistorySpecification.of(model);
   }
 
   private void noteWrites(Transaction transaction, Event event) {

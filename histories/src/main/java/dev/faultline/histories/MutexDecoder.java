@@ -5,13 +5,13 @@ import dev.faultline.histories.model.MutexOperation;
 import dev.faultline.history.Outcome;
 
 /** Decodes acquire and release of a lock that is initially free. */
-record MutexDecoder() implements Decoder {
+record MutexDecoder() implements JepsenOperationDecoder {
   @Override
   public Record request(Event event) {
     return switch (event.function()) {
       case "acquire" -> new MutexOperation.Acquire();
       case "release" -> new MutexOperation.Release();
-      default -> throw Decoder.unknownFunction(event, "acquire", "release");
+      default -> throw JepsenOperationDecoder.unknownFunction(event, "acquire", "release");
     };
   }
 
@@ -21,7 +21,7 @@ record MutexDecoder() implements Decoder {
   }
 
   @Override
-  public Specification specification() {
-    return Specification.of(new MutexModel(false));
+  public HistorySpecification specification() {
+    return HistorySpecification.of(new MutexModel(false));
   }
 }

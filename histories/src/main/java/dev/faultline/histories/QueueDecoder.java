@@ -3,7 +3,7 @@ package dev.faultline.histories;
 import dev.faultline.histories.model.Elements;
 import dev.faultline.histories.model.QueueModel;
 import dev.faultline.histories.model.QueueOperation;
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.history.Outcome;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,16 +13,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Decodes enqueue, dequeue and drain of a queue that is initially empty. */
-final class QueueDecoder implements Decoder {
+final class QueueDecoder implements JepsenOperationDecoder {
   private final boolean fifo;
-  private final Warnings warnings;
+  private final HistoryParseWarnings warnings;
 
   /** The position of the last enqueue of each element of an unordered queue, by key and element. */
   private final Map<List<?>, Long> enqueuedAt = new HashMap<>();
 
   private long enqueues;
 
-  QueueDecoder(boolean fifo, Warnings warnings) {
+  QueueDecoder(boolean fifo, HistoryParseWarnings warnings) {
     this.fifo = fifo;
     this.warnings = warnings;
   }
@@ -33,7 +33,7 @@ final class QueueDecoder implements Decoder {
       case "enqueue" -> enqueue(event);
       case "dequeue" -> new QueueOperation.Dequeue();
       case "drain" -> new QueueOperation.Drain();
-      default -> throw Decoder.unknownFunction(event, "enqueue", "dequeue", "drain");
+      default -> throw JepsenOperationDecoder.unknownFunction(event, "enqueue", "dequeue", "drain");
     };
   }
 
@@ -47,17 +47,18 @@ final class QueueDecoder implements Decoder {
     if (request instanceof QueueOperation.Dequeue && value != null) {
       return new Outcome.Ok<>(new Elements(List.of(value)));
     }
-    List<?> drained = value instanceof Set<?> ? inEnqueueOrder(event) : Values.elements(value);
+    List<?> drained =
+        value instanceof Set<?> ? inEnqueueOrder(event) : ParsedValueHelpers.elements(value);
     return new Outcome.Ok<>(new Elements(drained));
   }
 
   @Override
-  public Specification specification() {
-    return Specification.of(new QueueModel(fifo, List.of()));
+  public HistorySpecification specification() {
+    return HistorySpecification.of(new QueueModel(fifo, List.of()));
   }
 
   private Record enqueue(Event event) {
-    Object element = Values.present(event.value(), "an element");
+    Object element = ParsedValueHelpers.present(event.value(), "an element");
     if (!fifo && event.type() == Event.Type.INVOKE) {
       enqueuedAt.put(withKey(event, element), ++enqueues);
     }
@@ -66,11 +67,11 @@ final class QueueDecoder implements Decoder {
 
   /** Orders a drained set so that each element, if it is unique, can leave as early as possible. */
   private List<?> inEnqueueOrder(Event drain) {
-    Values.require(
+    ParsedValueHelpers.require(
         !fifo,
         "expected the drained elements in their order, got a set; use --model unordered-queue");
     warnings.add("a drain returned a set; guessed that its elements left in the order of enqueues");
-    return Values.elements(drain.value()).stream()
+    return ParsedValueHelpers.elements(drain.value()).stream()
         .sorted(Comparator.comparingLong(each -> enqueuedAt.getOrDefault(withKey(drain, each), 0L)))
         .toList();
   }

@@ -2,7 +2,7 @@ package dev.faultline.histories;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.history.Counted;
 import dev.faultline.values.AsText;
 import dev.faultline.values.NodeId;
@@ -64,10 +64,10 @@ final class RecordDecoder {
       case WildcardType wildcard -> decode(wildcard.getUpperBounds()[0], value, name);
       case Class<?> named when named.isEnum() -> constant(named, value, name);
       case Class<?> text when text.isAnnotationPresent(AsText.class) ->
-          parse(text, Values.string(value, name));
+          parse(text, ParsedValueHelpers.string(value, name));
       case Class<?> record when record.isRecord() -> {
         RecordShape shape = RecordShape.of(record);
-        yield construct(shape, shape::name, Values.map(value, "an object as " + name));
+        yield construct(shape, shape::name, ParsedValueHelpers.map(value, "an object as " + name));
       }
       case Class<?> sealed when sealed.isSealed() -> alternative(sealed, value, null);
       default -> simple(type, value, name);
@@ -79,7 +79,10 @@ final class RecordDecoder {
     for (int i = 0; i < values.length; i++) {
       String name = names.apply(i);
       values[i] =
-          decode(shape.components().get(i).getGenericType(), Values.field(fields, name), name);
+          decode(
+              shape.components().get(i).getGenericType(),
+              ParsedValueHelpers.field(fields, name),
+              name);
     }
     return shape.make(values);
   }
@@ -99,7 +102,7 @@ final class RecordDecoder {
           match -> match instanceof Counted counted && !answer.equals(counted.countedAs()));
     }
     if (matches.size() != 1) {
-      throw Values.expected(
+      throw ParsedValueHelpers.expected(
           "the fields of exactly one of "
               + variants.stream()
                   .map(variant -> variant.type().getSimpleName() + variant.fields())
@@ -118,7 +121,7 @@ final class RecordDecoder {
     if (Map.class.isAssignableFrom((Class<?>) raw)) {
       Map<Object, Object> map =
           raw.equals(SortedMap.class) ? new TreeMap<>() : new LinkedHashMap<>();
-      Values.map(value, "an object as " + name)
+      ParsedValueHelpers.map(value, "an object as " + name)
           .forEach((key, item) ->
               map.put(
                   mapKey(arguments[0], String.valueOf(key), name),
@@ -129,7 +132,7 @@ final class RecordDecoder {
       throw unsupported(type, name);
     }
     List<Object> items =
-        Values.list(value, "an array as " + name).stream()
+        ParsedValueHelpers.list(value, "an array as " + name).stream()
             .map(item -> decode(arguments[0], item, name))
             .toList();
     if (raw.equals(SortedSet.class)) {
@@ -147,23 +150,23 @@ final class RecordDecoder {
 
   private static Object simple(Type type, @Nullable Object value, String name) {
     return switch (type.getTypeName()) {
-      case "java.lang.Object" -> Values.scalar(value, name);
-      case "java.lang.String" -> Values.string(value, name);
-      case "long", "java.lang.Long" -> Values.integer(value, name);
-      case "int", "java.lang.Integer" -> Math.toIntExact(Values.integer(value, name));
+      case "java.lang.Object" -> ParsedValueHelpers.scalar(value, name);
+      case "java.lang.String" -> ParsedValueHelpers.string(value, name);
+      case "long", "java.lang.Long" -> ParsedValueHelpers.integer(value, name);
+      case "int", "java.lang.Integer" -> Math.toIntExact(ParsedValueHelpers.integer(value, name));
       case "double", "java.lang.Double" -> as(Number.class, value, name).doubleValue();
       case "boolean", "java.lang.Boolean" -> as(Boolean.class, value, name);
       case "java.time.Duration" ->
           Duration.ofNanos(
               Math.round(as(Number.class, value, name).doubleValue() * NANOS_PER_MILLI));
-      case "dev.faultline.values.NodeId" -> NodeId.parse(Values.string(value, name));
+      case "dev.faultline.values.NodeId" -> NodeId.parse(ParsedValueHelpers.string(value, name));
       default -> throw unsupported(type, name);
     };
   }
 
   private static <T> T as(Class<T> type, @Nullable Object value, String name) {
     if (value == null || !type.isInstance(value)) {
-      throw Values.expected(
+      throw ParsedValueHelpers.expected(
           "a " + type.getSimpleName().toLowerCase(Locale.ROOT) + " as " + name, value);
     }
     return type.cast(value);
@@ -172,9 +175,9 @@ final class RecordDecoder {
   private static Object constant(Class<?> type, @Nullable Object value, String name) {
     Object[] constants = requireNonNull(type.getEnumConstants());
     List<String> words = Stream.of(constants).map(Object::toString).toList();
-    int index = words.indexOf(Values.string(value, name));
+    int index = words.indexOf(ParsedValueHelpers.string(value, name));
     if (index < 0) {
-      throw Values.unknown(name, value, words);
+      throw ParsedValueHelpers.unknown(name, value, words);
     }
     return constants[index];
   }
@@ -185,7 +188,8 @@ final class RecordDecoder {
       parse.setAccessible(true);
       return requireNonNull(parse.invoke(null, text));
     } catch (ReflectiveOperationException e) {
-      throw Values.expected(requireNonNull(type.getAnnotation(AsText.class)).what(), text);
+      throw ParsedValueHelpers.expected(
+          requireNonNull(type.getAnnotation(AsText.class)).what(), text);
     }
   }
 

@@ -6,7 +6,7 @@ import dev.faultline.check.HistoryReport;
 import dev.faultline.check.InvalidHistoryException;
 import dev.faultline.check.Verdict;
 import dev.faultline.consistency.Staleness;
-import dev.faultline.histories.syntax.Limits;
+import dev.faultline.histories.syntax.HistoryInputLimits;
 import dev.faultline.history.Operation;
 import java.util.List;
 import java.util.Optional;
@@ -21,21 +21,21 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public final class RecordedHistory {
   private final String source;
-  private final Options options;
-  private final LocatedOperations operations;
-  private final Specification specification;
+  private final HistoryReaderOptions options;
+  private final OperationsWithLineNumbers operations;
+  private final HistorySpecification specification;
   private final HarnessSanityCheck observations;
-  private final NilReads nilReads;
+  private final NilRegisterReads nilReads;
   private final Optional<String> scope;
   private final List<String> warnings;
 
   RecordedHistory(
       String source,
-      Options options,
-      LocatedOperations operations,
-      Specification specification,
+      HistoryReaderOptions options,
+      OperationsWithLineNumbers operations,
+      HistorySpecification specification,
       boolean perKey,
-      NilReads nilReads,
+      NilRegisterReads nilReads,
       List<String> warnings) {
     this.source = source;
     this.options = options;
@@ -102,7 +102,7 @@ public final class RecordedHistory {
     HistoryChecker checker = specification.checker(model);
     HistoryReport report = explainingFailures(() -> check(checker, model));
     boolean warned = !report.warnings().isEmpty() || !warnings.isEmpty();
-    return options.has(Options.STRICT) && warned && report.verdict() == Verdict.PASS
+    return options.has(HistoryReaderOptions.STRICT) && warned && report.verdict() == Verdict.PASS
         ? undecided(report)
         : report;
   }
@@ -110,7 +110,7 @@ public final class RecordedHistory {
   private HistoryReport check(HistoryChecker checker, ConsistencyModel model) {
     try {
       Function<List<Operation>, HistoryReport> check = history -> checker.check(history, model);
-      return options.has(Options.JEPSEN_COMPATIBLE)
+      return options.has(HistoryReaderOptions.JEPSEN_COMPATIBLE)
           ? withObservations(nilReads.checkAsKnossos(operations(), check))
           : requireResults(nilReads.check(operations(), check));
     } catch (IndexOutOfBoundsException | ClassCastException e) {
@@ -149,7 +149,7 @@ public final class RecordedHistory {
     } catch (InvalidHistoryException e) {
       throw locate(e);
     } catch (OutOfMemoryError e) {
-      throw new HistoryInputException(source, 0, Limits.heapTooSmall(), e);
+      throw new HistoryInputException(source, 0, HistoryInputLimits.heapTooSmall(), e);
     } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
       if (!specification.custom() || e instanceof HistoryInputException) {
         throw e;

@@ -1,7 +1,7 @@
 package dev.faultline.histories;
 
 import dev.faultline.histories.syntax.Interner;
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.history.Outcome;
 import dev.faultline.service.RegisterModel;
 import dev.faultline.service.RegisterOperation;
@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes read, write and cas. The model holds each value as its EDN text, and nil is a value. */
-final class RegisterDecoder implements Decoder {
+final class RegisterDecoder implements JepsenOperationDecoder {
   private static final String ONLY_KEY = "";
   private static final Record READ = new RegisterOperation.Read();
   private static final Outcome<?> WRITTEN = new Outcome.Ok<>(new RegisterResult.Written());
@@ -19,12 +19,12 @@ final class RegisterDecoder implements Decoder {
   private final Interner interner = new Interner();
   private final boolean hasCas;
   private final boolean failedCasCompared;
-  private final InitialValue initial;
+  private final InitialRegisterValue initial;
 
-  RegisterDecoder(boolean hasCas, Options options, Warnings warnings) {
+  RegisterDecoder(boolean hasCas, HistoryReaderOptions options, HistoryParseWarnings warnings) {
     this.hasCas = hasCas;
     failedCasCompared = options.format == HistoryFormat.ETCD_LOG;
-    initial = new InitialValue(options, warnings);
+    initial = new InitialRegisterValue(options, warnings);
   }
 
   @Override
@@ -33,14 +33,16 @@ final class RegisterDecoder implements Decoder {
       case "read" -> READ;
       case "write" -> new RegisterOperation.Write(written(event, event.value()));
       case "cas" -> {
-        Values.require(hasCas, "f: expected read or write, got 'cas'; use --model cas-register");
-        List<?> pair = Values.tuple(event.value(), 2, "[expected new] as the value of cas");
+        ParsedValueHelpers.require(
+            hasCas, "f: expected read or write, got 'cas'; use --model cas-register");
+        List<?> pair =
+            ParsedValueHelpers.tuple(event.value(), 2, "[expected new] as the value of cas");
         yield new RegisterOperation.CompareAndSet(text(pair.get(0)), written(event, pair.get(1)));
       }
       default ->
           throw hasCas
-              ? Decoder.unknownFunction(event, "read", "write", "cas")
-              : Decoder.unknownFunction(event, "read", "write");
+              ? JepsenOperationDecoder.unknownFunction(event, "read", "write", "cas")
+              : JepsenOperationDecoder.unknownFunction(event, "read", "write");
     };
   }
 
@@ -72,15 +74,16 @@ final class RegisterDecoder implements Decoder {
   }
 
   @Override
-  public NilReads nilReads() {
+  public NilRegisterReads nilReads() {
     Outcome<?> nil = found(null);
     // Unlike an unknown outcome, a failure does not end the session.
-    return new NilReads(initial.hasNilReads(), outcome -> outcome.equals(nil) ? FAILED : outcome);
+    return new NilRegisterReads(
+        initial.hasNilReads(), outcome -> outcome.equals(nil) ? FAILED : outcome);
   }
 
   @Override
-  public Specification specification() {
-    return Specification.of(
+  public HistorySpecification specification() {
+    return HistorySpecification.of(
         new RegisterModel(Optional.of(text(initial.get()))).withBriefDescriptions());
   }
 
@@ -94,6 +97,6 @@ final class RegisterDecoder implements Decoder {
   }
 
   private String text(@Nullable Object value) {
-    return interner.intern(Values.edn(value));
+    return interner.intern(ParsedValueHelpers.edn(value));
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.histories;
 
 import dev.faultline.check.Model;
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.service.Service;
@@ -16,23 +16,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds a history from the {@code history.jsonl} of a run, which has a line per operation. */
 final class RunHistoryBuilder implements HistoryBuilder {
-  private final LocatedOperations operations = new LocatedOperations(true);
+  private final OperationsWithLineNumbers operations = new OperationsWithLineNumbers(true);
   private final Map<String, NodeId> clients = new HashMap<>();
   private final Map<Long, Operation> latest = new HashMap<>();
-  private final Options options;
+  private final HistoryReaderOptions options;
   private final Service service;
   private final List<String> kinds;
-  private final Specification specification;
+  private final HistorySpecification specification;
   private final Class<?> resultType;
 
-  RunHistoryBuilder(NamedModel model, Options options) {
+  RunHistoryBuilder(ModelNameResolver model, HistoryReaderOptions options) {
     options.refuse(
         "the history of a run",
-        Options.INITIAL,
-        Options.ASSUME,
-        Options.INDEPENDENT,
-        Options.COMPLETIONS_ONLY,
-        Options.JEPSEN_COMPATIBLE);
+        HistoryReaderOptions.INITIAL,
+        HistoryReaderOptions.ASSUME,
+        HistoryReaderOptions.INDEPENDENT,
+        HistoryReaderOptions.COMPLETIONS_ONLY,
+        HistoryReaderOptions.JEPSEN_COMPATIBLE);
     options.refuseThoseOfBank("the history of a run");
     service =
         model
@@ -46,7 +46,7 @@ final class RunHistoryBuilder implements HistoryBuilder {
     this.options = options;
     boolean custom = !service.getClass().getName().startsWith("dev.faultline.");
     specification =
-        Specification.of(service.model(), service.checkers(), custom)
+        HistorySpecification.of(service.model(), service.checkers(), custom)
             .configure(options, model.name());
     resultType =
         service
@@ -73,7 +73,8 @@ final class RunHistoryBuilder implements HistoryBuilder {
     HistoryBuilder.atLine(
         line,
         () -> {
-          Operation operation = operation(Values.map(entry, "an operation as a JSON object"));
+          Operation operation =
+              operation(ParsedValueHelpers.map(entry, "an operation as a JSON object"));
           operations.add(operation, line, line);
           requireSequential(operation);
         });
@@ -82,13 +83,13 @@ final class RunHistoryBuilder implements HistoryBuilder {
   private Operation operation(Map<?, ?> fields) {
     String kind = string(fields, "operation");
     if (!kinds.contains(kind)) {
-      throw Values.unknown("operation of " + service.name(), kind, kinds);
+      throw ParsedValueHelpers.unknown("operation of " + service.name(), kind, kinds);
     }
     long invoked = atLeast(0, fields, "invokedNanos");
     return new Operation(
         atLeast(0, fields, "id"),
         clients.computeIfAbsent(string(fields, "client"), NodeId::parse),
-        Values.integer(Values.field(fields, "process"), "process"),
+        ParsedValueHelpers.integer(ParsedValueHelpers.field(fields, "process"), "process"),
         RecordDecoder.request(service.kind(kind).type(), fields),
         outcome(fields),
         fields.containsKey("intendedNanos") ? atLeast(0, fields, "intendedNanos") : invoked,
@@ -102,11 +103,14 @@ final class RunHistoryBuilder implements HistoryBuilder {
       case "ok" ->
           new Outcome.Ok<>(
               RecordDecoder.result(
-                  resultType, Values.field(fields, "result"), fields.get("answer")));
+                  resultType, ParsedValueHelpers.field(fields, "result"), fields.get("answer")));
       case "failed" ->
-          fields.get("why") instanceof String why ? new Outcome.Failed<>(why) : Decoder.FAILED;
-      case "unknown" -> Decoder.UNKNOWN;
-      default -> throw Values.unknown("outcome", outcome, List.of("ok", "failed", "unknown"));
+          fields.get("why") instanceof String why
+              ? new Outcome.Failed<>(why)
+              : JepsenOperationDecoder.FAILED;
+      case "unknown" -> JepsenOperationDecoder.UNKNOWN;
+      default ->
+          throw ParsedValueHelpers.unknown("outcome", outcome, List.of("ok", "failed", "unknown"));
     };
   }
 
@@ -126,13 +130,13 @@ final class RunHistoryBuilder implements HistoryBuilder {
   }
 
   private static String string(Map<?, ?> fields, String name) {
-    return Values.string(Values.field(fields, name), name);
+    return ParsedValueHelpers.string(ParsedValueHelpers.field(fields, name), name);
   }
 
   private static long atLeast(long least, Map<?, ?> fields, String name) {
-    long value = Values.integer(Values.field(fields, name), name);
+    long value = ParsedValueHelpers.integer(ParsedValueHelpers.field(fields, name), name);
     if (value < least) {
-      throw Values.expected("at least " + least + " as " + name, value);
+      throw ParsedValueHelpers.expected("at least " + least + " as " + name, value);
     }
     return value;
   }
@@ -140,6 +144,12 @@ final class RunHistoryBuilder implements HistoryBuilder {
   @Override
   public RecordedHistory build(String source) {
     return new RecordedHistory(
-        source, options, operations, specification, /* perKey= */ false, NilReads.NONE, List.of());
+        source,
+        options,
+        operations,
+        specification,
+        /* perKey= */ false,
+        NilRegisterReads.NONE,
+        List.of());
   }
 }

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Decodes Elle's transactions. As in Elle, the function of an event does not matter. */
-record TransactionDecoder(TransactionParser parser, HistoryChecker checker) implements Decoder {
+record TransactionDecoder(TransactionParser parser, HistoryChecker checker)
+    implements JepsenOperationDecoder {
   @Override
   public Record request(Event event) {
     return parser.request(event);
@@ -24,7 +25,7 @@ record TransactionDecoder(TransactionParser parser, HistoryChecker checker) impl
   }
 
   @Override
-  public Specification specification() {
-    return new Specification(Optional.empty(), List.of(checker), false);
+  public HistorySpecification specification() {
+    return new HistorySpecification(Optional.empty(), List.of(checker), false);
   }
 }

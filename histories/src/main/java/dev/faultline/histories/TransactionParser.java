@@ -1,7 +1,7 @@
 package dev.faultline.histories;
 
 import dev.faultline.histories.syntax.Interner;
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.isolation.MicroOp;
 import dev.faultline.isolation.Transaction;
 import java.util.List;
@@ -23,11 +23,11 @@ final class TransactionParser {
     MicroOp[] parsed = new MicroOp[steps.size()];
     for (int i = 0; i < parsed.length; i++) {
       List<?> step = step(steps.get(i));
-      Object key = Values.present(step.get(1), "a key");
+      Object key = ParsedValueHelpers.present(step.get(1), "a key");
       parsed[i] =
           isRead(step)
               ? interner.intern(new MicroOp.Read(key, List.of()))
-              : new MicroOp.Write(key, Values.scalar(step.get(2), "the value written"));
+              : new MicroOp.Write(key, ParsedValueHelpers.scalar(step.get(2), "the value written"));
     }
     return new Transaction(List.of(parsed));
   }
@@ -37,7 +37,8 @@ final class TransactionParser {
     List<?> steps = steps(event);
     MicroOp[] parsed = new MicroOp[request.steps().size()];
     if (steps.size() != parsed.length) {
-      throw Values.expected("as many steps as in the invocation (" + parsed.length + ")", steps);
+      throw ParsedValueHelpers.expected(
+          "as many steps as in the invocation (" + parsed.length + ")", steps);
     }
     for (int i = 0; i < parsed.length; i++) {
       parsed[i] = complete(request.steps().get(i), step(steps.get(i)));
@@ -51,7 +52,7 @@ final class TransactionParser {
     boolean same =
         asked instanceof MicroOp.Write write ? !read && write.value().equals(value) : read;
     if (!same || !asked.key().equals(step.get(1))) {
-      throw Values.expected("the same step as in the invocation", step);
+      throw ParsedValueHelpers.expected("the same step as in the invocation", step);
     }
     return read && value != null
         ? interner.intern(new MicroOp.Read(asked.key(), valuesRead(value)))
@@ -59,9 +60,10 @@ final class TransactionParser {
   }
 
   private List<?> valuesRead(Object value) {
-    List<?> values = lists ? Values.list(value, "a list or nil as the value read") : List.of(value);
+    List<?> values =
+        lists ? ParsedValueHelpers.list(value, "a list or nil as the value read") : List.of(value);
     for (int i = 0; i < values.size(); i++) {
-      Values.scalar(values.get(i), lists ? "an element" : "the value read");
+      ParsedValueHelpers.scalar(values.get(i), lists ? "an element" : "the value read");
     }
     return values;
   }
@@ -73,11 +75,13 @@ final class TransactionParser {
         return true;
       }
       case "append" ->
-          Values.require(lists, "expected r or w, got 'append'; use --model list-append");
+          ParsedValueHelpers.require(
+              lists, "expected r or w, got 'append'; use --model list-append");
       case "w", "write" ->
-          Values.require(!lists, "expected r or append, got a write; use --model rw-register");
+          ParsedValueHelpers.require(
+              !lists, "expected r or append, got a write; use --model rw-register");
       default ->
-          throw Values.unknown(
+          throw ParsedValueHelpers.unknown(
               "step",
               function,
               lists ? List.of("r", "append") : List.of("r", "w", "read", "write"));
@@ -86,10 +90,10 @@ final class TransactionParser {
   }
 
   private static List<?> steps(Event event) {
-    return Values.list(event.value(), "a transaction: a list of [function key value]");
+    return ParsedValueHelpers.list(event.value(), "a transaction: a list of [function key value]");
   }
 
   private static List<?> step(@Nullable Object step) {
-    return Values.tuple(step, 3, "[function key value] as a step of the transaction");
+    return ParsedValueHelpers.tuple(step, 3, "[function key value] as a step of the transaction");
   }
 }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.HistoryReport;
 import dev.faultline.check.Verdict;
-import dev.faultline.histories.syntax.JsonEntries;
-import dev.faultline.histories.syntax.TextSource;
-import dev.faultline.histories.syntax.Values;
+import dev.faultline.histories.syntax.CharacterSource;
+import dev.faultline.histories.syntax.JsonEntryReader;
+import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.isolation.VersionOrderAssumption;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,7 +106,7 @@ class PublishedHistoriesTest {
     }
     assertThat(Set.copyOf(report.anomalyTypes()))
         .as(level)
-        .isEqualTo(Set.copyOf(Values.elements(expected.get("anomalies"))));
+        .isEqualTo(Set.copyOf(ParsedValueHelpers.elements(expected.get("anomalies"))));
     if (expected.get("not") instanceof List<?> ruledOut) {
       assertThat(report.ruledOut())
           .as(level)
@@ -118,8 +118,8 @@ class PublishedHistoriesTest {
       throws IOException {
     assumeTrue(Files.isDirectory(DATA), "the published data is not here");
     List<Map<?, ?>> entries = new ArrayList<>();
-    try (TextSource text = new TextSource(Files.newInputStream(DATA.resolve(index)))) {
-      JsonEntries.read(text, (entry, line) -> entries.add((Map<?, ?>) entry));
+    try (CharacterSource text = new CharacterSource(Files.newInputStream(DATA.resolve(index)))) {
+      JsonEntryReader.read(text, (entry, line) -> entries.add((Map<?, ?>) entry));
     }
     assertThat(entries).hasSizeGreaterThanOrEqualTo(count);
     return entries.stream()

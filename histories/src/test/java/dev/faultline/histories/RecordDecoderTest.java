@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.check.Verdict;
-import dev.faultline.histories.syntax.EdnEntries;
+import dev.faultline.histories.syntax.EdnEntryReader;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.Map;
@@ -45,6 +45,6 @@ class RecordDecoderTest {
   }
 
   private static Object decode(String edn) {
-    return RecordDecoder.result(Reply.class, new EdnEntries().parse(edn, 1), null);
+    return RecordDecoder.result(Reply.class, new EdnEntryReader().parse(edn, 1), null);
   }
 }

@@ -73,7 +73,7 @@ record AnnotationLaneLayout(
   record Bar(int lane, Span span, String text, double textX) {}
 
   /** A gauge's curve; if compact, it has one lane only, and its maximum is in a caption. */
-  record Gauge(int lane, GaugeLane curve, boolean isCompact) {}
+  record Gauge(int lane, GaugeSparkline curve, boolean isCompact) {}
 
   /** A text that has a lane to itself, so that it covers no curve. */
   record Caption(int lane, String text) {}
@@ -85,7 +85,10 @@ record AnnotationLaneLayout(
    * @param widthOf measures a label in pixels
    */
   static AnnotationLaneLayout of(
-      List<Span> spans, List<GaugeLane> curves, int maxGauges, ToDoubleFunction<String> widthOf) {
+      List<Span> spans,
+      List<GaugeSparkline> curves,
+      int maxGauges,
+      ToDoubleFunction<String> widthOf) {
     AnnotationLaneLayout roomy = new Builder(widthOf).build(spans, curves, maxGauges, false);
     return roomy.count() <= MAX_ROOMY_LANES
         ? roomy
@@ -122,11 +125,11 @@ record AnnotationLaneLayout(
     }
 
     AnnotationLaneLayout build(
-        List<Span> spans, List<GaugeLane> curves, int maxGauges, boolean compact) {
+        List<Span> spans, List<GaugeSparkline> curves, int maxGauges, boolean compact) {
       addFaultsAndPhases(spans);
       addLeaders("leader (term)", only(spans, SpanType.LEADER));
       addLeaders("second leader", only(spans, SpanType.SECOND_LEADER));
-      List<GaugeLane> shown = curves.subList(0, Math.min(curves.size(), maxGauges));
+      List<GaugeSparkline> shown = curves.subList(0, Math.min(curves.size(), maxGauges));
       if (compact) {
         addCompactGauges(shown);
       } else {
@@ -176,13 +179,13 @@ record AnnotationLaneLayout(
 
     private void addLeaders(String name, List<Span> leaders) {
       if (!leaders.isEmpty()) {
-        bars.addAll(LeaderLane.of(leaders, names.size(), widthOf));
+        bars.addAll(LeaderTimeline.of(leaders, names.size(), widthOf));
         names.add(name);
       }
     }
 
     /** Adds two lanes for a gauge; its maximum goes below its name, clear of the curve. */
-    private void addGauge(GaugeLane curve) {
+    private void addGauge(GaugeSparkline curve) {
       List<String> lines = nameLines(curve);
       if (lines.size() > 1) {
         // The name takes both lines, so the maximum moves to the caption.
@@ -196,7 +199,7 @@ record AnnotationLaneLayout(
     }
 
     /** Adds one lane per gauge, with its maximum in a caption that adjacent gauges may share. */
-    private void addCompactGauges(List<GaugeLane> curves) {
+    private void addCompactGauges(List<GaugeSparkline> curves) {
       int from = 0;
       while (from < curves.size()) {
         int to = from + 1;
@@ -204,7 +207,7 @@ record AnnotationLaneLayout(
           to++;
         }
         addCaption(caption(curves.subList(from, to)));
-        for (GaugeLane curve : curves.subList(from, to)) {
+        for (GaugeSparkline curve : curves.subList(from, to)) {
           gauges.add(new Gauge(names.size(), curve, true));
           names.add(nameLines(curve).getFirst());
         }
@@ -216,7 +219,7 @@ record AnnotationLaneLayout(
      * Shortens a name that is too wide, {@code sessionsPerClient} to {@code sessions/client}, or
      * else breaks it after its first word.
      */
-    private List<String> nameLines(GaugeLane curve) {
+    private List<String> nameLines(GaugeSparkline curve) {
       String name = curve.name();
       if (widthOf.applyAsDouble(name) > MAX_NAME_WIDTH) {
         name = PER.matcher(name).replaceAll(per -> "/" + per.group(1).toLowerCase(Locale.ROOT));
@@ -228,13 +231,13 @@ record AnnotationLaneLayout(
       return lines.map(line -> LabelTextFitter.shorten(line, MAX_NAME_WIDTH, widthOf)).toList();
     }
 
-    private boolean canShareCaption(List<GaugeLane> curves) {
-      return curves.stream().map(GaugeLane::name).distinct().count() == curves.size()
+    private boolean canShareCaption(List<GaugeSparkline> curves) {
+      return curves.stream().map(GaugeSparkline::name).distinct().count() == curves.size()
           && widthOf.applyAsDouble(caption(curves)) <= MAX_CAPTION_WIDTH;
     }
 
-    private static String caption(List<GaugeLane> curves) {
-      return String.join(ChartStyle.DOT, curves.stream().map(GaugeLane::inWords).toList());
+    private static String caption(List<GaugeSparkline> curves) {
+      return String.join(ChartStyle.DOT, curves.stream().map(GaugeSparkline::inWords).toList());
     }
 
     private void addCaption(String text) {

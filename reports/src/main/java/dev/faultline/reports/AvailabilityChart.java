@@ -36,7 +36,7 @@ final class AvailabilityChart {
   private final TimeWindows timeline;
   private final List<Counts> counts;
   private final List<Outage> outages;
-  private final List<OutcomeCurves.Curve> outcomes;
+  private final List<TransactionOutcomeSeries.Curve> outcomes;
 
   private AvailabilityChart(RunResult result) {
     this.result = result;
@@ -44,11 +44,10 @@ final class AvailabilityChart {
     this.timeline = TimeWindows.of(List.of(result), scale);
     this.counts = timeline.counts(result);
     this.outages = result.availability().outages();
-    this.outcomes = OutcomeCurves.of(result.traffic());
+    this.outcomes = TransactionOutcomeSeries.of(result.traffic());
   }
 
-  static ChartWithHeight of(
-      RunResult result, String scenario, ChartThresholds limits, NodeNames names) {
+  static SizedChart of(RunResult result, String scenario, ChartThresholds limits, NodeNames names) {
     AvailabilityChart chart = new AvailabilityChart(result);
     RunAnnotations annotations = new RunAnnotations(result, chart.scale, chart.outages, names);
     return new ChartLayout(result, scenario, chart.finding(limits), annotations)
@@ -70,7 +69,7 @@ final class AvailabilityChart {
             SHARE);
     ThresholdLinePainter.add(plot, limits, axis::at);
     worstMeasurement(limits)
-        .ifPresent(figure -> WorstSpanMarker.add(plot, figure, scale, axis::at));
+        .ifPresent(figure -> WorstSloIntervalMarker.add(plot, figure, scale, axis::at));
     return plot;
   }
 
@@ -141,7 +140,7 @@ final class AvailabilityChart {
     return plot;
   }
 
-  private static Color color(OutcomeCurves.Curve outcome) {
+  private static Color color(TransactionOutcomeSeries.Curve outcome) {
     return switch (outcome.key()) {
       case "completed" -> ChartStyle.SKY_BLUE;
       case "refused" -> ChartStyle.GREEN;
@@ -236,7 +235,7 @@ final class AvailabilityChart {
     } else {
       legend.add(ChartLayout.line("throughput" + windows, THROUGHPUT.color(), 2.5));
     }
-    worstMeasurement(limits).ifPresent(figure -> legend.add(WorstSpanMarker.legend()));
+    worstMeasurement(limits).ifPresent(figure -> legend.add(WorstSloIntervalMarker.legend()));
     if (!outages.isEmpty()) {
       legend.add(ChartLayout.area("outage", ChartStyle.OUTAGE_BAR));
     }

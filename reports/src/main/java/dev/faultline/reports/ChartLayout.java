@@ -65,7 +65,7 @@ final class ChartLayout {
    * @param numbers the measured figures for the subtitle
    * @param legend the items for the data; those for the annotations are added
    */
-  ChartWithHeight chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
+  SizedChart chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
     if (plots.isEmpty()) {
       return chart(
           numbers,
@@ -87,14 +87,13 @@ final class ChartLayout {
   record Panel(XYPlot plot, int height) {}
 
   /** Builds a chart of vertically stacked plots, without a legend or background annotations. */
-  ChartWithHeight stack(String numbers, List<Panel> panels) {
+  SizedChart stack(String numbers, List<Panel> panels) {
     return chart(
         numbers, List.of(), panels, GAP, new LegendItemCollection(), heightOfStack(panels));
   }
 
   /** Stacks panels that have no time axis above the lanes, and the others below them. */
-  ChartWithHeight stack(
-      String numbers, List<Panel> above, List<Panel> below, List<LegendItem> legend) {
+  SizedChart stack(String numbers, List<Panel> above, List<Panel> below, List<LegendItem> legend) {
     int height = heightOfStack(Stream.concat(above.stream(), below.stream()).toList());
     if (below.isEmpty() && !above.isEmpty()) {
       LegendItemCollection ofData = new LegendItemCollection();
@@ -143,10 +142,10 @@ final class ChartLayout {
   }
 
   private int lanesHeight() {
-    return lanes.count() * LanesPlot.LANE_HEIGHT;
+    return lanes.count() * AnnotationLanesPlot.LANE_HEIGHT;
   }
 
-  private ChartWithHeight chart(
+  private SizedChart chart(
       String numbers,
       List<Panel> above,
       List<Panel> panels,
@@ -162,11 +161,11 @@ final class ChartLayout {
     above.forEach(panel -> add(combined, panel.plot(), panel.height()));
     time.setVisible(above.isEmpty() || !panels.isEmpty());
     if (lanes.count() > 0 && time.isVisible()) {
-      add(combined, LanesPlot.of(lanes), lanesHeight());
+      add(combined, AnnotationLanesPlot.of(lanes), lanesHeight());
     }
     panels.forEach(panel -> add(combined, panel.plot(), panel.height()));
     combined.setFixedLegendItems(legend);
-    ChartWithHeight chart = new ChartWithHeight(combined, height);
+    SizedChart chart = new SizedChart(combined, height);
     chart.setBackgroundPaint(ChartStyle.BACKGROUND);
     chart.setPadding(new RectangleInsets(8, 0, 6, 0));
     chart.addSubtitle(text(title(), ChartStyle.TITLE_FONT, ChartStyle.BLACK));

@@ -6,7 +6,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.WorstSpan.Measure;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.metrics.LatencyThreshold;
-import dev.faultline.metrics.ScopedThreshold;
+import dev.faultline.metrics.WindowedThreshold;
 import dev.faultline.reports.SweepView.Gate;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
@@ -44,7 +44,7 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
     List<Line> availability = new ArrayList<>();
     List<Line> latency = new ArrayList<>();
     for (Validation check : checks) {
-      Validation gate = ScopedThreshold.unscoped(check);
+      Validation gate = WindowedThreshold.unscoped(check);
       if (gate instanceof AvailabilityThreshold least) {
         double share = least.atLeast().value();
         String kind = least.of().map(name -> " for " + name).orElse("");
@@ -65,7 +65,7 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
         WorstSloGateMeasurement.keys(checks.stream().map(Validation::name).toList());
     List<Gate> gates = new ArrayList<>();
     for (int i = 0; i < checks.size(); i++) {
-      if (checks.get(i) instanceof ScopedThreshold scoped) {
+      if (checks.get(i) instanceof WindowedThreshold scoped) {
         String where =
             scoped
                 .window()
@@ -85,7 +85,7 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
   }
 
   private static String scope(Validation check) {
-    if (!(check instanceof ScopedThreshold scoped)) {
+    if (!(check instanceof WindowedThreshold scoped)) {
       return "";
     }
     return scoped

@@ -1,6 +1,6 @@
 package dev.faultline.reports;
 
-import dev.faultline.figures.Section;
+import dev.faultline.figures.MetricReportSection;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import java.awt.AWTError;
@@ -52,18 +52,18 @@ public final class Charts {
               scenario,
               files);
           if (!result.readings().servers().isEmpty()) {
-            draw("servers", new ServersChart(result, scenario, names).chart(), scenario, files);
+            draw("servers", new ServerLoadChart(result, scenario, names).chart(), scenario, files);
           }
           List<Subject> run = List.of(new Subject(scenario, result));
-          for (Section.Chart chart : result.measurements().charts(false)) {
+          for (MetricReportSection.Chart chart : result.measurements().charts(false)) {
             String title = ChartLayout.joinTitle(scenario, chart.finding());
             draw(
                 chart.file(),
-                FiguresChart.of(run, List.of(chart)).chart(title, names),
+                MetricsChart.of(run, List.of(chart)).chart(title, names),
                 scenario,
                 files);
           }
-          draw("figures", FiguresChart.of(run).chart(scenario, names), scenario, files);
+          draw("figures", MetricsChart.of(run).chart(scenario, names), scenario, files);
         },
         directory);
   }
@@ -94,24 +94,25 @@ public final class Charts {
     return write(
         files -> {
           draw("comparison", ComparisonChart.of(title, subjects, limits, names), title, files);
-          for (List<Section.Chart> charts : sharedCharts(subjects)) {
+          for (List<MetricReportSection.Chart> charts : sharedCharts(subjects)) {
             draw(
                 charts.getFirst().file(),
-                FiguresChart.of(subjects, charts).chart(title, names),
+                MetricsChart.of(subjects, charts).chart(title, names),
                 title,
                 files);
           }
-          draw("comparison-figures", FiguresChart.of(subjects).chart(title, names), title, files);
+          draw("comparison-figures", MetricsChart.of(subjects).chart(title, names), title, files);
         },
         directory);
   }
 
   /** Returns the comparison charts of sections that all runs have, each as a list by run. */
-  private static List<List<Section.Chart>> sharedCharts(List<Subject> runs) {
+  private static List<List<MetricReportSection.Chart>> sharedCharts(List<Subject> runs) {
     return runs.stream()
         .flatMap(run -> run.result().measurements().charts(true).stream())
         .collect(
-            Collectors.groupingBy(Section.Chart::file, LinkedHashMap::new, Collectors.toList()))
+            Collectors.groupingBy(
+                MetricReportSection.Chart::file, LinkedHashMap::new, Collectors.toList()))
         .values()
         .stream()
         .filter(charts -> charts.size() == runs.size())
@@ -119,7 +120,7 @@ public final class Charts {
   }
 
   private static void draw(
-      String name, Optional<ChartWithHeight> chart, String title, Map<String, byte[]> files)
+      String name, Optional<SizedChart> chart, String title, Map<String, byte[]> files)
       throws IOException {
     if (chart.isPresent()) {
       draw(name, chart.get(), title, files);
@@ -178,7 +179,7 @@ public final class Charts {
   }
 
   private static void draw(
-      String name, ChartWithHeight chart, String scenario, Map<String, byte[]> files)
+      String name, SizedChart chart, String scenario, Map<String, byte[]> files)
       throws IOException {
     if (!chart.isEmpty()) {
       draw(name, chart, chart.height(), scenario, files);

@@ -55,7 +55,7 @@ final class ComparisonChart {
   }
 
   /** Builds the chart for 1 to {@link #MAX_RUNS} runs. */
-  static ChartWithHeight of(
+  static SizedChart of(
       String title, List<Subject> subjects, ChartThresholds limits, NodeNames names) {
     if (subjects.isEmpty() || subjects.size() > MAX_RUNS) {
       throw new IllegalArgumentException(

@@ -19,8 +19,8 @@ record CurvePlot(SortedMap<Integer, Panel.Curve> byCase, IntFunction<LineStyle> 
 
   void draw(ChartPainter pen, Rectangle2D area) {
     List<Panel.Curve> curves = List.copyOf(byCase.values());
-    FigureAxis xAxis = FigureAxis.xOf(curves);
-    FigureAxis yAxis = FigureAxis.yOf(curves);
+    MetricAxis xAxis = MetricAxis.xOf(curves);
+    MetricAxis yAxis = MetricAxis.yOf(curves);
     yAxis.drawLeftOf(pen, area);
     for (double tick : xAxis.ticks()) {
       double x = xAxis.x(tick, area);

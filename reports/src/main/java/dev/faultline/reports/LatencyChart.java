@@ -114,8 +114,7 @@ final class LatencyChart {
 
   private LatencyChart() {}
 
-  static ChartWithHeight of(
-      RunResult result, String scenario, ChartThresholds limits, NodeNames names) {
+  static SizedChart of(RunResult result, String scenario, ChartThresholds limits, NodeNames names) {
     TimeScale scale = TimeScale.of(result);
     TimeWindows timeline = TimeWindows.of(List.of(result), scale);
     List<Optional<Latency>> perWindow = timeline.latencies(result);
@@ -142,10 +141,10 @@ final class LatencyChart {
         ChartThresholds.worst(limits.latency(), result)
             .flatMap(ChartThresholds.CheckedLimit::figure);
     checked.ifPresent(figure ->
-        WorstSpanMarker.add(
+        WorstSloIntervalMarker.add(
             plot, figure, scale, nanos -> Math.clamp(nanos, latencies.from(), latencies.to())));
     List<LegendItem> legend = legend(points, result.hasHistory(), timeline.windows());
-    checked.ifPresent(figure -> legend.add(WorstSpanMarker.legend()));
+    checked.ifPresent(figure -> legend.add(WorstSloIntervalMarker.legend()));
     RunAnnotations annotations = new RunAnnotations(result, scale, List.of(), names);
     return new ChartLayout(result, scenario, finding(result, limits), annotations)
         .chart(

@@ -34,7 +34,7 @@ record RunAnnotations(
     TimeScale scale,
     List<LeaderSpan> leaders,
     List<Outage> outages,
-    List<GaugeLane> gauges,
+    List<GaugeSparkline> gauges,
     int maxGauges,
     boolean isRecoveryCharted) {
   private static final BasicStroke VIOLATION_STROKE = new BasicStroke(2f);
@@ -52,11 +52,12 @@ record RunAnnotations(
         outages,
         Stream.concat(
                 result.levels().stream()
-                    .map(level -> GaugeLane.of(level, result.summary(level).greatest(), scale)),
+                    .map(
+                        level -> GaugeSparkline.of(level, result.summary(level).greatest(), scale)),
                 // The servers chart shows the request rates.
                 LoadCurve.ofAll(result).stream()
                     .filter(load -> !load.isBlank() && load.measure() != LoadMeasure.REQUESTS)
-                    .map(load -> GaugeLane.of(load, result, scale)))
+                    .map(load -> GaugeSparkline.of(load, result, scale)))
             .filter(lane -> !lane.steps().isEmpty())
             .toList(),
         AnnotationLaneLayout.MAX_GAUGES,
@@ -80,10 +81,10 @@ record RunAnnotations(
 
   /** Annotates the servers chart with the faults, the leaders and the load of each server group. */
   static RunAnnotations ofGroups(RunResult result, TimeScale scale, NodeNames names) {
-    List<GaugeLane> loads =
+    List<GaugeSparkline> loads =
         LoadCurve.ofGroups(result).stream()
             .filter(load -> !load.isBlank())
-            .map(load -> GaugeLane.of(load, result, scale))
+            .map(load -> GaugeSparkline.of(load, result, scale))
             .toList();
     return new RunAnnotations(
         result,

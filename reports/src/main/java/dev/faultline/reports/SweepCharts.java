@@ -32,17 +32,17 @@ public final class SweepCharts {
    * @throws ReportException if they cannot be drawn or written
    */
   public static List<String> write(SweepView view, Path directory) {
-    return write(view, SweepFigures.NONE, directory);
+    return write(view, SweepMetricValues.NONE, directory);
   }
 
   /** Like {@link #write(SweepView, Path)}, with the charts of a system's own figures and curves. */
-  public static List<String> write(SweepView view, SweepFigures figures, Path directory) {
+  public static List<String> write(SweepView view, SweepMetricValues figures, Path directory) {
     Map<String, SweepLayout> layouts = new LinkedHashMap<>();
     Charts.write(
         files -> {
           // Layout measures text, so it must run after the check for fonts.
           layouts.putAll(layouts(view));
-          SweepFigureCharts own = new SweepFigureCharts(view, figures);
+          SweepMetricCharts own = new SweepMetricCharts(view, figures);
           own.curves().ifPresent(layout -> layouts.put("curves", layout));
           own.figures().ifPresent(layout -> layouts.put("figures", layout));
           for (Map.Entry<String, SweepLayout> layout : layouts.entrySet()) {
@@ -59,21 +59,21 @@ public final class SweepCharts {
     if (view.compared().isEmpty()) {
       return layouts;
     }
-    SweepBars bars = new SweepBars(view);
-    Optional<SweepLines> lines = view.along().map(along -> new SweepLines(view, along));
+    SweepBarCharts bars = new SweepBarCharts(view);
+    Optional<SweepLineCharts> lines = view.along().map(along -> new SweepLineCharts(view, along));
     layouts.put(
         "sweep",
         view.cases()
-            .map(cases -> new SweepCaseGrid(view, view.along().orElseThrow(), cases).layout())
-            .or(() -> lines.map(SweepLines::overview))
+            .map(cases -> new SweepFaultCaseGrid(view, view.along().orElseThrow(), cases).layout())
+            .or(() -> lines.map(SweepLineCharts::overview))
             .orElseGet(bars::ranking));
     lines.ifPresent(each -> layouts.put("latency", each.latency()));
     layouts.put("distribution", new SweepLatencyPercentileChart(view).layout());
     layouts.put(
         "availability",
         lines
-            .filter(SweepLines::differInAvailability)
-            .map(SweepLines::availability)
+            .filter(SweepLineCharts::differInAvailability)
+            .map(SweepLineCharts::availability)
             .orElseGet(bars::availability));
     if (view.compared().stream().anyMatch(entry -> entry.load().isPresent())) {
       layouts.put("servers", new SweepServerLoadChart(view).layout());

@@ -31,7 +31,7 @@ record SweepLayout(
 
   /** Returns a footnote that says how latency and availability are each aggregated over seeds. */
   static String combinedFootnote(
-      SweepView view, SweepMeasure latency, SweepMeasure availability, String spread) {
+      SweepView view, SweepChartMetric latency, SweepChartMetric availability, String spread) {
     String failed =
         latency.isScoped()
             ? "Unanswered operations count with the time they waited. "
@@ -44,7 +44,7 @@ record SweepLayout(
   }
 
   /** Returns the footnote for a latency chart beside a table of percentiles and availability. */
-  static String rankingFootnote(SweepView view, SweepMeasure latency, String spread) {
+  static String rankingFootnote(SweepView view, SweepChartMetric latency, String spread) {
     if (view.seeds() == 1) {
       return latencyFootnote(view, spread);
     }

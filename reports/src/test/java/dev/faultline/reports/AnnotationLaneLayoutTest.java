@@ -203,7 +203,7 @@ class AnnotationLaneLayoutTest {
   @Property(tries = 100, seed = "1")
   void noCaptionCoversACurveOrLosesANote(
       @ForAll @Size(min = 1, max = 15) List<@IntRange(min = 0, max = 100) Integer> lengths) {
-    List<GaugeLane> curves = new ArrayList<>();
+    List<GaugeSparkline> curves = new ArrayList<>();
     for (int length : lengths) {
       curves.add(level("level" + length % 5, "x".repeat(length)));
     }
@@ -224,11 +224,12 @@ class AnnotationLaneLayoutTest {
     }
   }
 
-  private static GaugeLane level(String name, String note) {
-    return new GaugeLane(name, "7", List.of(new GaugeLane.Step(0, 9, 1)), List.of(), note);
+  private static GaugeSparkline level(String name, String note) {
+    return new GaugeSparkline(
+        name, "7", List.of(new GaugeSparkline.Step(0, 9, 1)), List.of(), note);
   }
 
-  private static AnnotationLaneLayout levels(List<GaugeLane> curves) {
+  private static AnnotationLaneLayout levels(List<GaugeSparkline> curves) {
     return AnnotationLaneLayout.of(
         List.of(), curves, curves.size(), AnnotationLaneLayoutTest::width);
   }

@@ -17,7 +17,7 @@ class FigureDataTest {
   private static final Metric TIME = new Metric("time", "time", MetricUnit.NANOSECONDS);
 
   private static String mean(MetricValue... seeds) {
-    return new FigureSpread(TIME, List.of(seeds)).text();
+    return new MetricSpreadOverSeeds(TIME, List.of(seeds)).text();
   }
 
   private static Panel.Curve curve(Point... points) {
@@ -42,7 +42,7 @@ class FigureDataTest {
     Panel.Curve fine = curve(new Point(0, 0.5), new Point(1, 1), new Point(9, 1));
     Panel.Curve coarse = curve(new Point(0, 0), new Point(2, 1));
 
-    assertThat(Curves.mean(List.of(coarse, fine)))
+    assertThat(CurveArithmetic.mean(List.of(coarse, fine)))
         .contains(curve(new Point(0, 0.25), new Point(1, 0.75)));
   }
 
@@ -55,10 +55,10 @@ class FigureDataTest {
                 new Point(1, 0.9),
                 new Point(10, 0.999),
                 new Point(1000, 0.9999)));
-    FigureAxis y = FigureAxis.yOf(curves);
+    MetricAxis y = MetricAxis.yOf(curves);
 
-    assertThat(FigureAxis.xOf(curves).ticks()).containsExactly(0.0, 1.0, 10.0, 100.0, 1000.0);
-    assertThat(FigureAxis.xOf(curves).at(0)).isZero();
+    assertThat(MetricAxis.xOf(curves).ticks()).containsExactly(0.0, 1.0, 10.0, 100.0, 1000.0);
+    assertThat(MetricAxis.xOf(curves).at(0)).isZero();
     assertThat(y.at(0.9999) - y.at(0.999)).isGreaterThan(0.15);
     assertThat(y.at(0.4)).isPositive();
   }
@@ -73,7 +73,8 @@ class FigureDataTest {
     Panel series =
         new Panel.TimeSeries("load", MetricUnit.COUNT, List.of(new Panel.Line("n1", points)));
 
-    assertThat(new Panels(List.of(series)).series().getFirst().lines().getFirst().points())
+    assertThat(
+            new ChartPanelPreparer(List.of(series)).series().getFirst().lines().getFirst().points())
         .hasSizeLessThan(7_000)
         .containsAll(extremes);
   }

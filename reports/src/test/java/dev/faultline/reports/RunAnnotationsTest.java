@@ -60,9 +60,9 @@ class RunAnnotationsTest {
     assertThat(lanes.gauges().getFirst().curve().steps())
         .as("the peak of a moment has a column; what the recovery adds is cut off at the top")
         .containsExactly(
-            new GaugeLane.Step(90, 91, 1),
-            new GaugeLane.Step(91, 180, 0.25),
-            new GaugeLane.Step(720, ChartStyle.PLOT_WIDTH, 1));
+            new GaugeSparkline.Step(90, 91, 1),
+            new GaugeSparkline.Step(91, 180, 0.25),
+            new GaugeSparkline.Step(720, ChartStyle.PLOT_WIDTH, 1));
   }
 
   @Test

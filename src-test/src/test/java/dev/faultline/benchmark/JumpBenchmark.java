@@ -1,9 +1,9 @@
 package dev.faultline.benchmark;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.faultline.cli.debug.DebuggerSession;
 import dev.faultline.cli.debug.Prompt;
 import dev.faultline.cli.debug.Screen;
-import dev.faultline.cli.debug.Session;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -51,8 +51,9 @@ public final class JumpBenchmark implements Prompt {
     JumpBenchmark somebody = new JumpBenchmark(Duration.ofSeconds(Long.parseLong(arguments[1])));
     Screen screen =
         new Screen(new PrintWriter(Writer.nullWriter()), new Ink(false, false), () -> 96);
-    try (Session session =
-        new Session(scenario, protocols, Duration.ofSeconds(10), screen, (file, text) -> file)) {
+    try (DebuggerSession session =
+        new DebuggerSession(
+            scenario, protocols, Duration.ofSeconds(10), screen, (file, text) -> file)) {
       session.talk(somebody);
     }
     somebody.print();

@@ -1,6 +1,6 @@
 package dev.faultline.benchmark;
 
-import dev.faultline.cli.record.PageRuns;
+import dev.faultline.cli.record.ReportPageDataAssembler;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
@@ -35,8 +35,8 @@ public final class PageBenchmark {
     Recording recording = execution.record(Progress.NONE).recording();
     long recorded = System.nanoTime();
     Path folder = Files.createTempDirectory("faultline-page-");
-    PageRun page = PageRuns.of(run, recording, protocols, "benchmark", "");
-    PageRuns.write(folder, page);
+    PageRun page = ReportPageDataAssembler.of(run, recording, protocols, "benchmark", "");
+    ReportPageDataAssembler.write(folder, page);
     long written = System.nanoTime();
     Path file = folder.resolve("report.html");
     System.out.printf(

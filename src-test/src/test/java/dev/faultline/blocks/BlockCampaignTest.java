@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -30,7 +30,7 @@ fuzz: { faults: [pause, disk] }
             .mapToObj(seed -> new Swarm(Scenarios.PROTOCOLS).scenario(base, seed))
             .toList();
 
-    assertThat(drawn).allMatch(scenario -> Tolerance.permits(scenario, Scenarios.PROTOCOLS));
+    assertThat(drawn).allMatch(scenario -> FaultBudgetCheck.permits(scenario, Scenarios.PROTOCOLS));
     assertThat(drawn.stream().flatMap(scenario -> scenario.faults().stream()).map(Fault::id))
         .contains("pause-long-1", "disk-long-1")
         .allMatch(id -> id.matches("(pause|disk)-.*"));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Shrinker;
-import dev.faultline.protocols.cache.system.Caching;
+import dev.faultline.protocols.cache.system.CacheLayerFactory;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.testkit.scenario.Scenarios;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +21,8 @@ class CacheShrinkingTest {
             "system.config.cache={leases: true}");
     Shrinker shrinker = new Shrinker(Scenarios.PROTOCOLS, "test", Effort.USUAL.withRuns(40));
     assertThat(
-            Caching.TIER.among(shrinker.shrink(failing).orElseThrow().scenario().system().nodes()))
+            CacheLayerFactory.TIER.among(
+                shrinker.shrink(failing).orElseThrow().scenario().system().nodes()))
         .isEmpty();
   }
 }

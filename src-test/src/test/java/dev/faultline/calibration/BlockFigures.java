@@ -1,11 +1,11 @@
 package dev.faultline.calibration;
 
 import dev.faultline.figures.Measurements;
-import dev.faultline.protocols.blocks.metrics.LossRisk;
-import dev.faultline.protocols.blocks.metrics.ReplicaSets;
+import dev.faultline.protocols.blocks.metrics.CopysetsInUse;
+import dev.faultline.protocols.blocks.metrics.DataLossRisk;
 import dev.faultline.protocols.blocks.placement.Placement;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
-import dev.faultline.protocols.blocks.placement.Racks;
+import dev.faultline.protocols.blocks.placement.RackTopology;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
@@ -69,12 +69,12 @@ final class BlockFigures {
         100 * (1 - Math.pow(1 - choose3(failures) / choose3(nodes), triples)),
         tolerance,
         () -> {
-          PlacementPolicy policy = placement.policy(Racks.of(nodes, node -> 0), 3, 2);
-          ReplicaSets sets = new ReplicaSets(nodes);
+          PlacementPolicy policy = placement.policy(RackTopology.of(nodes, node -> 0), 3, 2);
+          CopysetsInUse sets = new CopysetsInUse(nodes);
           for (int block = 0; block < blocks; block++) {
             sets.add(policy.preloaded(block), 1);
           }
-          LossRisk risk = LossRisk.of(sets, failures);
+          DataLossRisk risk = DataLossRisk.of(sets, failures);
           return new Estimate(100 * risk.probability(), 100 * 1.96 * risk.standardError());
         });
   }

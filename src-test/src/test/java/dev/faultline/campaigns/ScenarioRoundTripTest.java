@@ -6,7 +6,7 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
-import dev.faultline.campaign.shrink.MinimalText;
+import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.library.BuiltInModels;
@@ -79,7 +79,7 @@ class ScenarioRoundTripTest {
             .findFirst()
             .orElseThrow();
 
-    String text = MinimalText.of(minimal, PROTOCOLS, "faultline run minimal.yaml");
+    String text = MinimalScenarioFormatter.of(minimal, PROTOCOLS, "faultline run minimal.yaml");
     RunResult again = run(parse(text));
 
     assertReadsBack(minimal.scenario());

@@ -6,7 +6,7 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
-import dev.faultline.campaign.shrink.MinimalText;
+import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Protocols;
@@ -74,7 +74,7 @@ class ShrunkFlawsTest {
   void theFileOfAShrunkFailureLoadsAndFailsAgain(String protocol, String flaw) throws IOException {
     SeedRun failed = failure(protocol, flaw);
     Minimal minimal = new Shrinker(PROTOCOLS, "1", EFFORT).shrink(failed.scenario()).orElseThrow();
-    String text = MinimalText.of(minimal, PROTOCOLS, "faultline run minimal.yaml");
+    String text = MinimalScenarioFormatter.of(minimal, PROTOCOLS, "faultline run minimal.yaml");
 
     Scenario loaded = load(Files.writeString(folder.resolve("minimal.yaml"), text));
     SeedRun again = new SeedRunner(PROTOCOLS).run(loaded);

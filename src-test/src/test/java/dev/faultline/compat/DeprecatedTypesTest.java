@@ -33,7 +33,7 @@ import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.RecordForm;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Value;
-import dev.faultline.scenario.tree.TreeReader;
+import dev.faultline.scenario.tree.YamlReader;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.trace.Crashed;
@@ -58,7 +58,7 @@ class DeprecatedTypesTest {
   public record Settings(NodeId server, Retry retry) {}
 
   private static Value yaml(String text) {
-    return new Value(TreeReader.file("test.yaml", text).orElseThrow(), "");
+    return new Value(YamlReader.file("test.yaml", text).orElseThrow(), "");
   }
 
   @Test

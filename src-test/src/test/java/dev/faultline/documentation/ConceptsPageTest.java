@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.cli.InProcess;
 import dev.faultline.cli.support.ScenarioFinder;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.search.Concept;
-import dev.faultline.scenario.search.Topic;
+import dev.faultline.scenario.search.SearchConcept;
+import dev.faultline.scenario.search.SearchConceptGroup;
 import dev.faultline.simulation.ClassPathAware;
 import dev.faultline.simulation.Protocol;
 import java.io.IOException;
@@ -28,34 +28,34 @@ import org.junit.jupiter.api.TestFactory;
  */
 class ConceptsPageTest {
   private static final String MARK = "<!-- Generated from concepts.yaml by ConceptsPageTest. -->";
-  private static final List<Concept> CONCEPTS = Topic.builtInConcepts();
+  private static final List<SearchConcept> CONCEPTS = SearchConceptGroup.builtInConcepts();
 
   @Test
   void thePageIsUpToDate() throws IOException {
     Path file = Page.ROOT.resolve("docs/concepts.md");
     String text = Files.readString(file);
     assertThat(text).containsOnlyOnce(MARK);
-    String page = text.substring(0, text.indexOf(MARK)) + generated(Topic.builtIn());
+    String page = text.substring(0, text.indexOf(MARK)) + generated(SearchConceptGroup.builtIn());
     if (Boolean.getBoolean("faultline.docs.update")) {
       Files.writeString(file, page);
     }
     assertThat(Files.readString(file)).isEqualTo(page);
   }
 
-  private static String generated(List<Topic> topics) {
+  private static String generated(List<SearchConceptGroup> topics) {
     return MARK
         + "\n\n## Topics\n\n"
         + topics.stream().map(ConceptsPageTest::link).collect(Collectors.joining(" ·\n", "", "\n"))
         + topics.stream().map(ConceptsPageTest::section).collect(Collectors.joining());
   }
 
-  private static String link(Topic topic) {
+  private static String link(SearchConceptGroup topic) {
     String anchor =
         (topic.title() + " " + topic.chinese()).toLowerCase(Locale.ROOT).replace(' ', '-');
     return "[%s](#%s)".formatted(topic.title(), anchor);
   }
 
-  private static String section(Topic topic) {
+  private static String section(SearchConceptGroup topic) {
     return """
 
     ## %s (%s)
@@ -69,7 +69,7 @@ class ConceptsPageTest {
         + topic.concepts().stream().map(ConceptsPageTest::row).collect(Collectors.joining());
   }
 
-  private static String row(Concept concept) {
+  private static String row(SearchConcept concept) {
     String related =
         concept.terms().stream().skip(1).map(", "::concat).collect(Collectors.joining());
     return "| **%s**%s<br>%s | %s<br>*%s*<br>`./faultline %s` |\n"
@@ -96,7 +96,7 @@ class ConceptsPageTest {
 
   @Test
   void everyConceptHasTwoSentencesAndAChineseTerm() {
-    for (Concept concept : CONCEPTS) {
+    for (SearchConcept concept : CONCEPTS) {
       assertThat(List.of(concept.definition(), concept.example()))
           .allSatisfy(sentence -> assertThat(sentence).endsWith(".").doesNotContain(". "));
       assertThat(concept.chinese().getFirst()).containsPattern("\\p{IsHan}");
@@ -136,7 +136,7 @@ class ConceptsPageTest {
         .map(ConceptsPageTest::run);
   }
 
-  private static DynamicTest run(Concept concept) {
+  private static DynamicTest run(SearchConcept concept) {
     String[] arguments =
         CommandExecutor.words(concept.command() + " --no-files").toArray(String[]::new);
     return DynamicTest.dynamicTest(

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.protocols.kafka.config.Acks;
-import dev.faultline.protocols.kafka.config.ClusterPlan;
 import dev.faultline.protocols.kafka.config.KafkaConfig;
-import dev.faultline.protocols.kafka.config.KafkaWarnings;
+import dev.faultline.protocols.kafka.config.KafkaConfigWarnings;
 import dev.faultline.protocols.kafka.config.RebalanceProtocol;
+import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
@@ -28,13 +28,16 @@ class DrawnSettingsTest {
 
   @Test
   void everyDrawIsValidAndCausesNoWarning() {
-    List<ClusterPlan> plans = new ArrayList<>();
+    List<ResolvedClusterConfig> plans = new ArrayList<>();
     for (int seed = 0; seed < 2_000; seed++) {
-      List<NodeId> nodes = new ArrayList<>(ClusterPlan.BROKERS.numbered(1 + seed % 5));
-      nodes.addAll(ClusterPlan.CONSUMERS.numbered(seed % 4));
-      ClusterPlan plan =
-          ClusterPlan.of(KafkaConfig.DEFAULT.draw(nodes, SeededRandom.of("test", seed)), nodes);
-      assertThat(KafkaWarnings.misfits(plan, RunSettings.calm(seed, Duration.ofSeconds(1), nodes)))
+      List<NodeId> nodes = new ArrayList<>(ResolvedClusterConfig.BROKERS.numbered(1 + seed % 5));
+      nodes.addAll(ResolvedClusterConfig.CONSUMERS.numbered(seed % 4));
+      ResolvedClusterConfig plan =
+          ResolvedClusterConfig.of(
+              KafkaConfig.DEFAULT.draw(nodes, SeededRandom.of("test", seed)), nodes);
+      assertThat(
+              KafkaConfigWarnings.misfits(
+                  plan, RunSettings.calm(seed, Duration.ofSeconds(1), nodes)))
           .isEmpty();
       plans.add(plan);
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
-import dev.faultline.campaign.shrink.MinimalText;
+import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -44,7 +44,7 @@ class ShrinkingTest {
     Minimal minimal =
         new Shrinker(protocols, "test", Effort.USUAL.withRuns(800)).shrink(failing).orElseThrow();
 
-    assertThat(MinimalText.of(minimal, protocols, "run"))
+    assertThat(MinimalScenarioFormatter.of(minimal, protocols, "run"))
         .contains("replication.factor", "asks: send", "truncated")
         .doesNotContain("unneeded", "retention.bytes", "Connected from");
     PreparedRun run = minimal.scenario().prepare(protocols);

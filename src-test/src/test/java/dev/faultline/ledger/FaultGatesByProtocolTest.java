@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.Summary;
+import dev.faultline.cli.terminal.RunSummaryFormatter;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
@@ -177,7 +177,7 @@ class FaultGatesByProtocolTest {
     assertThat(lost).isPositive();
     assertThat(gate(result, "writesLost").verdict()).isEqualTo(Verdict.VIOLATION);
     assertThat(gate(result, "writesLost").why().orElseThrow()).contains(count);
-    assertThat(Summary.of(run, Ink.PLAIN))
+    assertThat(RunSummaryFormatter.of(run, Ink.PLAIN))
         .containsPattern("data loss +" + count + " " + noun + " lost");
     assertThat(
             result.impacts().stream().mapToLong(impact -> impact.writesLost().orElseThrow()).max())

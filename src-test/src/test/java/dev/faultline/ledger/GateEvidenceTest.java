@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.Summary;
+import dev.faultline.cli.terminal.RunSummaryFormatter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -200,7 +200,7 @@ class GateEvidenceTest {
   }
 
   private static String summary(Run run) {
-    return Summary.of(run.completed(), Ink.PLAIN).replaceAll("\\s+", " ");
+    return RunSummaryFormatter.of(run.completed(), Ink.PLAIN).replaceAll("\\s+", " ");
   }
 
   private static void assertGate(Run run, Verdict verdict, String why) {

@@ -13,7 +13,7 @@ import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
-import dev.faultline.scenario.tree.TreeReader;
+import dev.faultline.scenario.tree.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +86,7 @@ class BadNumbersTest {
   }
 
   private static Value parse(String yaml) {
-    return new Value(TreeReader.file("f", yaml).orElseThrow(), "");
+    return new Value(YamlReader.file("f", yaml).orElseThrow(), "");
   }
 
   private static Optional<Value> inSystem(Value root, String key) {

@@ -9,7 +9,7 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
@@ -104,7 +104,7 @@ class SameScenariosTest {
   private static boolean isTolerated(Path file) {
     String text = FLAW.matcher(read(file)).replaceAll("");
     Scenario raft = new ScenarioLoader(PROTOCOLS).parse(text, "profile", List.of());
-    return Tolerance.permits(raft, PROTOCOLS);
+    return FaultBudgetCheck.permits(raft, PROTOCOLS);
   }
 
   @ParameterizedTest(name = "{0}")

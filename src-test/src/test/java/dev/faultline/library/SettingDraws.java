@@ -14,7 +14,7 @@ import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.kafka.config.Acks;
 import dev.faultline.protocols.kafka.config.KafkaConfig;
-import dev.faultline.protocols.leaderless.config.Guarantee;
+import dev.faultline.protocols.leaderless.config.QuorumGuarantee;
 import dev.faultline.protocols.leaderless.config.SpeculativeRetry;
 import dev.faultline.protocols.mapreduce.job.StageSettings;
 import dev.faultline.protocols.quorum.Quorum;
@@ -147,7 +147,7 @@ final class SettingDraws {
           + random.nextBoolean()
           + "}, {name: c, from: [a, b]}]";
     }
-    if (element == Guarantee.class) {
+    if (element == QuorumGuarantee.class) {
       // They are demands of the user's, which a correct system may miss.
       return "[]";
     }

@@ -2,11 +2,11 @@ package dev.faultline.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.testkit.scenario.InlineTestScenario;
 import dev.faultline.testkit.scenario.Scenarios;
-import dev.faultline.testkit.scenario.SettingChanges.Setting;
 import dev.faultline.testkit.scenario.SettingExperiment;
 import dev.faultline.testkit.scenario.SettingExperiment.Effect;
-import dev.faultline.testkit.scenario.Sketch;
+import dev.faultline.testkit.scenario.SettingVariations.Setting;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -164,7 +164,7 @@ class SettingsTakeEffectTest {
     char letter = Scenarios.PROTOCOLS.require(protocol).tiers().getFirst().letter();
     SettingExperiment usual =
         new SettingExperiment(
-            new Sketch(String.format(Locale.ROOT, SCENARIO, protocol, letter)),
+            new InlineTestScenario(String.format(Locale.ROOT, SCENARIO, protocol, letter)),
             CIRCUMSTANCES.getOrDefault(protocol, List.of()));
     List<String> findings = new ArrayList<>(findings(protocol, usual, "the default mode"));
     for (Setting choice : usual.settings()) {

@@ -4,11 +4,11 @@ import dev.faultline.check.Invariant;
 import dev.faultline.disk.Disk;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
+import dev.faultline.protocols.raft.RaftClientCodec;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.raft.RaftMessage;
 import dev.faultline.protocols.raft.RaftNode;
 import dev.faultline.protocols.raft.RaftRules;
-import dev.faultline.protocols.raft.RaftWire;
 import dev.faultline.protocols.raft.Storage;
 import dev.faultline.protocols.replicated.KvClient;
 import dev.faultline.simulation.Deployment;
@@ -56,7 +56,8 @@ record Hasty(Deployment<?> base) implements Deployment<RaftMessage> {
 
   @Override
   public Client<RaftMessage, ?, ?> client(String service, Context<RaftMessage> context) {
-    return new KvClient<>(context, SERVERS, new RaftWire(CONFIG), RaftWire.patience(CONFIG));
+    return new KvClient<>(
+        context, SERVERS, new RaftClientCodec(CONFIG), RaftClientCodec.patience(CONFIG));
   }
 
   @Override

@@ -14,7 +14,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
@@ -142,7 +142,7 @@ class RegionsTest {
   void theLargestThatCanBeDrawnCountsAgainstTheBudget(String of, boolean tolerated)
       throws IOException {
     assertThat(
-            Tolerance.permits(
+            FaultBudgetCheck.permits(
                 load(NESTED, "{ at: 1s, crash: { target: { random: 1, of: " + of + " } } }"),
                 PROTOCOLS))
         .isEqualTo(tolerated);
@@ -156,7 +156,7 @@ class RegionsTest {
         LongStream.range(0, 15).mapToObj(seed -> swarm.draw(base, seed)).toList();
     assertThat(drawn)
         .anyMatch(each -> each.system().nodes().size() < 5)
-        .allMatch(each -> Tolerance.permits(each, PROTOCOLS))
+        .allMatch(each -> FaultBudgetCheck.permits(each, PROTOCOLS))
         .allSatisfy(each -> assertThat(readBack(each)).isEqualTo(each));
     assertThat(
             drawn.stream()

@@ -1,8 +1,8 @@
 package dev.faultline.histories.model;
 
 import dev.faultline.check.Finding;
-import dev.faultline.check.FindingBuilder;
 import dev.faultline.check.HistoryReport;
+import dev.faultline.check.LinearizabilityFindingBuilder;
 import dev.faultline.histories.model.CounterOperation.Add;
 import dev.faultline.history.Operation;
 import java.util.Arrays;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class CounterLinearizer {
   private final CounterModel model;
   private final List<Operation> operations;
-  private final Frontier frontier;
+  private final LinearizationFrontier frontier;
 
   /** The enabled additions. Small ones of unknown outcome come last, as they fit more gaps. */
   private final NavigableSet<Integer> additions;
@@ -33,11 +33,12 @@ final class CounterLinearizer {
   CounterLinearizer(CounterModel model, List<Operation> operations) {
     this.model = model;
     this.operations = operations;
-    frontier = new Frontier(operations);
+    frontier = new LinearizationFrontier(operations);
     state = model.initial();
     additions =
         new TreeSet<>(
-            Comparator.<Integer>comparingLong(i -> Operations.deadline(operations.get(i)))
+            Comparator.<Integer>comparingLong(
+                    i -> HistoryOperationHelpers.deadline(operations.get(i)))
                 .thenComparingLong(i -> -Math.abs(delta(i)))
                 .thenComparingInt(i -> i));
     admit();
@@ -55,11 +56,12 @@ final class CounterLinearizer {
     for (int k = 0; k < reads.size(); k++) {
       if (!placeRead(reads.get(k))) {
         return deltas.length <= 1 && frontier.isIntervalOrder()
-            ? Optional.of(Operations.report(operations.size(), Optional.of(explain(reads, k))))
+            ? Optional.of(
+                HistoryOperationHelpers.report(operations.size(), Optional.of(explain(reads, k))))
             : Optional.empty();
       }
     }
-    HistoryReport pass = Operations.report(operations.size(), Optional.empty());
+    HistoryReport pass = HistoryOperationHelpers.report(operations.size(), Optional.empty());
     return Optional.of(reads.isEmpty() ? pass.withWarning("The counter was never read.") : pass);
   }
 
@@ -84,7 +86,7 @@ final class CounterLinearizer {
     long target = CounterModel.count(operations.get(read));
     while (state != target) {
       int addition = firstThatFits(target - state);
-      if (addition == Frontier.NONE) {
+      if (addition == LinearizationFrontier.NONE) {
         return false;
       }
       place(addition);
@@ -99,7 +101,7 @@ final class CounterLinearizer {
         return i;
       }
     }
-    return Frontier.NONE;
+    return LinearizationFrontier.NONE;
   }
 
   private void place(int i) {
@@ -121,7 +123,7 @@ final class CounterLinearizer {
 
   /** Names the read that cannot be placed, with its neighbours in the order of values. */
   private Finding explain(List<Integer> reads, int k) {
-    FindingBuilder finding = new FindingBuilder(model);
+    LinearizabilityFindingBuilder finding = new LinearizabilityFindingBuilder(model);
     String summary =
         finding.describe(operations.get(reads.get(k)))
             + ", which no order of the operations explains";

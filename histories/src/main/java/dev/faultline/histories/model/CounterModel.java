@@ -1,7 +1,7 @@
 package dev.faultline.histories.model;
 
+import dev.faultline.check.CustomLinearizabilityModel;
 import dev.faultline.check.HistoryReport;
-import dev.faultline.check.SpecializedModel;
 import dev.faultline.check.Verdict;
 import dev.faultline.consistency.Access;
 import dev.faultline.consistency.ReadWriteModel;
@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** The sequential model of a counter whose additions return nothing. */
 public record CounterModel(Long initial)
-    implements SpecializedModel<Long, CounterOperation, Record>,
+    implements CustomLinearizabilityModel<Long, CounterOperation, Record>,
         ReadWriteModel<Long, CounterOperation, Record> {
   @Override
   public Optional<Long> step(Long state, CounterOperation operation, Record result) {
@@ -36,7 +36,7 @@ public record CounterModel(Long initial)
   @Override
   public Effect<Long> effect(CounterOperation operation, Optional<Record> result) {
     return operation instanceof Add
-        ? SpecializedModel.super.effect(operation, result)
+        ? CustomLinearizabilityModel.super.effect(operation, result)
         : new Effect.Nothing<>();
   }
 
@@ -70,7 +70,7 @@ public record CounterModel(Long initial)
   public HistoryReport check(List<Operation> history, Search search) {
     List<Operation> operations =
         history.stream()
-            .filter(each -> Operations.mayMatter(each, CounterOperation.Read.class))
+            .filter(each -> HistoryOperationHelpers.mayMatter(each, CounterOperation.Read.class))
             .toList();
     if (mayOverflow(operations)) {
       return search.run(this, operations);
@@ -79,8 +79,9 @@ public record CounterModel(Long initial)
     return greedy
         .filter(report -> report.verdict() == Verdict.PASS)
         .or(() ->
-            CounterBounds.violation(this, operations)
-                .map(finding -> Operations.report(operations.size(), Optional.of(finding))))
+            CounterBoundsChecker.violation(this, operations)
+                .map(finding ->
+                    HistoryOperationHelpers.report(operations.size(), Optional.of(finding))))
         .or(() -> greedy)
         .orElseGet(() -> search.run(this, operations));
   }

@@ -1,8 +1,8 @@
 package dev.faultline.histories.model;
 
+import dev.faultline.check.CustomLinearizabilityModel;
 import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
-import dev.faultline.check.SpecializedModel;
 import dev.faultline.consistency.Access;
 import dev.faultline.consistency.ReadWriteModel;
 import dev.faultline.history.Operation;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param otherwise the initial value of all other keys; empty if they are absent
  */
 public record MultiRegisterModel(Map<?, ?> initial, Optional<?> otherwise)
-    implements SpecializedModel<Map<?, ?>, Transaction, Transaction>,
+    implements CustomLinearizabilityModel<Map<?, ?>, Transaction, Transaction>,
         ReadWriteModel<Map<?, ?>, Transaction, Transaction> {
   @Override
   public Optional<Map<?, ?>> step(Map<?, ?> state, Transaction operation, Transaction result) {
@@ -72,7 +72,7 @@ public record MultiRegisterModel(Map<?, ?> initial, Optional<?> otherwise)
   @Override
   public Effect<Map<?, ?>> effect(Transaction operation, Optional<Transaction> result) {
     return writes(result.orElse(operation))
-        ? SpecializedModel.super.effect(operation, result)
+        ? CustomLinearizabilityModel.super.effect(operation, result)
         : new Effect.Nothing<>();
   }
 
@@ -120,13 +120,14 @@ public record MultiRegisterModel(Map<?, ?> initial, Optional<?> otherwise)
     Optional<Finding> finding = RegisterProjection.violation(this, history, search);
     return finding.isEmpty()
         ? search.run(this, history)
-        : Operations.report(
+        : HistoryOperationHelpers.report(
             history.stream().filter(MultiRegisterModel::mayMatter).count(), finding);
   }
 
   private static boolean mayMatter(Operation operation) {
-    return Operations.isOk(operation)
-        || (!Operations.isFailed(operation) && writes((Transaction) operation.operation()));
+    return HistoryOperationHelpers.isOk(operation)
+        || (!HistoryOperationHelpers.isFailed(operation)
+            && writes((Transaction) operation.operation()));
   }
 
   private static boolean writes(Transaction transaction) {

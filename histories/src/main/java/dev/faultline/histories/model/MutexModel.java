@@ -1,9 +1,9 @@
 package dev.faultline.histories.model;
 
+import dev.faultline.check.CustomLinearizabilityModel;
 import dev.faultline.check.Finding;
-import dev.faultline.check.FindingBuilder;
 import dev.faultline.check.HistoryReport;
-import dev.faultline.check.SpecializedModel;
+import dev.faultline.check.LinearizabilityFindingBuilder;
 import dev.faultline.check.Verdict;
 import dev.faultline.histories.model.MutexOperation.Acquire;
 import dev.faultline.history.Operation;
@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** The sequential model of a lock. The state is whether it is held. */
 public record MutexModel(Boolean initial)
-    implements SpecializedModel<Boolean, MutexOperation, Record> {
+    implements CustomLinearizabilityModel<Boolean, MutexOperation, Record> {
   @Override
   public Optional<Boolean> step(Boolean held, MutexOperation operation, Record result) {
     return Optional.of(stepUnseen(held, operation)).filter(after -> !after.equals(held));
@@ -38,7 +38,8 @@ public record MutexModel(Boolean initial)
   public HistoryReport check(List<Operation> history, Search search) {
     HistoryReport report = search.run(this, history);
     return report.verdict() == Verdict.VIOLATION
-        ? Operations.report(report.operations(), Optional.of(rename(report.findings().getFirst())))
+        ? HistoryOperationHelpers.report(
+            report.operations(), Optional.of(rename(report.findings().getFirst())))
         : report;
   }
 
@@ -52,7 +53,7 @@ public record MutexModel(Boolean initial)
     Operation previous = general.witnesses().getFirst().operation();
     Operation last = general.witnesses().getLast().operation();
     boolean acquired = last.operation() instanceof Acquire;
-    FindingBuilder finding = new FindingBuilder(this);
+    LinearizabilityFindingBuilder finding = new LinearizabilityFindingBuilder(this);
     String context = previous.equals(last) ? "" : finding.describe(previous) + ", and ";
     finding.orderInTime(previous, last);
     return finding.build(

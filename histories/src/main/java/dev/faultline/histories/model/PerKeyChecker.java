@@ -90,7 +90,7 @@ public record PerKeyChecker(HistoryChecker checker) implements HistoryChecker {
             .orElse(reports.keySet().iterator().next());
     HistoryReport worst = Objects.requireNonNull(reports.get(key));
     UnaryOperator<Finding> restore =
-        finding -> Operations.restore(finding, history, "Key " + key + ": ");
+        finding -> HistoryOperationHelpers.restore(finding, history, "Key " + key + ": ");
     return new HistoryReport(
         model,
         worst.verdict(),
@@ -113,7 +113,7 @@ public record PerKeyChecker(HistoryChecker checker) implements HistoryChecker {
       }
       parts
           .computeIfAbsent(key, absent -> new ArrayList<>())
-          .add(Operations.derive(operation, request, operation.outcome()));
+          .add(HistoryOperationHelpers.derive(operation, request, operation.outcome()));
     }
     return parts;
   }

@@ -1,6 +1,6 @@
 package dev.faultline.histories.model;
 
-import static dev.faultline.histories.model.Frontier.NONE;
+import static dev.faultline.histories.model.LinearizationFrontier.NONE;
 
 import dev.faultline.check.InvalidHistoryException;
 import dev.faultline.histories.model.QueueOperation.Dequeue;
@@ -39,10 +39,11 @@ final class QueueHistory {
   QueueHistory(List<Operation> history, int initialSize) {
     int unreturned = initialSize;
     for (Operation operation : history) {
-      unreturned -= Operations.elements(operation).size();
+      unreturned -= HistoryOperationHelpers.elements(operation).size();
       if (operation.operation() instanceof Enqueue(Object element)) {
         unreturned++;
-        enqueues.merge(element, operation, (old, next) -> Operations.isFailed(old) ? next : old);
+        enqueues.merge(
+            element, operation, (old, next) -> HistoryOperationHelpers.isFailed(old) ? next : old);
       }
     }
     splitDrains(history, unreturned);
@@ -55,16 +56,17 @@ final class QueueHistory {
   private void splitDrains(List<Operation> history, int unreturned) {
     long firstUnknownDrain = Long.MAX_VALUE;
     for (Operation operation : history) {
-      if (Operations.isFailed(operation)) {
+      if (HistoryOperationHelpers.isFailed(operation)) {
         continue;
       }
       if (!(operation.operation() instanceof Drain)) {
-        if (Operations.elements(operation).size() > 1) {
+        if (HistoryOperationHelpers.elements(operation).size() > 1) {
           throw new InvalidHistoryException(operation, "expected at most one dequeued element");
         }
         operations.add(operation);
-      } else if (Operations.isOk(operation)) {
-        Operations.elements(operation).forEach(element -> addPart(operation, List.of(element)));
+      } else if (HistoryOperationHelpers.isOk(operation)) {
+        HistoryOperationHelpers.elements(operation)
+            .forEach(element -> addPart(operation, List.of(element)));
         addPart(operation, List.of());
       } else if (operation.invoked() <= firstUnknownDrain) {
         // It may remove every element, so later drains of unknown outcome explain nothing more.
@@ -72,14 +74,15 @@ final class QueueHistory {
         operations.addAll(
             Collections.nCopies(
                 Math.max(0, unreturned),
-                Operations.derive(operation, new Dequeue(), operation.outcome())));
+                HistoryOperationHelpers.derive(operation, new Dequeue(), operation.outcome())));
       }
     }
   }
 
   private void addPart(Operation drain, List<?> returned) {
     operations.add(
-        Operations.derive(drain, new Dequeue(), new Outcome.Ok<>(new Elements(returned))));
+        HistoryOperationHelpers.derive(
+            drain, new Dequeue(), new Outcome.Ok<>(new Elements(returned))));
   }
 
   private void pairReturned() {
@@ -137,12 +140,14 @@ final class QueueHistory {
   /** Returns the enqueues that returned, by completion. */
   Stream<Integer> acknowledged() {
     return indexes()
-        .filter(i -> isEnqueue(i) && Operations.isOk(at(i)))
+        .filter(i -> isEnqueue(i) && HistoryOperationHelpers.isOk(at(i)))
         .boxed()
         .sorted(Comparator.comparingLong(i -> at(i).completed()));
   }
 
-  /** Returns a dequeue's enqueue, an enqueue's first dequeue, or {@link Frontier#NONE}. */
+  /**
+   * Returns a dequeue's enqueue, an enqueue's first dequeue, or {@link LinearizationFrontier#NONE}.
+   */
   int partner(int i) {
     return partner[i];
   }
@@ -167,15 +172,15 @@ final class QueueHistory {
   }
 
   boolean isUnknownDequeue(int i) {
-    return !isEnqueue(i) && !Operations.isOk(at(i));
+    return !isEnqueue(i) && !HistoryOperationHelpers.isOk(at(i));
   }
 
   boolean returnedElement(int i) {
-    return !Operations.elements(at(i)).isEmpty();
+    return !HistoryOperationHelpers.elements(at(i)).isEmpty();
   }
 
   boolean foundEmpty(int i) {
-    return !isEnqueue(i) && Operations.isOk(at(i)) && !returnedElement(i);
+    return !isEnqueue(i) && HistoryOperationHelpers.isOk(at(i)) && !returnedElement(i);
   }
 
   /** Returns whether this dequeue and the one before it returned elements of the same drain. */
@@ -184,6 +189,6 @@ final class QueueHistory {
   }
 
   private Object element(int dequeue) {
-    return Operations.elements(at(dequeue)).getFirst();
+    return HistoryOperationHelpers.elements(at(dequeue)).getFirst();
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.histories.model;
 
-import static dev.faultline.histories.model.Frontier.NONE;
+import static dev.faultline.histories.model.LinearizationFrontier.NONE;
 
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -12,14 +12,14 @@ import java.util.SequencedSet;
 import java.util.TreeSet;
 
 /**
- * Linearizes a queue's history that has none of the {@link QueueAnomalies}. It dequeues as early as
- * possible and enqueues as late as possible, first the elements that can leave first. Only success
- * is conclusive: drains and equal times impose orders that the choice does not consider.
+ * Linearizes a queue's history that has none of the {@link QueueAnomalyFinder}. It dequeues as
+ * early as possible and enqueues as late as possible, first the elements that can leave first. Only
+ * success is conclusive: drains and equal times impose orders that the choice does not consider.
  */
 final class QueueLinearizer {
   private final boolean fifo;
   private final QueueHistory history;
-  private final Frontier frontier;
+  private final LinearizationFrontier frontier;
 
   /** The enqueues of the elements that are in the queue, the oldest first. */
   private final SequencedSet<Integer> contents = new LinkedHashSet<>();
@@ -34,7 +34,7 @@ final class QueueLinearizer {
   QueueLinearizer(boolean fifo, QueueHistory history) {
     this.fifo = fifo;
     this.history = history;
-    frontier = new Frontier(history.operations());
+    frontier = new LinearizationFrontier(history.operations());
     candidates =
         new TreeSet<>(Comparator.comparingLong(history::earliestRemoval).thenComparingInt(i -> i));
   }

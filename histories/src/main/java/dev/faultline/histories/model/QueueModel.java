@@ -1,8 +1,8 @@
 package dev.faultline.histories.model;
 
+import dev.faultline.check.CustomLinearizabilityModel;
 import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
-import dev.faultline.check.SpecializedModel;
 import dev.faultline.check.Verdict;
 import dev.faultline.histories.model.QueueOperation.Drain;
 import dev.faultline.histories.model.QueueOperation.Enqueue;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param initialElements the oldest first
  */
 public record QueueModel(boolean fifo, List<?> initialElements)
-    implements SpecializedModel<QueueModel.State, QueueOperation, Record> {
+    implements CustomLinearizabilityModel<QueueModel.State, QueueOperation, Record> {
   /**
    * The contents of a queue.
    *
@@ -103,11 +103,11 @@ public record QueueModel(boolean fifo, List<?> initialElements)
     return new HistoryReport(
         report.model(),
         report.verdict(),
-        history.stream().filter(each -> !Operations.isFailed(each)).count(),
+        history.stream().filter(each -> !HistoryOperationHelpers.isFailed(each)).count(),
         report.reason(),
         report.anomalyTypes(),
         report.findings().stream()
-            .map(finding -> Operations.restore(finding, history, ""))
+            .map(finding -> HistoryOperationHelpers.restore(finding, history, ""))
             .toList(),
         report.allowed(),
         report.ruledOut(),
@@ -120,7 +120,9 @@ public record QueueModel(boolean fifo, List<?> initialElements)
         initialElements.size()
             + history.stream()
                 .mapToInt(each ->
-                    each.operation() instanceof Enqueue ? 1 : -Operations.elements(each).size())
+                    each.operation() instanceof Enqueue
+                        ? 1
+                        : -HistoryOperationHelpers.elements(each).size())
                 .sum();
     // One by one: without real time, an early drain of unknown outcome cannot replace a later one.
     return history.stream()
@@ -132,9 +134,9 @@ public record QueueModel(boolean fifo, List<?> initialElements)
     if (!initialElements.isEmpty() || !history.hasUniqueElements()) {
       return Optional.empty();
     }
-    Optional<Finding> finding = new QueueAnomalies(this, history).find();
+    Optional<Finding> finding = new QueueAnomalyFinder(this, history).find();
     return finding.isPresent() || new QueueLinearizer(fifo, history).succeeds()
-        ? Optional.of(Operations.report(history.size(), finding))
+        ? Optional.of(HistoryOperationHelpers.report(history.size(), finding))
         : Optional.empty();
   }
 

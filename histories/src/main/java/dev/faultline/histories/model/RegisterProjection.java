@@ -1,8 +1,8 @@
 package dev.faultline.histories.model;
 
+import dev.faultline.check.CustomLinearizabilityModel;
 import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
-import dev.faultline.check.SpecializedModel;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
@@ -30,7 +30,7 @@ final class RegisterProjection {
 
   /** Returns a violation that a single register shows. */
   static Optional<Finding> violation(
-      MultiRegisterModel model, List<Operation> history, SpecializedModel.Search search) {
+      MultiRegisterModel model, List<Operation> history, CustomLinearizabilityModel.Search search) {
     Map<Object, List<Operation>> registers = new LinkedHashMap<>();
     for (Operation operation : history) {
       Transaction transaction =
@@ -50,7 +50,7 @@ final class RegisterProjection {
       if (report.verdict() != Verdict.PASS) {
         return report.findings().stream()
             .findFirst()
-            .map(finding -> Operations.restore(finding, history, ""));
+            .map(finding -> HistoryOperationHelpers.restore(finding, history, ""));
       }
     }
     return Optional.empty();
@@ -60,7 +60,7 @@ final class RegisterProjection {
   private static Operation project(Operation operation, List<MicroOp> steps) {
     String key = steps.getFirst().key().toString();
     Optional<String> found =
-        Operations.isOk(operation) && steps.getFirst() instanceof MicroOp.Read read
+        HistoryOperationHelpers.isOk(operation) && steps.getFirst() instanceof MicroOp.Read read
             ? Optional.of(text(read.values()))
             : Optional.empty();
     for (MicroOp step : steps.reversed()) {
@@ -78,8 +78,10 @@ final class RegisterProjection {
   }
 
   private static Operation derive(Operation from, Record request, KvResult result) {
-    return Operations.derive(
-        from, request, Operations.isOk(from) ? new Outcome.Ok<>(result) : from.outcome());
+    return HistoryOperationHelpers.derive(
+        from,
+        request,
+        HistoryOperationHelpers.isOk(from) ? new Outcome.Ok<>(result) : from.outcome());
   }
 
   /** Different values may have the same text, which can hide a violation but not cause one. */

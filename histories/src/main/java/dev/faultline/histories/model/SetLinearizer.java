@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 final class SetLinearizer {
 
   private final List<Operation> operations;
-  private final Frontier frontier;
-  private final SetFindings findings;
+  private final LinearizationFrontier frontier;
+  private final SetAnomalyExplainer findings;
 
   /** The enabled adds of elements that no read has returned so far. */
   private final Map<Object, List<Integer>> heldBack = new HashMap<>();
@@ -34,10 +34,10 @@ final class SetLinearizer {
 
     operations =
         history.stream()
-            .filter(each -> Operations.mayMatter(each, SetOperation.Read.class))
+            .filter(each -> HistoryOperationHelpers.mayMatter(each, SetOperation.Read.class))
             .toList();
-    frontier = new Frontier(operations);
-    findings = new SetFindings(model, history);
+    frontier = new LinearizationFrontier(operations);
+    findings = new SetAnomalyExplainer(model, history);
     state = new HashSet<>(model.initial());
   }
 
@@ -46,19 +46,21 @@ final class SetLinearizer {
         IntStream.range(0, operations.size())
             .filter(i -> !(operations.get(i).operation() instanceof Add))
             .boxed()
-            .sorted(Comparator.comparingInt(i -> Operations.elements(operations.get(i)).size()))
+            .sorted(
+                Comparator.comparingInt(
+                    i -> HistoryOperationHelpers.elements(operations.get(i)).size()))
             .toList();
     Optional<Finding> finding = Optional.empty();
     for (int k = 0; k < reads.size() && finding.isEmpty(); k++) {
       finding = place(reads.get(k));
     }
-    HistoryReport report = Operations.report(operations.size(), finding);
+    HistoryReport report = HistoryOperationHelpers.report(operations.size(), finding);
     return reads.isEmpty() ? report.withWarning("The set was never read.") : report;
   }
 
   /** Places a read after the adds that it saw, or explains why that is impossible. */
   private Optional<Finding> place(int read) {
-    List<?> returned = Operations.elements(operations.get(read));
+    List<?> returned = HistoryOperationHelpers.elements(operations.get(read));
     Set<Object> seen = new HashSet<>(returned);
     for (Object element : returned) {
       List<Integer> adds = heldBack.remove(element);
@@ -94,7 +96,7 @@ final class SetLinearizer {
     if (frontier.isEnabled(read)) {
       Add missing =
           new Add(
-              Operations.elements(reader).stream()
+              HistoryOperationHelpers.elements(reader).stream()
                   .filter(each -> !state.contains(each))
                   .findFirst()
                   .orElseThrow());

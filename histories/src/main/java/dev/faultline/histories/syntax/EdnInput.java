@@ -11,10 +11,10 @@ import java.io.PushbackReader;
 final class EdnInput extends PushbackReader {
   private static final int NONE = -2;
 
-  private final TextSource text;
+  private final CharacterSource text;
 
   /** The current token, with room for two quotes. */
-  private final char[] token = new char[Limits.TOKEN_LENGTH + 2];
+  private final char[] token = new char[HistoryInputLimits.TOKEN_LENGTH + 2];
 
   private int position;
   private int limit;
@@ -23,7 +23,7 @@ final class EdnInput extends PushbackReader {
   private boolean inString;
   private boolean escaped;
 
-  EdnInput(TextSource text) {
+  EdnInput(CharacterSource text) {
     super(nullReader());
     this.text = text;
   }
@@ -71,7 +71,9 @@ final class EdnInput extends PushbackReader {
 
   private int delimiter(int next) {
     switch (next) {
-      case '(', '[', '{' -> Values.require(++depth <= Limits.NESTING, Limits.TOO_DEEP);
+      case '(', '[', '{' ->
+          ParsedValueHelpers.require(
+              ++depth <= HistoryInputLimits.NESTING, HistoryInputLimits.TOO_DEEP);
       case ')', ']', '}' -> depth--;
       case 0 -> throw new IllegalArgumentException("expected text, got a zero byte");
       case ';' -> {
@@ -88,9 +90,11 @@ final class EdnInput extends PushbackReader {
     limit = 1;
     token[limit++] = first;
     while (!isDelimiter(text.peek())) {
-      Values.require(
-          limit <= Limits.TOKEN_LENGTH,
-          "expected a number or name of at most " + Limits.TOKEN_LENGTH + " characters");
+      ParsedValueHelpers.require(
+          limit <= HistoryInputLimits.TOKEN_LENGTH,
+          "expected a number or name of at most "
+              + HistoryInputLimits.TOKEN_LENGTH
+              + " characters");
       token[limit++] = (char) text.next();
     }
     if (first == ':' && limit > 2) {

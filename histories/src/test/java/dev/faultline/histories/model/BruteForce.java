@@ -48,7 +48,7 @@ final class BruteForce {
       expected = new Outcome.Ok<>(new Elements(all.subList(0, 1)));
       rest.set(
           rest.indexOf(next),
-          Operations.derive(
+          HistoryOperationHelpers.derive(
               next, next.operation(), new Outcome.Ok<>(new Elements(all.subList(1, all.size())))));
     } else if (!drains || expected instanceof Outcome.Ok) {
       rest.remove(next);

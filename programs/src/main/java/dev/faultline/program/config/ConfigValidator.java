@@ -60,7 +60,7 @@ public final class ConfigValidator {
               setting,
               "expected a lower-case name that is not that of a node");
           require(
-              Target.Group.isFree(name) && !Templates.VARIABLES.contains(name),
+              Target.Group.isFree(name) && !MustacheTemplateExpander.VARIABLES.contains(name),
               setting,
               "this name is reserved for a fault target or a template variable");
           require(!role.nodes().isEmpty(), setting + ".nodes", "expected at least one server");

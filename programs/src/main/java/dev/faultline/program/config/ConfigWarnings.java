@@ -3,7 +3,7 @@ package dev.faultline.program.config;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
-import dev.faultline.fault.LeaderTargets;
+import dev.faultline.fault.LeaderTargetFinder;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ public final class ConfigWarnings {
             run.actions().stream().map(FaultAction::effect),
             run.rules().stream().map(FaultRule::effect));
     if (!config.facts().containsKey(ProgramConfig.LEADER)
-        && effects.anyMatch(LeaderTargets::areIn)) {
+        && effects.anyMatch(LeaderTargetFinder::areIn)) {
       warnings.add(
           new Misfit(
               "facts.leader",

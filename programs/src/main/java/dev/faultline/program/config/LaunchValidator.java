@@ -20,9 +20,10 @@ public final class LaunchValidator {
   private LaunchValidator() {}
 
   /** Throws an {@link IllegalArgumentException} whose message begins with the path of a setting. */
-  public static void check(ProcessSpecs specs) {
+  public static void check(ProcessSpecBuilder specs) {
     ProgramConfig config = specs.config();
-    Templates templates = new Templates(config, specs.servers(), specs.servers().getFirst());
+    MustacheTemplateExpander templates =
+        new MustacheTemplateExpander(config, specs.servers(), specs.servers().getFirst());
     config
         .sections()
         .forEach((prefix, launch) -> {
@@ -39,7 +40,8 @@ public final class LaunchValidator {
     }
   }
 
-  private static void checkTemplates(String prefix, Launch launch, Templates templates) {
+  private static void checkTemplates(
+      String prefix, Launch launch, MustacheTemplateExpander templates) {
     for (int i = 0; i < launch.args().size(); i++) {
       templates.check(prefix + "args[" + i + "]", launch.args().get(i));
     }
@@ -52,7 +54,7 @@ public final class LaunchValidator {
     for (int i = 0; i < launch.classpath().size(); i++) {
       String setting = prefix + "classpath[" + i + "]";
       Path written = launch.classpath().get(i);
-      List<Path> entries = ProcessSpecs.entries(written);
+      List<Path> entries = ProcessSpecBuilder.entries(written);
       require(
           !entries.isEmpty(),
           setting,
@@ -87,10 +89,11 @@ public final class LaunchValidator {
     }
   }
 
-  private static void checkMain(String setting, Launch launch, ProcessSpecs specs) {
+  private static void checkMain(String setting, Launch launch, ProcessSpecBuilder specs) {
     require(launch.main().isPresent(), setting, "expected the name of the main class, got nothing");
     String name = launch.main().orElseThrow();
-    List<ClassNode> hierarchy = new ClassFiles(specs.classPath(launch)).hierarchy(setting, name);
+    List<ClassNode> hierarchy =
+        new ClassFileReader(specs.classPath(launch)).hierarchy(setting, name);
     require(
         hierarchy.stream().flatMap(type -> type.methods.stream()).anyMatch(LaunchValidator::isMain),
         setting,

@@ -2,7 +2,7 @@ package dev.faultline.program.config;
 
 import dev.faultline.program.wire.FailureKind;
 import dev.faultline.random.SeededRandom;
-import dev.faultline.simulation.ExternalProcesses;
+import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.Alias;
 import dev.faultline.values.Inline;
@@ -51,7 +51,7 @@ public record ProgramConfig(
     @About(
             "The most servers that may be down at once; if omitted, a minority for availability, and campaigns may restart all.")
         Optional<Integer> maxDown)
-    implements ExternalProcesses {
+    implements ExternalProcessConfig {
 
   /** The name of the pattern for becoming leader. Its first group, if any, is the term. */
   public static final String LEADER = "leader";

@@ -1,16 +1,16 @@
 package dev.faultline.program.fs;
 
 import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.kernel.Descriptor;
-import dev.faultline.program.kernel.Host;
-import dev.faultline.program.kernel.Kernel;
-import dev.faultline.program.kernel.Passthrough;
+import dev.faultline.program.kernel.FileDescriptorTarget;
+import dev.faultline.program.kernel.HostEscape;
+import dev.faultline.program.kernel.PassthroughSignal;
+import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.storage.FileTree;
 import dev.faultline.program.storage.Inode;
 import dev.faultline.program.storage.PathNames;
 import dev.faultline.program.wire.FileChange;
-import dev.faultline.program.wire.Input;
-import dev.faultline.program.wire.Output;
+import dev.faultline.program.wire.ProcessInput;
+import dev.faultline.program.wire.ProcessOutput;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.IOException;
@@ -59,13 +59,13 @@ public final class FileSystem {
     }
   }
 
-  private final Kernel kernel;
+  private final SimulatedKernel kernel;
   private final FileTree tree;
   private final Set<String> realRoots;
   final PageCache cache;
   private boolean isFull;
 
-  public FileSystem(Kernel kernel, List<FileChange> files, Set<String> realRoots) {
+  public FileSystem(SimulatedKernel kernel, List<FileChange> files, Set<String> realRoots) {
     this.kernel = kernel;
     this.tree = new FileTree(files);
     this.realRoots = realRoots;
@@ -78,7 +78,7 @@ public final class FileSystem {
 
   long freeBytes() {
     if (isFull) {
-      kernel.emit(new Output.DiskError());
+      kernel.emit(new ProcessOutput.DiskError());
     }
     return isFull ? 0 : CAPACITY_BYTES;
   }
@@ -107,7 +107,7 @@ public final class FileSystem {
    */
   Inode stat(String path) throws IOException {
     passIfReal(path);
-    return Device.open(kernel, path).isPresent() ? Inode.device() : get(path);
+    return CharacterDevice.open(kernel, path).isPresent() ? Inode.device() : get(path);
   }
 
   /** Checks access as for root, who may do everything but run a file that nobody may run. */
@@ -119,7 +119,7 @@ public final class FileSystem {
   }
 
   boolean exists(String path) {
-    return isReal(path) ? Host.call(() -> new File(path).exists()) : find(path).isPresent();
+    return isReal(path) ? HostEscape.call(() -> new File(path).exists()) : find(path).isPresent();
   }
 
   private boolean isInTree(String path) {
@@ -144,7 +144,7 @@ public final class FileSystem {
   /** Lets a call that only reads see the JDK and the class path. */
   private void passIfReal(String path) {
     if (isReal(path)) {
-      throw new Passthrough();
+      throw new PassthroughSignal();
     }
   }
 
@@ -153,7 +153,7 @@ public final class FileSystem {
     Entry entry = new Entry(0, "", tree.root());
     for (String name : path.split("/", -1)) {
       Inode directory = directory(entry.existing());
-      if (Unix.bytes(name).length > NAME_MAX || path.length() >= PATH_MAX) {
+      if (UnixNativeConventions.bytes(name).length > NAME_MAX || path.length() >= PATH_MAX) {
         throw Errno.ENAMETOOLONG.exception();
       }
       if (name.equals("..")) {
@@ -188,7 +188,7 @@ public final class FileSystem {
   /** Lists a directory in alphabetical order, even a real one. */
   List<String> list(String path) throws IOException {
     if (isReal(path)) {
-      return Host.call(() -> Optional.ofNullable(new File(path).list()))
+      return HostEscape.call(() -> Optional.ofNullable(new File(path).list()))
           .map(names -> Stream.of(names).sorted().toList())
           .orElseThrow(Errno.ENOENT::exception);
     }
@@ -197,7 +197,7 @@ public final class FileSystem {
 
   /** Returns a new file descriptor. */
   int open(String path, int flags, int mode) throws IOException {
-    Optional<Descriptor> device = Device.open(kernel, path);
+    Optional<FileDescriptorTarget> device = CharacterDevice.open(kernel, path);
     if (device.isPresent()) {
       return kernel.descriptors().add(device.get());
     }
@@ -288,14 +288,14 @@ public final class FileSystem {
 
   private void change(FileChange.Metadata change) {
     tree.apply(change);
-    kernel.emit(new Output.Change(change));
+    kernel.emit(new ProcessOutput.Change(change));
   }
 
   private long now() {
     return kernel.timers().epochNanos();
   }
 
-  public void synced(Input.Synced result) {
+  public void synced(ProcessInput.Synced result) {
     cache.synced(result);
   }
 
@@ -309,7 +309,7 @@ public final class FileSystem {
     cache.unmapAll();
   }
 
-  /** Returns an open file, or throws {@link Passthrough} for a real one. */
+  /** Returns an open file, or throws {@link PassthroughSignal} for a real one. */
   OpenFile file(FileDescriptor fd) throws IOException {
     return file(Vm.number(fd));
   }

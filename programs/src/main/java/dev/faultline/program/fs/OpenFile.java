@@ -1,13 +1,13 @@
 package dev.faultline.program.fs;
 
-import dev.faultline.program.kernel.Descriptor;
-import dev.faultline.program.kernel.Kernel;
+import dev.faultline.program.kernel.FileDescriptorTarget;
+import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.storage.Inode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** An open file or directory, with its position. */
-final class OpenFile extends Descriptor {
+final class OpenFile extends FileDescriptorTarget {
 
   /** The limit of ext4. */
   private static final long MAX_FILE_BYTES = 1L << 44;
@@ -18,7 +18,7 @@ final class OpenFile extends Descriptor {
   private final int flags;
   private int reportedFailures;
 
-  OpenFile(Kernel kernel, FileSystem files, Inode inode, int flags) {
+  OpenFile(SimulatedKernel kernel, FileSystem files, Inode inode, int flags) {
     super(kernel);
     this.files = files;
     this.inode = inode;

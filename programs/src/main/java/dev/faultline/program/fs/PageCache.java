@@ -1,11 +1,11 @@
 package dev.faultline.program.fs;
 
-import dev.faultline.program.kernel.Kernel;
+import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.kernel.WaitQueue;
 import dev.faultline.program.storage.Inode;
 import dev.faultline.program.wire.FileChange;
-import dev.faultline.program.wire.Input;
-import dev.faultline.program.wire.Output;
+import dev.faultline.program.wire.ProcessInput;
+import dev.faultline.program.wire.ProcessOutput;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -24,14 +24,14 @@ final class PageCache {
 
   private static final byte[] ZEROS = new byte[MAX_EXTENT];
 
-  private final Kernel kernel;
+  private final SimulatedKernel kernel;
   private final WaitQueue syncing;
   private final Map<Long, Boolean> syncResults = new HashMap<>();
   private final Map<Integer, Integer> failedSyncs = new HashMap<>();
   private final Map<Integer, MappedFile> mapped = new LinkedHashMap<>();
   private long syncs;
 
-  PageCache(Kernel kernel) {
+  PageCache(SimulatedKernel kernel) {
     this.kernel = kernel;
     this.syncing = new WaitQueue(kernel);
   }
@@ -77,7 +77,7 @@ final class PageCache {
 
   private void change(Inode file, FileChange.Content change) {
     file.apply(change);
-    kernel.emit(new Output.Change(change));
+    kernel.emit(new ProcessOutput.Change(change));
   }
 
   /**
@@ -86,10 +86,10 @@ final class PageCache {
   void sync(Inode file) {
     mappingOf(file).ifPresent(MappedFile::collectAll);
     long id = ++syncs;
-    kernel.emit(new Output.Sync(id, file.number()));
+    kernel.emit(new ProcessOutput.Sync(id, file.number()));
     syncing.await(() -> syncResults.containsKey(id), WaitQueue.FOREVER);
     if (Boolean.FALSE.equals(syncResults.remove(id))) {
-      kernel.emit(new Output.DiskError());
+      kernel.emit(new ProcessOutput.DiskError());
       failedSyncs.merge(file.number(), 1, Integer::sum);
     }
   }
@@ -98,7 +98,7 @@ final class PageCache {
     return failedSyncs.getOrDefault(file.number(), 0);
   }
 
-  void synced(Input.Synced result) {
+  void synced(ProcessInput.Synced result) {
     syncResults.put(result.id(), result.isDurable());
     syncing.wakeAll();
   }

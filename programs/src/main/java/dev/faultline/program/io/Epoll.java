@@ -1,8 +1,8 @@
 package dev.faultline.program.io;
 
 import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.kernel.Descriptor;
-import dev.faultline.program.kernel.Kernel;
+import dev.faultline.program.kernel.FileDescriptorTarget;
+import dev.faultline.program.kernel.SimulatedKernel;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HashMap;
@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Map;
 
 /** An instance of epoll(7): level-triggered, optionally one-shot. */
-final class Epoll extends Descriptor {
+final class Epoll extends FileDescriptorTarget {
 
   private static final int ONESHOT = 1 << 30;
 
   private final class Watch implements Runnable {
     final int number;
-    final Descriptor descriptor;
+    final FileDescriptorTarget descriptor;
     final int events;
 
-    Watch(int number, Descriptor descriptor, int events) {
+    Watch(int number, FileDescriptorTarget descriptor, int events) {
       this.number = number;
       this.descriptor = descriptor;
       this.events = events;
@@ -48,11 +48,11 @@ final class Epoll extends Descriptor {
    */
   private final Map<Integer, Watch> candidates = new LinkedHashMap<>();
 
-  Epoll(Kernel kernel) {
+  Epoll(SimulatedKernel kernel) {
     super(kernel);
   }
 
-  void watch(int number, Descriptor descriptor, int events) {
+  void watch(int number, FileDescriptorTarget descriptor, int events) {
     unwatch(number);
     Watch watch = new Watch(number, descriptor, events);
     watches.put(number, watch);

@@ -1,13 +1,13 @@
 package dev.faultline.program.io;
 
 import dev.faultline.program.kernel.ByteQueue;
-import dev.faultline.program.kernel.Descriptor;
-import dev.faultline.program.kernel.Kernel;
+import dev.faultline.program.kernel.FileDescriptorTarget;
+import dev.faultline.program.kernel.SimulatedKernel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** One end of a pipe. An end that is its own peer serves as an eventfd. */
-final class PipeEnd extends Descriptor {
+final class PipeEnd extends FileDescriptorTarget {
 
   private static final int CAPACITY = 65_536;
 
@@ -17,7 +17,7 @@ final class PipeEnd extends Descriptor {
   private final ByteQueue received = new ByteQueue();
   private PipeEnd peer = this;
 
-  PipeEnd(Kernel kernel) {
+  PipeEnd(SimulatedKernel kernel) {
     super(kernel);
   }
 

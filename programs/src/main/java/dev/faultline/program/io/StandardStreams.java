@@ -2,11 +2,11 @@ package dev.faultline.program.io;
 
 import dev.faultline.program.bridge.Hooks;
 import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.kernel.Descriptor;
+import dev.faultline.program.kernel.FileDescriptorTarget;
 import dev.faultline.program.kernel.Intercept;
-import dev.faultline.program.kernel.Kernel;
 import dev.faultline.program.kernel.ProcessLocal;
-import dev.faultline.program.wire.Output;
+import dev.faultline.program.kernel.SimulatedKernel;
+import dev.faultline.program.wire.ProcessOutput;
 import java.io.BufferedInputStream;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -27,10 +27,10 @@ public final class StandardStreams {
   private static final Pattern EXCEPTION =
       Pattern.compile("(?:Caused by: )?([a-z][\\w.]*\\.[\\w$]*(?:Exception|Error)\\b.*)");
 
-  private final Kernel kernel;
+  private final SimulatedKernel kernel;
   private @Nullable String lastException;
 
-  private final class Sink extends Descriptor {
+  private final class Sink extends FileDescriptorTarget {
     private final ByteBuffer line = ByteBuffer.allocate(MAX_LINE_BYTES);
 
     Sink() {
@@ -64,11 +64,11 @@ public final class StandardStreams {
       if (exception.matches()) {
         lastException = exception.group(1);
       }
-      kernel.emit(new Output.Log(text));
+      kernel.emit(new ProcessOutput.Log(text));
     }
   }
 
-  public StandardStreams(Kernel kernel) {
+  public StandardStreams(SimulatedKernel kernel) {
     this.kernel = kernel;
     kernel.descriptors().addStandardStreams(new PipeEnd(kernel), new Sink(), new Sink());
   }

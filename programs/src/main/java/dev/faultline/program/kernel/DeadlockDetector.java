@@ -22,11 +22,11 @@ final class DeadlockDetector {
   /** Finding the owner of a monitor is expensive, and most waits are short. */
   private static final long DELAY_NANOS = 500_000_000;
 
-  private final Kernel kernel;
+  private final SimulatedKernel kernel;
   private final Collection<GuestThread> threads;
   private boolean isScheduled;
 
-  DeadlockDetector(Kernel kernel, Collection<GuestThread> threads) {
+  DeadlockDetector(SimulatedKernel kernel, Collection<GuestThread> threads) {
     this.kernel = kernel;
     this.threads = threads;
   }
@@ -48,7 +48,7 @@ final class DeadlockDetector {
     if (waiting.size() < 2) {
       return;
     }
-    Map<GuestThread, GuestThread> waitsFor = Host.call(() -> waitForGraph(waiting));
+    Map<GuestThread, GuestThread> waitsFor = HostEscape.call(() -> waitForGraph(waiting));
     for (GuestThread first : waiting) {
       Set<GuestThread> path = new LinkedHashSet<>();
       GuestThread next = first;
@@ -97,6 +97,6 @@ final class DeadlockDetector {
         cycle.stream()
             .map(each -> "\"" + each.visible().getName() + "\"")
             .collect(Collectors.joining(", ", "has a deadlock of the threads ", "")),
-        cycle.stream().map(Stacks::of).collect(Collectors.joining()));
+        cycle.stream().map(GuestStackTraceFormatter::of).collect(Collectors.joining()));
   }
 }

@@ -16,10 +16,10 @@ public final class DescriptorTable {
   private static final int FIRST = 1 << 30;
   public static final int MAX_OPEN = 65_536;
 
-  private final Map<Integer, Descriptor> open = new LinkedHashMap<>();
+  private final Map<Integer, FileDescriptorTarget> open = new LinkedHashMap<>();
   private int next = FIRST;
 
-  public int add(Descriptor descriptor) throws IOException {
+  public int add(FileDescriptorTarget descriptor) throws IOException {
     if (open.size() >= MAX_OPEN) {
       throw new IOException("Too many open files");
     }
@@ -27,22 +27,25 @@ public final class DescriptorTable {
     return next++;
   }
 
-  public void addStandardStreams(Descriptor in, Descriptor out, Descriptor err) {
+  public void addStandardStreams(
+      FileDescriptorTarget in, FileDescriptorTarget out, FileDescriptorTarget err) {
     open.put(0, in);
     open.put(1, out);
     open.put(2, err);
   }
 
-  /** Returns a simulated descriptor, or throws {@link Passthrough} for a real or closed one. */
-  public Descriptor get(int number) {
-    Descriptor found = open.get(number);
+  /**
+   * Returns a simulated descriptor, or throws {@link PassthroughSignal} for a real or closed one.
+   */
+  public FileDescriptorTarget get(int number) {
+    FileDescriptorTarget found = open.get(number);
     if (found == null) {
-      throw new Passthrough();
+      throw new PassthroughSignal();
     }
     return found;
   }
 
-  public Descriptor get(FileDescriptor descriptor) {
+  public FileDescriptorTarget get(FileDescriptor descriptor) {
     return get(Vm.number(descriptor));
   }
 
@@ -55,7 +58,7 @@ public final class DescriptorTable {
   }
 
   public void closeAll() {
-    List.copyOf(open.values()).forEach(Descriptor::close);
+    List.copyOf(open.values()).forEach(FileDescriptorTarget::close);
   }
 
   public int size() {

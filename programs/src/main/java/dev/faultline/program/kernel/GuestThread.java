@@ -25,14 +25,15 @@ public final class GuestThread implements Executor {
 
   boolean isMonitorWaiter;
 
-  private final Scheduler scheduler;
+  private final GuestThreadScheduler scheduler;
   private final int number;
   private @Nullable Runnable continuation;
   private boolean isQueued;
   private boolean isSuspended;
   private boolean isFinished;
 
-  GuestThread(Scheduler scheduler, @Nullable String name, int characteristics, Runnable task) {
+  GuestThread(
+      GuestThreadScheduler scheduler, @Nullable String name, int characteristics, Runnable task) {
     this.scheduler = scheduler;
     this.number = scheduler.nextNumber();
     this.virtual = Vm.newVirtualThread(this, name, characteristics, task);

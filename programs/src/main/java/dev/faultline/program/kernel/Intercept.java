@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 /**
  * Marks the handler that replaces methods of the JDK in guests. Its parameters are the first ones
  * of those methods, including the receiver, and {@code Object} stands for any class. It throws
- * {@link Passthrough} to let the original run.
+ * {@link PassthroughSignal} to let the original run.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -9,16 +9,16 @@ public final class WaitQueue {
 
   public static final long FOREVER = -1;
 
-  private final Kernel kernel;
+  private final SimulatedKernel kernel;
   private final List<GuestThread> waiters = new ArrayList<>();
 
-  public WaitQueue(Kernel kernel) {
+  public WaitQueue(SimulatedKernel kernel) {
     this.kernel = kernel;
   }
 
   /** Blocks until the condition holds, and returns false if the timeout passes first. */
   public boolean await(BooleanSupplier condition, long timeoutNanos) {
-    Timers timers = kernel.timers();
+    ProcessTimers timers = kernel.timers();
     long begin = timers.nanoTime();
     while (!condition.getAsBoolean()) {
       long left = timeoutNanos - (timers.nanoTime() - begin);
@@ -26,7 +26,8 @@ public final class WaitQueue {
         return false;
       }
       GuestThread thread = GuestThread.current();
-      Timers.Timeout timeout = timeoutNanos < 0 ? null : timers.schedule(left, thread::resume);
+      ProcessTimers.Timeout timeout =
+          timeoutNanos < 0 ? null : timers.schedule(left, thread::resume);
       waiters.add(thread);
       boolean resumed = thread.suspend();
       waiters.remove(thread);

@@ -1,7 +1,7 @@
 package dev.faultline.program.launcher;
 
 import dev.faultline.program.bridge.Hooks;
-import dev.faultline.program.runtime.EnvironmentCalls;
+import dev.faultline.program.runtime.EnvironmentInterceptors;
 import dev.faultline.program.worker.PatchMain;
 import dev.faultline.program.worker.WorkerMain;
 import dev.faultline.service.Service;
@@ -105,7 +105,7 @@ public final class PatchedJdk {
     int feature = Runtime.version().feature();
     String system = System.getProperty("os.name");
     return feature == FEATURE && system.equals("Linux")
-        ? PatchCache.ofUser().problem()
+        ? JdkPatchCache.ofUser().problem()
         : Optional.of(
             "programs need JDK "
                 + FEATURE
@@ -118,7 +118,7 @@ public final class PatchedJdk {
 
   /** Rewrites the JDK's classes, unless the cache has them. */
   static PatchedJdk prepare() throws IOException {
-    Path cache = PatchCache.ofUser().folder();
+    Path cache = JdkPatchCache.ofUser().folder();
     Path patches =
         Files.createDirectories(cache).resolve("jdk-" + Runtime.version() + "-" + digest());
     try (FileChannel lock =
@@ -133,7 +133,7 @@ public final class PatchedJdk {
         Files.move(partial, patches, StandardCopyOption.ATOMIC_MOVE);
       }
     }
-    PatchCache.ofUser().use(patches);
+    JdkPatchCache.ofUser().use(patches);
     return new PatchedJdk(patches);
   }
 
@@ -201,7 +201,7 @@ public final class PatchedJdk {
                 main.getName()));
     builder.environment().clear();
     builder.environment().put("LC_ALL", "C.UTF-8");
-    return builder.directory(new File(EnvironmentCalls.WORKING_DIRECTORY));
+    return builder.directory(new File(EnvironmentInterceptors.WORKING_DIRECTORY));
   }
 
   /** Returns the jar or folder of a class. */

@@ -1,16 +1,16 @@
 package dev.faultline.program.launcher;
 
 import dev.faultline.node.Context;
-import dev.faultline.program.wire.Input;
-import dev.faultline.program.wire.Request;
-import dev.faultline.program.wire.Response;
+import dev.faultline.program.wire.ProcessInput;
+import dev.faultline.program.wire.WorkerRequest;
+import dev.faultline.program.wire.WorkerResponse;
 import java.lang.ref.Cleaner;
 import java.lang.ref.Reference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A process in a worker JVM. Its first input is {@link Input.Start}. */
+/** A process in a worker JVM. Its first input is {@link ProcessInput.Start}. */
 public final class RemoteProcess implements AutoCloseable {
 
   private static final AtomicLong IDS = new AtomicLong();
@@ -29,7 +29,7 @@ public final class RemoteProcess implements AutoCloseable {
         // An unhealthy worker is killed when its last process is released.
         if (lease.worker.isHealthy()) {
           lease.worker.call(
-              new Request(id, 0, 0, 0, false, new Input.Destroy()),
+              new WorkerRequest(id, 0, 0, 0, false, new ProcessInput.Destroy()),
               WorkerPool.SHARED.fallbackTimeout());
         }
       } finally {
@@ -39,11 +39,11 @@ public final class RemoteProcess implements AutoCloseable {
   }
 
   /** Runs the process for the current event of its node. */
-  public Response handle(Input input, Context<?> context, boolean isDiskFull) {
+  public WorkerResponse handle(ProcessInput input, Context<?> context, boolean isDiskFull) {
     long epochNanos = Duration.between(Instant.EPOCH, context.clock().instant()).toNanos();
     try {
       return lease.worker.call(
-          new Request(
+          new WorkerRequest(
               id, context.nanoTime(), epochNanos, context.random().nextLong(), isDiskFull, input),
           WorkerPool.SHARED.fallbackTimeout());
     } finally {

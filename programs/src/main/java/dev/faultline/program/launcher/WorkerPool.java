@@ -24,18 +24,18 @@ final class WorkerPool {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
   static final class Lease {
-    final Worker worker;
+    final WorkerJvmConnection worker;
     private final Thread thread = Thread.currentThread();
     private int processes;
 
-    private Lease(Worker worker) {
+    private Lease(WorkerJvmConnection worker) {
       this.worker = worker;
     }
   }
 
   private final Map<Thread, Lease> leases = new HashMap<>();
-  private final Deque<Worker> idle = new ArrayDeque<>();
-  private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
+  private final Deque<WorkerJvmConnection> idle = new ArrayDeque<>();
+  private final Set<WorkerJvmConnection> workers = ConcurrentHashMap.newKeySet();
 
   /** The ids of the threads that wait for the JDK to be patched or a worker to start. */
   private final Set<Long> starting = ConcurrentHashMap.newKeySet();
@@ -49,7 +49,7 @@ final class WorkerPool {
     starting.add(thread);
     try {
       Optional<Lease> reused = reuse();
-      return reused.isPresent() ? reused.get() : lend(new Worker(jdk().worker()));
+      return reused.isPresent() ? reused.get() : lend(new WorkerJvmConnection(jdk().worker()));
     } catch (IOException e) {
       throw new SimulatorFailure("cannot start a worker JVM: " + e, e);
     } finally {
@@ -76,7 +76,7 @@ final class WorkerPool {
     return Optional.ofNullable(idle.poll()).map(this::lend);
   }
 
-  private synchronized Lease lend(Worker worker) {
+  private synchronized Lease lend(WorkerJvmConnection worker) {
     Lease lease = new Lease(worker);
     lease.processes++;
     leases.put(lease.thread, lease);
@@ -95,7 +95,7 @@ final class WorkerPool {
     }
   }
 
-  private void discard(Worker worker) {
+  private void discard(WorkerJvmConnection worker) {
     workers.remove(worker);
     worker.close();
   }

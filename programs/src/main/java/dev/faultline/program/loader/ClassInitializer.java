@@ -1,7 +1,7 @@
 package dev.faultline.program.loader;
 
 import dev.faultline.program.kernel.GuestThread;
-import dev.faultline.program.kernel.Kernel;
+import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.kernel.WaitQueue;
 import dev.faultline.program.rewrite.ClassHierarchy;
 import java.util.HashMap;
@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 /** Initializes the classes of one process, by the procedure of JLS 12.4.2. */
 public final class ClassInitializer {
 
-  private final Kernel kernel;
+  private final SimulatedKernel kernel;
   private final GuestClassLoader loader;
   private final WaitQueue waiters;
   private final boolean[] initialized = new boolean[ClassHierarchy.MAX_IDS];
   private final Map<Integer, GuestThread> inProgress = new HashMap<>();
   private final Map<Integer, Throwable> erroneous = new HashMap<>();
 
-  public ClassInitializer(Kernel kernel, GuestClassLoader loader) {
+  public ClassInitializer(SimulatedKernel kernel, GuestClassLoader loader) {
     this.kernel = kernel;
     this.loader = loader;
     this.waiters = new WaitQueue(kernel);

@@ -1,7 +1,7 @@
 package dev.faultline.program.loader;
 
 import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.kernel.Host;
+import dev.faultline.program.kernel.HostEscape;
 import dev.faultline.program.rewrite.ClassHierarchy;
 import dev.faultline.program.rewrite.GuestRewriter;
 import java.io.IOException;
@@ -55,7 +55,7 @@ public final class GuestClassLoader extends URLClassLoader {
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    return Host.call(() -> {
+    return HostEscape.call(() -> {
       Class<?> loaded = findLoadedClass(name);
       if (loaded != null) {
         return loaded;
@@ -83,12 +83,13 @@ public final class GuestClassLoader extends URLClassLoader {
 
   @Override
   public @Nullable URL findResource(String name) {
-    return Host.<@Nullable URL, RuntimeException>call(() -> path.resources.findResource(name));
+    return HostEscape.<@Nullable URL, RuntimeException>call(
+        () -> path.resources.findResource(name));
   }
 
   @Override
   public Enumeration<URL> findResources(String name) throws IOException {
-    return Host.call(
+    return HostEscape.call(
         () -> Collections.enumeration(Collections.list(path.resources.findResources(name))));
   }
 
@@ -102,7 +103,7 @@ public final class GuestClassLoader extends URLClassLoader {
 
   StatefulClass stateful(int id) {
     return stateful.computeIfAbsent(
-        id, first -> Host.call(() -> link(path.hierarchy.binaryName(id))));
+        id, first -> HostEscape.call(() -> link(path.hierarchy.binaryName(id))));
   }
 
   private StatefulClass link(String name) {

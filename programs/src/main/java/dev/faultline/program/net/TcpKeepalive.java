@@ -1,6 +1,6 @@
 package dev.faultline.program.net;
 
-import dev.faultline.program.kernel.Timers;
+import dev.faultline.program.kernel.ProcessTimers;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -12,14 +12,14 @@ final class TcpKeepalive {
   private static final long FIRST_WINDOW_PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
   private static final long MAX_WINDOW_PROBE_NANOS = TimeUnit.SECONDS.toNanos(120);
 
-  private final Timers timers;
-  private final Connection connection;
-  private Timers.@Nullable Timeout keepalive;
-  private Timers.@Nullable Timeout window;
+  private final ProcessTimers timers;
+  private final TcpConnection connection;
+  private ProcessTimers.@Nullable Timeout keepalive;
+  private ProcessTimers.@Nullable Timeout window;
   private long lastHeard;
   private int unanswered;
 
-  TcpKeepalive(Timers timers, Connection connection) {
+  TcpKeepalive(ProcessTimers timers, TcpConnection connection) {
     this.timers = timers;
     this.connection = connection;
     this.lastHeard = timers.nanoTime();
@@ -79,7 +79,7 @@ final class TcpKeepalive {
     return TimeUnit.SECONDS.toNanos(connection.socket.option(option));
   }
 
-  private static void cancel(Timers.@Nullable Timeout timeout) {
+  private static void cancel(ProcessTimers.@Nullable Timeout timeout) {
     if (timeout != null) {
       timeout.cancel(false);
     }

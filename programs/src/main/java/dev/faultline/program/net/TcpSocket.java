@@ -1,7 +1,7 @@
 package dev.faultline.program.net;
 
-import dev.faultline.program.kernel.Descriptor;
-import dev.faultline.program.kernel.Kernel;
+import dev.faultline.program.kernel.FileDescriptorTarget;
+import dev.faultline.program.kernel.SimulatedKernel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A TCP socket: unconnected, listening, or one end of a {@link Connection}. */
-final class TcpSocket extends Descriptor {
+/** A TCP socket: unconnected, listening, or one end of a {@link TcpConnection}. */
+final class TcpSocket extends FileDescriptorTarget {
 
   // The options, as level and name.
   static final String SO_REUSEADDR = "1/2";
@@ -45,14 +45,14 @@ final class TcpSocket extends Descriptor {
 
   final Deque<TcpSocket> backlog = new ArrayDeque<>();
   InetSocketAddress local = new InetSocketAddress(0);
-  @Nullable Connection connection;
+  @Nullable TcpConnection connection;
   boolean isListening;
 
   private final Map<String, Integer> options = new HashMap<>(DEFAULTS);
-  private final Kernel kernel;
+  private final SimulatedKernel kernel;
   private final TcpStack stack;
 
-  TcpSocket(Kernel kernel, TcpStack stack) {
+  TcpSocket(SimulatedKernel kernel, TcpStack stack) {
     super(kernel);
     this.kernel = kernel;
     this.stack = stack;
@@ -91,7 +91,7 @@ final class TcpSocket extends Descriptor {
     return accepted;
   }
 
-  Connection connected() throws SocketException {
+  TcpConnection connected() throws SocketException {
     if (connection == null) {
       throw new SocketException("Transport endpoint is not connected");
     }

@@ -1,7 +1,7 @@
 package dev.faultline.program.net;
 
-import dev.faultline.program.kernel.Kernel;
-import dev.faultline.program.wire.Output;
+import dev.faultline.program.kernel.SimulatedKernel;
+import dev.faultline.program.wire.ProcessOutput;
 import dev.faultline.program.wire.Segment;
 import dev.faultline.values.NodeId;
 import java.net.BindException;
@@ -27,19 +27,19 @@ public final class TcpStack {
 
   private static final long LOOPBACK_NANOS = 10_000;
 
-  private final Kernel kernel;
+  private final SimulatedKernel kernel;
   private final String host;
   private final Map<InetAddress, String> nodes = new HashMap<>();
   private final Map<String, InetAddress> addresses = new HashMap<>();
   private final Map<Integer, List<TcpSocket>> ports = new HashMap<>();
-  private final Map<Key, Connection> connections = new LinkedHashMap<>();
-  private final Deque<Connection> unflushed = new ArrayDeque<>();
+  private final Map<Key, TcpConnection> connections = new LinkedHashMap<>();
+  private final Deque<TcpConnection> unflushed = new ArrayDeque<>();
   private int nextPort;
   private int nextId;
 
   private record Key(String peer, int socket) {}
 
-  public TcpStack(Kernel kernel) {
+  public TcpStack(SimulatedKernel kernel) {
     this.kernel = kernel;
     this.host = kernel.spec().host();
     this.nextPort = kernel.random("tcp").nextInt(EPHEMERAL_PORTS);
@@ -49,9 +49,9 @@ public final class TcpStack {
   }
 
   private InetAddress learn(String node) {
-    InetAddress address = addresses.computeIfAbsent(node, Addresses::of);
+    InetAddress address = addresses.computeIfAbsent(node, NodeIpAddresses::of);
     nodes.put(address, node);
-    return Addresses.named(null, address.getAddress());
+    return NodeIpAddresses.named(null, address.getAddress());
   }
 
   Optional<InetAddress> addressOf(String node) {
@@ -75,7 +75,7 @@ public final class TcpStack {
     int port = wanted == 0 ? ephemeralPort() : wanted;
     requireFree(socket, address, port);
     ports.computeIfAbsent(port, first -> new ArrayList<>()).add(socket);
-    socket.local = new InetSocketAddress(Addresses.named(null, address.getAddress()), port);
+    socket.local = new InetSocketAddress(NodeIpAddresses.named(null, address.getAddress()), port);
   }
 
   void listen(TcpSocket socket) throws BindException {
@@ -115,7 +115,7 @@ public final class TcpStack {
             : nodeAt(target).orElseThrow(() -> new NoRouteToHostException("No route to host"));
     InetAddress source =
         target.isLoopbackAddress()
-            ? Addresses.named(null, InetAddress.getLoopbackAddress().getAddress())
+            ? NodeIpAddresses.named(null, InetAddress.getLoopbackAddress().getAddress())
             : learn(host);
     if (socket.local.getPort() == 0) {
       bind(socket, source, 0);
@@ -127,19 +127,19 @@ public final class TcpStack {
     open(socket, peer, nextId++, remote).connect();
   }
 
-  private Connection open(TcpSocket socket, String peer, int id, InetSocketAddress remote) {
-    Connection connection = new Connection(kernel, this, socket, peer, id, remote);
+  private TcpConnection open(TcpSocket socket, String peer, int id, InetSocketAddress remote) {
+    TcpConnection connection = new TcpConnection(kernel, this, socket, peer, id, remote);
     socket.connection = connection;
     connections.put(new Key(peer, id), connection);
     return connection;
   }
 
-  void remove(Connection connection) {
+  void remove(TcpConnection connection) {
     connections.remove(new Key(connection.peer, connection.id));
   }
 
   public void receive(String peer, Segment segment) {
-    Connection connection = connections.get(new Key(peer, segment.socket()));
+    TcpConnection connection = connections.get(new Key(peer, segment.socket()));
     if (connection != null) {
       connection.receive(segment);
     } else if (segment instanceof Segment.Syn syn) {
@@ -150,9 +150,11 @@ public final class TcpStack {
   }
 
   private void accept(String peer, Segment.Syn syn) {
-    Connection own = peer.equals(host) ? connections.get(new Key(host, ~syn.socket())) : null;
+    TcpConnection own = peer.equals(host) ? connections.get(new Key(host, ~syn.socket())) : null;
     InetAddress target =
-        own != null ? Addresses.named(null, own.remote.getAddress().getAddress()) : learn(host);
+        own != null
+            ? NodeIpAddresses.named(null, own.remote.getAddress().getAddress())
+            : learn(host);
     List<TcpSocket> listeners =
         ports.getOrDefault(syn.port(), List.of()).stream()
             .filter(each -> each.isListening && each.covers(target))
@@ -165,7 +167,7 @@ public final class TcpStack {
     TcpSocket socket = listener.newAccepted(new InetSocketAddress(target, syn.port()));
     InetSocketAddress source =
         own != null ? own.socket.local : new InetSocketAddress(learn(peer), syn.sourcePort());
-    Connection connection = open(socket, peer, syn.socket(), source);
+    TcpConnection connection = open(socket, peer, syn.socket(), source);
     connection.accept(syn, listener);
     if (own != null) {
       // Within a machine, the connection can be accepted as soon as connect(2) has returned.
@@ -178,18 +180,18 @@ public final class TcpStack {
     connections.values().stream()
         .filter(each -> NodeId.of(each.peer).machine().name().equals(machine))
         .toList()
-        .forEach(Connection::disconnected);
+        .forEach(TcpConnection::disconnected);
   }
 
   void send(String peer, Segment segment) {
     if (peer.equals(host)) {
       kernel.timers().after(LOOPBACK_NANOS, () -> receive(host, segment));
     } else {
-      kernel.emit(new Output.Send(peer, segment));
+      kernel.emit(new ProcessOutput.Send(peer, segment));
     }
   }
 
-  void flushLater(Connection connection) {
+  void flushLater(TcpConnection connection) {
     unflushed.add(connection);
   }
 
@@ -203,6 +205,6 @@ public final class TcpStack {
   /** Sends the last segments of a process that has exited, and drops unfinished handshakes. */
   public void abortAll() {
     flush();
-    List.copyOf(connections.values()).forEach(Connection::abort);
+    List.copyOf(connections.values()).forEach(TcpConnection::abort);
   }
 }

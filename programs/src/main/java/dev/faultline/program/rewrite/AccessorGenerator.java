@@ -46,7 +46,7 @@ final class AccessorGenerator {
 
   AccessorGenerator(List<Class<?>> bridge) {
     accessors =
-        Targets.methodsOf(bridge.toArray(Class<?>[]::new)).stream()
+        AnnotatedMethodIndex.methodsOf(bridge.toArray(Class<?>[]::new)).stream()
             .filter(each -> each.isAnnotationPresent(Accessor.class))
             .toList();
     byOwner = accessors.stream().collect(Collectors.groupingBy(AccessorGenerator::owner));
@@ -58,15 +58,15 @@ final class AccessorGenerator {
     for (Method accessor : accessors) {
       if (Type.getInternalName(accessor.getDeclaringClass()).equals(type.name)) {
         MethodNode method =
-            Bytecode.findMethod(type, accessor.getName(), Type.getMethodDescriptor(accessor))
+            BytecodeHelpers.findMethod(type, accessor.getName(), Type.getMethodDescriptor(accessor))
                 .orElseThrow();
         method.access &= ~ACC_NATIVE;
-        method.instructions = Bytecode.load(Bytecode.parameters(type.name, method));
+        method.instructions = BytecodeHelpers.load(BytecodeHelpers.parameters(type.name, method));
         method.instructions.add(
-            Bytecode.list(
+            BytecodeHelpers.list(
                 new MethodInsnNode(
                     INVOKESTATIC, owner(accessor), Hooks.PREFIX + method.name, method.desc),
-                Bytecode.returning(method.desc)));
+                BytecodeHelpers.returning(method.desc)));
       }
     }
   }
@@ -78,9 +78,12 @@ final class AccessorGenerator {
       invoke(type, accessor)
           .or(() -> access(type, accessor))
           .ifPresent(code -> {
-            code.add(Bytecode.returning(descriptor));
-            Bytecode.addMethod(
-                        type, Bytecode.GENERATED, Hooks.PREFIX + accessor.getName(), descriptor)
+            code.add(BytecodeHelpers.returning(descriptor));
+            BytecodeHelpers.addMethod(
+                        type,
+                        BytecodeHelpers.GENERATED,
+                        Hooks.PREFIX + accessor.getName(),
+                        descriptor)
                     .instructions =
                 code;
             type.access |= ACC_PUBLIC;
@@ -96,19 +99,19 @@ final class AccessorGenerator {
       List<Type> actual =
           constructs
               ? List.of(Type.getArgumentTypes(method.desc))
-              : Bytecode.parameters(type.name, method);
+              : BytecodeHelpers.parameters(type.name, method);
       if (method.name.equals(member(accessor))
           && actual.size() == declared.size()
-          && Bytecode.isPrefix(declared, actual)) {
+          && BytecodeHelpers.isPrefix(declared, actual)) {
         InsnList code =
             constructs
-                ? Bytecode.list(new TypeInsnNode(NEW, type.name), new InsnNode(DUP))
+                ? BytecodeHelpers.list(new TypeInsnNode(NEW, type.name), new InsnNode(DUP))
                 : new InsnList();
         code.add(loadAs(actual));
         int opcode =
             constructs
                 ? INVOKESPECIAL
-                : Bytecode.has(method.access, ACC_STATIC) ? INVOKESTATIC : INVOKEVIRTUAL;
+                : BytecodeHelpers.has(method.access, ACC_STATIC) ? INVOKESTATIC : INVOKEVIRTUAL;
         code.add(new MethodInsnNode(opcode, type.name, method.name, method.desc));
         return Optional.of(code);
       }
@@ -121,7 +124,7 @@ final class AccessorGenerator {
     boolean sets = accessor.getReturnType() == void.class;
     if (name.startsWith(Hooks.PREFIX)
         && type.fields.stream().noneMatch(each -> each.name.equals(name))) {
-      Bytecode.addField(
+      BytecodeHelpers.addField(
           type,
           name,
           Type.getDescriptor(sets ? accessor.getParameterTypes()[1] : accessor.getReturnType()));
@@ -130,7 +133,7 @@ final class AccessorGenerator {
         .filter(each -> each.name.equals(name))
         .findFirst()
         .map(field -> {
-          boolean isStatic = Bytecode.has(field.access, ACC_STATIC);
+          boolean isStatic = BytecodeHelpers.has(field.access, ACC_STATIC);
           List<Type> operands =
               new ArrayList<>(isStatic ? List.of() : List.of(Type.getObjectType(type.name)));
           if (sets) {
@@ -149,11 +152,11 @@ final class AccessorGenerator {
   }
 
   private static InsnList loadAs(List<Type> types) {
-    InsnList code = Bytecode.load(types);
+    InsnList code = BytecodeHelpers.load(types);
     AbstractInsnNode[] loads = code.toArray();
     for (int i = 0; i < loads.length; i++) {
-      if (!Bytecode.isPrimitive(types.get(i))) {
-        code.insert(loads[i], Bytecode.unbox(types.get(i)));
+      if (!BytecodeHelpers.isPrimitive(types.get(i))) {
+        code.insert(loads[i], BytecodeHelpers.unbox(types.get(i)));
       }
     }
     return code;

@@ -26,7 +26,7 @@ import org.objectweb.asm.tree.MethodNode;
 final class AdviceWeaver {
 
   private static final List<Method> ADVICE =
-      Targets.methodsOf(
+      AnnotatedMethodIndex.methodsOf(
           ClockAdvice.class, ObjectAdvice.class, ReflectionAdvice.class, ThreadAdvice.class);
 
   /** The code that implements virtual threads, and so has to see them instead of their facades. */
@@ -39,30 +39,35 @@ final class AdviceWeaver {
 
   private static final Set<String> THREAD_CALLS = Set.of("currentThread", "park", "unpark");
 
-  private final Targets before = new Targets(ADVICE, Advice.class, Advice::before);
-  private final Targets after = new Targets(ADVICE, Advice.class, Advice::after);
-  private final Targets insteadOf = new Targets(ADVICE, Advice.class, Advice::insteadOf);
+  private final AnnotatedMethodIndex before =
+      new AnnotatedMethodIndex(ADVICE, Advice.class, Advice::before);
+  private final AnnotatedMethodIndex after =
+      new AnnotatedMethodIndex(ADVICE, Advice.class, Advice::after);
+  private final AnnotatedMethodIndex insteadOf =
+      new AnnotatedMethodIndex(ADVICE, Advice.class, Advice::insteadOf);
 
   void weaveBody(String owner, MethodNode method) {
-    List<Type> parameters = Bytecode.parameters(owner, method);
+    List<Type> parameters = BytecodeHelpers.parameters(owner, method);
     before
-        .match(owner, method.name, declared -> Bytecode.isPrefix(declared, parameters))
+        .match(owner, method.name, declared -> BytecodeHelpers.isPrefix(declared, parameters))
         .ifPresent(advice -> method.instructions.insert(call(advice, parameters, 0)));
     int results = method.desc.endsWith(")V") ? 0 : 1;
     after
         .match(
             owner,
             method.name,
-            declared -> Bytecode.isPrefix(declared.subList(results, declared.size()), parameters))
+            declared ->
+                BytecodeHelpers.isPrefix(declared.subList(results, declared.size()), parameters))
         .ifPresent(advice ->
-            Bytecode.returns(method)
+            BytecodeHelpers.returns(method)
                 .forEach(each ->
                     method.instructions.insertBefore(each, call(advice, parameters, results))));
   }
 
   private static InsnList call(Method advice, List<Type> parameters, int onStack) {
-    InsnList code = Bytecode.load(parameters.subList(0, advice.getParameterCount() - onStack));
-    code.add(Bytecode.call(advice));
+    InsnList code =
+        BytecodeHelpers.load(parameters.subList(0, advice.getParameterCount() - onStack));
+    code.add(BytecodeHelpers.call(advice));
     return code;
   }
 
@@ -109,7 +114,7 @@ final class AdviceWeaver {
             isCurrentThread ? "java/lang/Thread" : owner,
             name,
             declared -> declared.size() == Type.getArgumentCount(descriptor) + (isStatic ? 0 : 1))
-        .map(Bytecode::call);
+        .map(BytecodeHelpers::call);
   }
 
   Stream<String> unmatched() {

@@ -89,19 +89,19 @@ public final class ClassHierarchy {
   private Header parse(byte[] bytes) {
     ClassNode type = new ClassNode();
     new ClassReader(bytes).accept(type, ClassReader.SKIP_CODE);
-    boolean isInterface = Bytecode.has(type.access, ACC_INTERFACE);
+    boolean isInterface = BytecodeHelpers.has(type.access, ACC_INTERFACE);
     List<Integer> eager = new ArrayList<>();
     type.interfaces.forEach(each -> header(each).ifPresent(parent -> eager.addAll(parent.eager())));
     int id = STATELESS;
     if ((!isInterface && !eager.isEmpty())
         || id(type.superName) != STATELESS
         || type.fields.stream().anyMatch(StaticInitRewriter::isState)
-        || Bytecode.findMethod(type, "<clinit>", "()V").isPresent()) {
+        || BytecodeHelpers.findMethod(type, "<clinit>", "()V").isPresent()) {
       id = names.size();
       names.add(type.name.replace('/', '.'));
       if (isInterface
           && type.methods.stream()
-              .anyMatch(method -> !Bytecode.has(method.access, ACC_ABSTRACT | ACC_STATIC))) {
+              .anyMatch(method -> !BytecodeHelpers.has(method.access, ACC_ABSTRACT | ACC_STATIC))) {
         eager.add(id);
       }
     }

@@ -41,8 +41,8 @@ public final class GuestRewriter {
   public record Rewritten(byte[] bytes, boolean isReusable) {}
 
   private final AdviceWeaver advice = new AdviceWeaver();
-  private final StaticIsolator streams =
-      new StaticIsolator(
+  private final StaticFieldIsolator streams =
+      new StaticFieldIsolator(
           List.of(
               "java.lang.System.in",
               "java.lang.System.out",
@@ -51,11 +51,11 @@ public final class GuestRewriter {
               "java.io.FileDescriptor.out",
               "java.io.FileDescriptor.err"));
   private final StaticInitRewriter initialization;
-  private final SwitchPointRewriter switchPoints;
+  private final PreemptionPointRewriter switchPoints;
 
   public GuestRewriter(ClassHierarchy hierarchy) {
     this.initialization = new StaticInitRewriter(hierarchy);
-    this.switchPoints = new SwitchPointRewriter(hierarchy);
+    this.switchPoints = new PreemptionPointRewriter(hierarchy);
   }
 
   /** Rewrites a class; the JVM still initializes one that the guest defines itself. */
@@ -74,7 +74,7 @@ public final class GuestRewriter {
 
   /** The huge methods get no switch points, which would take them beyond the JVM's 64 KB. */
   private Rewritten rewrite(byte[] bytes, boolean isOnClassPath, Set<String> huge) {
-    ClassNode type = Bytecode.read(bytes);
+    ClassNode type = BytecodeHelpers.read(bytes);
     // Older formats have no static methods in interfaces, and no class constants.
     type.version = (type.version & 0xFFFF) < Opcodes.V1_8 ? Opcodes.V1_8 : type.version;
     boolean isReusable = true;
@@ -88,10 +88,10 @@ public final class GuestRewriter {
     if (isOnClassPath) {
       initialization.makeResettable(type);
     }
-    if (!Bytecode.has(type.access, ACC_INTERFACE) && type.superName.startsWith("java/")) {
-      IdentityHashes.addTo(type, hashesByIdentity(type.superName));
+    if (!BytecodeHelpers.has(type.access, ACC_INTERFACE) && type.superName.startsWith("java/")) {
+      IdentityHashRewriter.addTo(type, hashesByIdentity(type.superName));
     }
-    return new Rewritten(Bytecode.write(type), isReusable);
+    return new Rewritten(BytecodeHelpers.write(type), isReusable);
   }
 
   private void rewrite(
@@ -106,7 +106,7 @@ public final class GuestRewriter {
     if (isPreemptible) {
       switchPoints.rewrite(type, method);
     } else {
-      SwitchPointRewriter.rethrowUnwinding(method);
+      PreemptionPointRewriter.rethrowUnwinding(method);
     }
     initialization.guardUses(type, method, isOnClassPath);
     if (isOnClassPath) {
@@ -114,11 +114,11 @@ public final class GuestRewriter {
     }
     advice.redirectCalls(type.name, method);
     streams.redirectAccesses(method);
-    IdentityHashes.replacePlainObjects(method);
-    LoaderEntries.rewrite(method);
+    IdentityHashRewriter.replacePlainObjects(method);
+    ClassLoaderRewriter.rewrite(method);
     LabelNode entry = new LabelNode();
-    firstLine.ifPresent(
-        line -> method.instructions.insert(Bytecode.list(entry, new LineNumberNode(line, entry))));
+    firstLine.ifPresent(line ->
+        method.instructions.insert(BytecodeHelpers.list(entry, new LineNumberNode(line, entry))));
   }
 
   private static boolean cachesObjects(AbstractInsnNode instruction) {

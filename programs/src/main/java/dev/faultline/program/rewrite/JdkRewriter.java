@@ -82,14 +82,14 @@ public final class JdkRewriter {
 
   private final AccessorGenerator accessors = new AccessorGenerator(BRIDGE);
   private final AdviceWeaver advice = new AdviceWeaver();
-  private final Interceptor interceptor;
-  private final StaticIsolator statics;
+  private final JdkMethodInterceptor interceptor;
+  private final StaticFieldIsolator statics;
   private final Set<String> unseenMembers = new TreeSet<>(HOST_SECTIONS);
 
   /** Creates a rewriter for these handlers, which generated code identifies by their positions. */
   public JdkRewriter(List<Method> handlers, Set<String> processLocalFields) {
-    this.interceptor = new Interceptor(handlers);
-    this.statics = new StaticIsolator(processLocalFields);
+    this.interceptor = new JdkMethodInterceptor(handlers);
+    this.statics = new StaticFieldIsolator(processLocalFields);
     unseenMembers.addAll(processLocalFields);
   }
 
@@ -98,9 +98,9 @@ public final class JdkRewriter {
     SortedMap<String, byte[]> classes = new TreeMap<>();
     for (Class<?> each : BRIDGE) {
       try (InputStream in = each.getResourceAsStream("/" + Type.getInternalName(each) + ".class")) {
-        ClassNode type = Bytecode.read(Objects.requireNonNull(in).readAllBytes());
+        ClassNode type = BytecodeHelpers.read(Objects.requireNonNull(in).readAllBytes());
         accessors.implement(type);
-        classes.put(type.name, Bytecode.write(type));
+        classes.put(type.name, BytecodeHelpers.write(type));
       }
     }
     return classes;
@@ -109,15 +109,15 @@ public final class JdkRewriter {
   /** Returns those classes of one module that change, by internal name. */
   public SortedMap<String, byte[]> rewrite(SortedMap<String, byte[]> module) {
     module.forEach((name, bytes) -> {
-      if (StaticIsolator.isIsolated(name)) {
-        statics.register(Bytecode.read(bytes));
+      if (StaticFieldIsolator.isIsolated(name)) {
+        statics.register(BytecodeHelpers.read(bytes));
       }
     });
     SortedMap<String, byte[]> changed = new TreeMap<>();
     module.forEach((name, bytes) -> {
-      ClassNode type = Bytecode.read(bytes);
+      ClassNode type = BytecodeHelpers.read(bytes);
       if (rewrite(type)) {
-        changed.put(name, Bytecode.write(type));
+        changed.put(name, BytecodeHelpers.write(type));
       }
     });
     return changed;
@@ -126,10 +126,11 @@ public final class JdkRewriter {
   private boolean rewrite(ClassNode type) {
     int size = size(type);
     boolean redirected = false;
-    StaticIsolator.copyInitializer(type);
-    type.fields.forEach(field -> unseenMembers.remove(Bytecode.memberName(type.name, field.name)));
+    StaticFieldIsolator.copyInitializer(type);
+    type.fields.forEach(
+        field -> unseenMembers.remove(BytecodeHelpers.memberName(type.name, field.name)));
     for (MethodNode method : List.copyOf(type.methods)) {
-      String name = Bytecode.memberName(type.name, method.name);
+      String name = BytecodeHelpers.memberName(type.name, method.name);
       boolean isInitializer = method.name.equals("<clinit>");
       redirected |= advice.redirectCalls(type.name, method);
       advice.weaveBody(type.name, method);
@@ -138,21 +139,21 @@ public final class JdkRewriter {
       }
       if (isInitializer || HOST_SECTIONS.contains(name)) {
         unseenMembers.remove(name);
-        Bytecode.lockExplicitly(type, method);
-        Bytecode.surround(
+        BytecodeHelpers.lockExplicitly(type, method);
+        BytecodeHelpers.surround(
             method,
-            Bytecode.list(Bytecode.hook("enterHost")),
-            () -> Bytecode.list(Bytecode.hook("exitHost")));
+            BytecodeHelpers.list(BytecodeHelpers.hook("enterHost")),
+            () -> BytecodeHelpers.list(BytecodeHelpers.hook("exitHost")));
       }
       if (type.name.equals("java/lang/ClassLoader")) {
-        LoaderEntries.rewrite(method);
+        ClassLoaderRewriter.rewrite(method);
       }
       interceptor.intercept(type, method);
     }
     if (HASHED.contains(type.name)) {
-      IdentityHashes.addTo(type, true);
+      IdentityHashRewriter.addTo(type, true);
     } else if (type.name.equals("java/lang/Class")) {
-      IdentityHashes.addToClass(type);
+      IdentityHashRewriter.addToClass(type);
     }
     accessors.expose(type);
     return redirected || size(type) != size;

@@ -43,8 +43,8 @@ final class StaticInitRewriter {
   }
 
   static boolean isState(FieldNode field) {
-    return Bytecode.has(field.access, ACC_STATIC)
-        && (field.value == null || !Bytecode.has(field.access, ACC_FINAL));
+    return BytecodeHelpers.has(field.access, ACC_STATIC)
+        && (field.value == null || !BytecodeHelpers.has(field.access, ACC_FINAL));
   }
 
   /** Adds the methods that initialize and reset the class. */
@@ -52,21 +52,23 @@ final class StaticInitRewriter {
     if (hierarchy.id(type.name) == ClassHierarchy.STATELESS) {
       return;
     }
-    Bytecode.findMethod(type, "<clinit>", "()V")
+    BytecodeHelpers.findMethod(type, "<clinit>", "()V")
         .ifPresentOrElse(
             method -> {
               method.name = GuestRewriter.INITIALIZER;
-              method.access = Bytecode.GENERATED;
+              method.access = BytecodeHelpers.GENERATED;
             },
             () ->
-                Bytecode.addMethod(type, Bytecode.GENERATED, GuestRewriter.INITIALIZER, "()V")
+                BytecodeHelpers.addMethod(
+                        type, BytecodeHelpers.GENERATED, GuestRewriter.INITIALIZER, "()V")
                     .visitInsn(RETURN));
     InsnList reset =
-        Bytecode.addMethod(type, Bytecode.GENERATED, GuestRewriter.RESET, "()V").instructions;
+        BytecodeHelpers.addMethod(type, BytecodeHelpers.GENERATED, GuestRewriter.RESET, "()V")
+            .instructions;
     for (FieldNode field : type.fields) {
       if (isState(field)) {
         field.access =
-            Bytecode.has(field.access, ACC_FINAL)
+            BytecodeHelpers.has(field.access, ACC_FINAL)
                 ? (field.access & ~ACC_FINAL) | ReflectionAdvice.WAS_FINAL
                 : field.access & ~ReflectionAdvice.WAS_FINAL;
         reset.add(initialValue(field));
@@ -133,23 +135,23 @@ final class StaticInitRewriter {
   }
 
   private static boolean impliesInitialization(MethodNode method) {
-    return Bytecode.has(method.access, ACC_STATIC) || method.name.equals("<init>");
+    return BytecodeHelpers.has(method.access, ACC_STATIC) || method.name.equals("<init>");
   }
 
   private InsnList guard(String className) {
     int id = hierarchy.id(className);
     return id == ClassHierarchy.STATELESS
-        ? Bytecode.list()
-        : Bytecode.list(new LdcInsnNode(id), Bytecode.hook("initialize"));
+        ? BytecodeHelpers.list()
+        : BytecodeHelpers.list(new LdcInsnNode(id), BytecodeHelpers.hook("initialize"));
   }
 
   private InsnList guardThrough(String named, String declaring) {
     int id = hierarchy.id(declaring);
     return id == ClassHierarchy.STATELESS
-        ? Bytecode.list()
-        : Bytecode.list(
+        ? BytecodeHelpers.list()
+        : BytecodeHelpers.list(
             new LdcInsnNode(Type.getObjectType(named)),
             new LdcInsnNode(id),
-            Bytecode.hook("initializeThrough"));
+            BytecodeHelpers.hook("initializeThrough"));
   }
 }

@@ -219,7 +219,7 @@ public final class FileVolume implements Volume {
   @Override
   public int crash(RandomGenerator random) {
     writeBack();
-    PowerLoss loss = new PowerLoss(durable, settings.damage(), random);
+    PowerLossModel loss = new PowerLossModel(durable, settings.damage(), random);
     // Pages do not tell how many writes a failed sync dropped, so each such file counts once.
     int lost =
         (int)
@@ -246,6 +246,6 @@ public final class FileVolume implements Volume {
   @Override
   public boolean rot(Share share, RandomGenerator random) {
     writeBack();
-    return new BitRot(durable, cached).damage(share, random);
+    return new BitRotInjector(durable, cached).damage(share, random);
   }
 }

@@ -2,16 +2,16 @@ package dev.faultline.program.system;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.node.Context;
-import dev.faultline.program.config.AdapterValidator;
+import dev.faultline.program.config.ClientAdapterValidator;
 import dev.faultline.program.config.ConfigValidator;
 import dev.faultline.program.config.ConfigWarnings;
 import dev.faultline.program.config.LaunchValidator;
-import dev.faultline.program.config.ProcessSpecs;
+import dev.faultline.program.config.ProcessSpecBuilder;
 import dev.faultline.program.launcher.PatchedJdk;
 import dev.faultline.program.wire.Segment;
 import dev.faultline.random.Distribution;
 import dev.faultline.service.Service;
-import dev.faultline.service.Services;
+import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
@@ -31,7 +31,8 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** The servers and clients of one configuration. */
-public record ProgramDeployment(ProcessSpecs specs, ClassLoader loader, List<Service> services)
+public record ProgramDeployment(
+    ProcessSpecBuilder specs, ClassLoader loader, List<Service> services)
     implements Deployment<Segment>, RunRequirements {
 
   @Override
@@ -46,7 +47,7 @@ public record ProgramDeployment(ProcessSpecs specs, ClassLoader loader, List<Ser
   }
 
   /** Adds the classes of a service to the class path, unless every worker has them. */
-  private ProcessSpecs withOperationsOf(Service service) {
+  private ProcessSpecBuilder withOperationsOf(Service service) {
     Path library = PatchedJdk.location(service.getClass());
     return library.equals(PatchedJdk.location(Service.class)) ? specs : specs.withLibrary(library);
   }
@@ -115,7 +116,7 @@ public record ProgramDeployment(ProcessSpecs specs, ClassLoader loader, List<Ser
     return services.stream()
         .filter(service -> service.name().equals(name))
         .findFirst()
-        .orElseGet(() -> Services.named(name));
+        .orElseGet(() -> ServiceRegistry.named(name));
   }
 
   /**
@@ -125,7 +126,7 @@ public record ProgramDeployment(ProcessSpecs specs, ClassLoader loader, List<Ser
    */
   public void validate(Optional<WorkloadSettings> workload) {
     LaunchValidator.check(specs);
-    workload.ifPresent(load -> AdapterValidator.check(specs, service(load.service())));
+    workload.ifPresent(load -> ClientAdapterValidator.check(specs, service(load.service())));
   }
 
   /** Returns why this machine cannot run programs, if so. */

@@ -3,21 +3,21 @@ package dev.faultline.program.system;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
+import dev.faultline.node.ExternalResourceOwner;
 import dev.faultline.node.NodeFailure;
-import dev.faultline.node.Releasable;
 import dev.faultline.node.Shutdown;
 import dev.faultline.node.Termination;
 import dev.faultline.node.Timer;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.program.launcher.RemoteProcess;
-import dev.faultline.program.wire.Decoder;
-import dev.faultline.program.wire.Encoder;
 import dev.faultline.program.wire.FailureKind;
-import dev.faultline.program.wire.Input;
-import dev.faultline.program.wire.Output;
+import dev.faultline.program.wire.ProcessInput;
+import dev.faultline.program.wire.ProcessOutput;
 import dev.faultline.program.wire.ProcessSpec;
-import dev.faultline.program.wire.Response;
 import dev.faultline.program.wire.Segment;
+import dev.faultline.program.wire.WireDecoder;
+import dev.faultline.program.wire.WireEncoder;
+import dev.faultline.program.wire.WorkerResponse;
 import dev.faultline.trace.LogMark;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * A server or client that passes each of its events to a process, and carries out what that did.
  */
 final class ProgramNode
-    implements Client<Segment, Object, Object>, ConnectionListener<Segment>, Releasable {
+    implements Client<Segment, Object, Object>, ConnectionListener<Segment>, ExternalResourceOwner {
 
   /** How often a process that has exited because of a disk fault checks whether it can restart. */
   private static final Duration DISK_POLL = Duration.ofMillis(100);
@@ -45,8 +45,8 @@ final class ProgramNode
   private final ProgramConfig config;
   private final ProcessSpec spec;
   private final ClassLoader loader;
-  private final LogFacts log;
-  private final NodeFiles files;
+  private final LogLineFactExtractor log;
+  private final NodeFileStore files;
   private final Timer wake;
   private final Timer restart;
   private long wakeAt;
@@ -63,9 +63,9 @@ final class ProgramNode
     this.config = config;
     this.spec = spec;
     this.loader = loader;
-    this.files = new NodeFiles(context);
-    this.log = new LogFacts(context, config, spec.isClient());
-    this.wake = context.timer("timeout", () -> handle(new Input.Wake()));
+    this.files = new NodeFileStore(context);
+    this.log = new LogLineFactExtractor(context, config, spec.isClient());
+    this.wake = context.timer("timeout", () -> handle(new ProcessInput.Wake()));
     this.restart = context.timer("restart", this::start);
   }
 
@@ -80,15 +80,15 @@ final class ProgramNode
     isGivingUp = false;
     process = new RemoteProcess();
     if (!spec.isClient()) {
-      context.report(new LogFacts.ProcessStarted());
+      context.report(new LogLineFactExtractor.ProcessStarted());
     }
-    handle(new Input.Start(spec, files.open(spec)));
+    handle(new ProcessInput.Start(spec, files.open(spec)));
   }
 
   @Override
   public void receive(NodeId from, Segment segment) {
     if (process != null) {
-      handle(new Input.Receive(from.name(), segment));
+      handle(new ProcessInput.Receive(from.name(), segment));
     } else if (!(segment instanceof Segment.Rst)) {
       context.send(from, new Segment.Rst(~segment.socket()));
     }
@@ -101,7 +101,7 @@ final class ProgramNode
 
   @Override
   public void disconnected(NodeId peer) {
-    handle(new Input.Disconnect(peer.name()));
+    handle(new ProcessInput.Disconnect(peer.name()));
   }
 
   @Override
@@ -112,7 +112,7 @@ final class ProgramNode
   @Override
   public void invoke(Object request, long timeoutNanos, Consumer<Outcome<Object>> callback) {
     done = callback;
-    handle(new Input.Invoke(++operation, Encoder.toText(request), timeoutNanos));
+    handle(new ProcessInput.Invoke(++operation, WireEncoder.toText(request), timeoutNanos));
   }
 
   @Override
@@ -121,15 +121,15 @@ final class ProgramNode
     if (process == null) {
       request.exit();
     }
-    handle(new Input.Stop());
+    handle(new ProcessInput.Stop());
   }
 
-  private void handle(Input input) {
+  private void handle(ProcessInput input) {
     if (process == null) {
       return;
     }
-    Response response = process.handle(input, context, files.isFull());
-    if (response.wakeAt() == Response.NEVER) {
+    WorkerResponse response = process.handle(input, context, files.isFull());
+    if (response.wakeAt() == WorkerResponse.NEVER) {
       wake.cancel();
     } else if (!wake.isRunning() || wakeAt != response.wakeAt()) {
       wakeAt = response.wakeAt();
@@ -138,34 +138,34 @@ final class ProgramNode
     response.outputs().forEach(this::apply);
   }
 
-  private void apply(Output output) {
+  private void apply(ProcessOutput output) {
     switch (output) {
-      case Output.Send send -> context.send(NodeId.of(send.peer()), send.segment());
-      case Output.Change change -> files.write(change.change());
-      case Output.Sync sync -> sync(sync);
-      case Output.DiskError error -> diskErrorAt = OptionalLong.of(context.nanoTime());
-      case Output.Log line -> log.report(line.line());
-      case Output.Complete completion -> complete(completion);
-      case Output.MainThrew thrown ->
+      case ProcessOutput.Send send -> context.send(NodeId.of(send.peer()), send.segment());
+      case ProcessOutput.Change change -> files.write(change.change());
+      case ProcessOutput.Sync sync -> sync(sync);
+      case ProcessOutput.DiskError error -> diskErrorAt = OptionalLong.of(context.nanoTime());
+      case ProcessOutput.Log line -> log.report(line.line());
+      case ProcessOutput.Complete completion -> complete(completion);
+      case ProcessOutput.MainThrew thrown ->
           requireSupervised(FailureKind.EXCEPTION, thrown.reason(), thrown.stack());
-      case Output.Exiting exiting -> noteGivingUp();
-      case Output.Exit exit -> exited(exit);
-      case Output.Fail failure -> {
+      case ProcessOutput.Exiting exiting -> noteGivingUp();
+      case ProcessOutput.Exit exit -> exited(exit);
+      case ProcessOutput.Fail failure -> {
         release();
         throw new NodeFailure(failure.kind().checkName(), failure.reason(), failure.stack());
       }
-      case Output.Leak leak -> {}
+      case ProcessOutput.Leak leak -> {}
     }
   }
 
   @SuppressWarnings("unchecked") // The service checks the result.
-  private void complete(Output.Complete completion) {
+  private void complete(ProcessOutput.Complete completion) {
     if (completion.id() == operation) {
-      done.accept((Outcome<Object>) Decoder.fromText(completion.outcome(), loader));
+      done.accept((Outcome<Object>) WireDecoder.fromText(completion.outcome(), loader));
     }
   }
 
-  private void sync(Output.Sync request) {
+  private void sync(ProcessOutput.Sync request) {
     RemoteProcess caller = process;
     files.sync(
         request,
@@ -182,7 +182,7 @@ final class ProgramNode
             && context.nanoTime() - diskErrorAt.getAsLong() <= DISK_ERROR_GRACE.toNanos();
   }
 
-  private void exited(Output.Exit exit) {
+  private void exited(ProcessOutput.Exit exit) {
     context.report(new LogMark(exit.reason()));
     release();
     wake.cancel();

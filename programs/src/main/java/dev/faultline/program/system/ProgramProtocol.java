@@ -1,10 +1,10 @@
 package dev.faultline.program.system;
 
 import dev.faultline.program.config.ConfigValidator;
-import dev.faultline.program.config.ProcessSpecs;
+import dev.faultline.program.config.ProcessSpecBuilder;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.service.Service;
-import dev.faultline.service.Services;
+import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.ClassPathAware;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FamilyModule;
@@ -34,9 +34,9 @@ public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPath
   private ProgramProtocol(ClassLoader loader) {
     this.loader = loader;
     this.services =
-        loader.equals(Services.class.getClassLoader())
-            ? Services.all()
-            : Services.visibleTo(loader);
+        loader.equals(ServiceRegistry.class.getClassLoader())
+            ? ServiceRegistry.all()
+            : ServiceRegistry.visibleTo(loader);
   }
 
   @Override
@@ -96,7 +96,8 @@ public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPath
   @Override
   public Deployment<?> deploy(ProgramConfig config, List<NodeId> nodes, Optional<String> flaw) {
     ConfigValidator.checkServers(config, nodes);
-    return new ProgramDeployment(new ProcessSpecs(config, nodes, classPath()), loader, services);
+    return new ProgramDeployment(
+        new ProcessSpecBuilder(config, nodes, classPath()), loader, services);
   }
 
   private List<String> classPath() {

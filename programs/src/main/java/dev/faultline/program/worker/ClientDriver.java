@@ -3,14 +3,14 @@ package dev.faultline.program.worker;
 import dev.faultline.history.Outcome;
 import dev.faultline.program.ClientAdapter;
 import dev.faultline.program.OperationFailedException;
-import dev.faultline.program.kernel.Kernel;
-import dev.faultline.program.kernel.Timers;
+import dev.faultline.program.kernel.ProcessTimers;
+import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.kernel.WaitQueue;
-import dev.faultline.program.runtime.Lifecycle;
-import dev.faultline.program.wire.Decoder;
-import dev.faultline.program.wire.Encoder;
-import dev.faultline.program.wire.Input;
-import dev.faultline.program.wire.Output;
+import dev.faultline.program.runtime.ProcessLifecycle;
+import dev.faultline.program.wire.ProcessInput;
+import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.program.wire.WireDecoder;
+import dev.faultline.program.wire.WireEncoder;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,19 +20,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Performs the operations of a client. Each {@link ClientAdapter} has a thread of its own. */
 final class ClientDriver {
-  private final Kernel kernel;
-  private final Lifecycle lifecycle;
+  private final SimulatedKernel kernel;
+  private final ProcessLifecycle lifecycle;
   private final ClassLoader loader;
   private final Deque<Caller> idle = new ArrayDeque<>();
   private int callers;
 
-  ClientDriver(Kernel kernel, Lifecycle lifecycle, ClassLoader loader) {
+  ClientDriver(SimulatedKernel kernel, ProcessLifecycle lifecycle, ClassLoader loader) {
     this.kernel = kernel;
     this.lifecycle = lifecycle;
     this.loader = loader;
   }
 
-  void invoke(Input.Invoke request) {
+  void invoke(ProcessInput.Invoke request) {
     // A new operation can begin at the instant at which the previous one times out.
     if (idle.isEmpty() && callers > 0) {
       kernel.timers().after(1, () -> dispatch(request));
@@ -41,41 +41,41 @@ final class ClientDriver {
     }
   }
 
-  private void dispatch(Input.Invoke request) {
+  private void dispatch(ProcessInput.Invoke request) {
     (idle.isEmpty() ? new Caller() : idle.pop()).submit(request);
   }
 
   private final class Caller {
     private final WaitQueue requests = new WaitQueue(kernel);
     private final Thread thread = lifecycle.spawn("client-" + ++callers, this::serve);
-    private Input.@Nullable Invoke current;
+    private ProcessInput.@Nullable Invoke current;
     private @Nullable ClientAdapter<Object, Object> adapter;
 
-    void submit(Input.Invoke request) {
+    void submit(ProcessInput.Invoke request) {
       current = request;
       requests.wakeAll();
     }
 
     private void serve() throws ReflectiveOperationException {
       while (requests.await(() -> current != null, WaitQueue.FOREVER)) {
-        Input.Invoke request = Objects.requireNonNull(current);
+        ProcessInput.Invoke request = Objects.requireNonNull(current);
         // An interrupt may block, so it needs a thread.
-        Timers.Timeout timeout =
+        ProcessTimers.Timeout timeout =
             kernel
                 .timers()
                 .schedule(
                     request.timeoutNanos(),
                     () -> lifecycle.spawn("timeout", () -> interrupt(request)));
-        Outcome<Object> outcome = perform(Decoder.fromText(request.operation(), loader));
+        Outcome<Object> outcome = perform(WireDecoder.fromText(request.operation(), loader));
         timeout.cancel(false);
-        kernel.emit(new Output.Complete(request.id(), Encoder.toText(outcome)));
+        kernel.emit(new ProcessOutput.Complete(request.id(), WireEncoder.toText(outcome)));
         current = null;
         Thread.interrupted();
         idle.push(this);
       }
     }
 
-    private void interrupt(Input.Invoke request) {
+    private void interrupt(ProcessInput.Invoke request) {
       if (request.equals(current)) {
         thread.interrupt();
       }
@@ -114,6 +114,6 @@ final class ClientDriver {
   }
 
   private void log(String what, Throwable why) {
-    kernel.emit(new Output.Log(what + ": " + why));
+    kernel.emit(new ProcessOutput.Log(what + ": " + why));
   }
 }

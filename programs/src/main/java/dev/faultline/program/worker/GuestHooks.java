@@ -3,9 +3,9 @@ package dev.faultline.program.worker;
 import dev.faultline.program.bridge.Guest;
 import dev.faultline.program.bridge.Hooks;
 import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.kernel.Kernel;
+import dev.faultline.program.kernel.GuestStackTraceFormatter;
 import dev.faultline.program.kernel.ProcessDeath;
-import dev.faultline.program.kernel.Stacks;
+import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.loader.ClassInitializer;
 import dev.faultline.program.loader.GuestClassLoader;
 import dev.faultline.program.wire.FailureKind;
@@ -16,19 +16,19 @@ import org.jspecify.annotations.Nullable;
 /** Connects rewritten code to the parts of one process. */
 final class GuestHooks implements Guest {
 
-  private final Kernel kernel;
-  private final Handlers handlers;
+  private final SimulatedKernel kernel;
+  private final InterceptorRegistry handlers;
   private final ClassInitializer classes;
-  private final JdkStatics statics;
-  private final RetainedReferents retained = new RetainedReferents();
+  private final PerProcessJdkStatics statics;
+  private final WeakReferentRetainer retained = new WeakReferentRetainer();
   private final IdentityHashMap<Object, Object> monitors = new IdentityHashMap<>();
   private long threadIds;
 
-  GuestHooks(Kernel kernel, Handlers handlers, ClassInitializer classes) {
+  GuestHooks(SimulatedKernel kernel, InterceptorRegistry handlers, ClassInitializer classes) {
     this.kernel = kernel;
     this.handlers = handlers;
     this.classes = classes;
-    this.statics = new JdkStatics(handlers);
+    this.statics = new PerProcessJdkStatics(handlers);
   }
 
   @Override
@@ -83,8 +83,8 @@ final class GuestHooks implements Guest {
     kernel.requireAlive();
     kernel.fail(
         FailureKind.HANG,
-        "loops without waiting or synchronizing at " + Stacks.caller(),
-        Stacks.current());
+        "loops without waiting or synchronizing at " + GuestStackTraceFormatter.caller(),
+        GuestStackTraceFormatter.current());
     throw new ProcessDeath();
   }
 

@@ -2,52 +2,52 @@ package dev.faultline.program.worker;
 
 import dev.faultline.program.bridge.Hooks;
 import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.fs.AttributeCalls;
-import dev.faultline.program.fs.ChannelCalls;
-import dev.faultline.program.fs.FileCalls;
+import dev.faultline.program.fs.FileAttributeInterceptors;
+import dev.faultline.program.fs.FileChannelInterceptors;
+import dev.faultline.program.fs.FileStreamInterceptors;
 import dev.faultline.program.fs.FileSystem;
-import dev.faultline.program.fs.MappingCalls;
-import dev.faultline.program.fs.PathCalls;
-import dev.faultline.program.fs.StreamCalls;
-import dev.faultline.program.io.DescriptorCalls;
-import dev.faultline.program.io.PollCalls;
+import dev.faultline.program.fs.JavaIoFileInterceptors;
+import dev.faultline.program.fs.MmapInterceptors;
+import dev.faultline.program.fs.NioFileInterceptors;
+import dev.faultline.program.io.FileDescriptorInterceptors;
+import dev.faultline.program.io.PollInterceptors;
 import dev.faultline.program.io.StandardStreams;
-import dev.faultline.program.kernel.Kernel;
+import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.loader.ClassInitializer;
+import dev.faultline.program.loader.ClassLoaderInterceptors;
 import dev.faultline.program.loader.ClassPath;
 import dev.faultline.program.loader.GuestClassLoader;
-import dev.faultline.program.loader.LoaderCalls;
-import dev.faultline.program.net.NameCalls;
-import dev.faultline.program.net.SocketCalls;
+import dev.faultline.program.net.DnsInterceptors;
+import dev.faultline.program.net.SocketInterceptors;
 import dev.faultline.program.net.TcpStack;
-import dev.faultline.program.runtime.EnvironmentCalls;
-import dev.faultline.program.runtime.Lifecycle;
-import dev.faultline.program.runtime.ManagementCalls;
-import dev.faultline.program.runtime.MemoryCalls;
-import dev.faultline.program.runtime.RandomCalls;
-import dev.faultline.program.runtime.ThreadCalls;
-import dev.faultline.program.wire.Input;
+import dev.faultline.program.runtime.EnvironmentInterceptors;
+import dev.faultline.program.runtime.JmxInterceptors;
+import dev.faultline.program.runtime.MemoryInterceptors;
+import dev.faultline.program.runtime.ProcessLifecycle;
+import dev.faultline.program.runtime.RandomInterceptors;
+import dev.faultline.program.runtime.ThreadInterceptors;
+import dev.faultline.program.wire.ProcessInput;
 import dev.faultline.program.wire.ProcessSpec;
-import dev.faultline.program.wire.Request;
-import dev.faultline.program.wire.Response;
+import dev.faultline.program.wire.WorkerRequest;
+import dev.faultline.program.wire.WorkerResponse;
 
 /** One process of a guest: it handles an event by running threads until they are blocked. */
 final class GuestProcess {
 
-  private final Kernel kernel;
+  private final SimulatedKernel kernel;
   private final ClassPath classPath;
   private final GuestClassLoader loader;
   private final ClassInitializer classes;
   private final TcpStack network;
   private final FileSystem files;
-  private final MemoryCalls memory = new MemoryCalls();
-  private final Lifecycle lifecycle;
+  private final MemoryInterceptors memory = new MemoryInterceptors();
+  private final ProcessLifecycle lifecycle;
   private final ClientDriver client;
   private final GuestHooks hooks;
 
-  GuestProcess(Request start, Input.Start input, ClassPath classPath) {
+  GuestProcess(WorkerRequest start, ProcessInput.Start input, ClassPath classPath) {
     ProcessSpec spec = input.spec();
-    this.kernel = new Kernel(spec, start.seed());
+    this.kernel = new SimulatedKernel(spec, start.seed());
     kernel.timers().advanceTo(start.nanoTime(), start.epochNanos());
     this.classPath = classPath;
     this.loader = classPath.acquire(spec.entryPoint());
@@ -55,32 +55,32 @@ final class GuestProcess {
     this.network = new TcpStack(kernel);
     this.files = new FileSystem(kernel, input.files(), classPath.readableRoots());
     StandardStreams streams = new StandardStreams(kernel);
-    this.lifecycle = new Lifecycle(kernel, loader, streams, network);
+    this.lifecycle = new ProcessLifecycle(kernel, loader, streams, network);
     this.client = new ClientDriver(kernel, lifecycle, loader);
-    Handlers handlers =
-        new Handlers(
-            new AttributeCalls(files),
-            new ChannelCalls(kernel, files),
-            new FileCalls(files),
-            new MappingCalls(kernel, files),
-            new PathCalls(kernel, files),
-            new StreamCalls(files),
-            new DescriptorCalls(kernel),
-            new EnvironmentCalls(kernel),
+    InterceptorRegistry handlers =
+        new InterceptorRegistry(
+            new FileAttributeInterceptors(files),
+            new FileChannelInterceptors(kernel, files),
+            new JavaIoFileInterceptors(files),
+            new MmapInterceptors(kernel, files),
+            new NioFileInterceptors(kernel, files),
+            new FileStreamInterceptors(files),
+            new FileDescriptorInterceptors(kernel),
+            new EnvironmentInterceptors(kernel),
             lifecycle,
-            new LoaderCalls(kernel, loader),
-            new ManagementCalls(kernel),
+            new ClassLoaderInterceptors(kernel, loader),
+            new JmxInterceptors(kernel),
             memory,
-            new NameCalls(kernel, network),
-            new PollCalls(kernel),
-            new RandomCalls(kernel),
-            new SocketCalls(kernel, network),
+            new DnsInterceptors(kernel, network),
+            new PollInterceptors(kernel),
+            new RandomInterceptors(kernel),
+            new SocketInterceptors(kernel, network),
             streams,
-            new ThreadCalls(kernel));
+            new ThreadInterceptors(kernel));
     this.hooks = new GuestHooks(kernel, handlers, classes);
   }
 
-  Response handle(Request request) {
+  WorkerResponse handle(WorkerRequest request) {
     enter();
     try {
       kernel.timers().advanceTo(request.nanoTime(), request.epochNanos());
@@ -89,26 +89,26 @@ final class GuestProcess {
       kernel.scheduler().run(request.seed());
       files.flush();
       network.flush();
-      return new Response(kernel.takeOutputs(), kernel.scheduler().nextWake());
+      return new WorkerResponse(kernel.takeOutputs(), kernel.scheduler().nextWake());
     } finally {
       Hooks.exit();
     }
   }
 
-  private void apply(Input input) {
+  private void apply(ProcessInput input) {
     switch (input) {
-      case Input.Start start -> {
+      case ProcessInput.Start start -> {
         if (!start.spec().isClient()) {
           lifecycle.startMain();
         }
       }
-      case Input.Synced result -> files.synced(result);
-      case Input.Wake wake -> {}
-      case Input.Receive receive -> network.receive(receive.peer(), receive.segment());
-      case Input.Disconnect disconnect -> network.disconnect(disconnect.peer());
-      case Input.Invoke invoke -> client.invoke(invoke);
-      case Input.Stop stop -> lifecycle.stop();
-      case Input.Destroy destroy -> throw new IllegalArgumentException("not an event");
+      case ProcessInput.Synced result -> files.synced(result);
+      case ProcessInput.Wake wake -> {}
+      case ProcessInput.Receive receive -> network.receive(receive.peer(), receive.segment());
+      case ProcessInput.Disconnect disconnect -> network.disconnect(disconnect.peer());
+      case ProcessInput.Invoke invoke -> client.invoke(invoke);
+      case ProcessInput.Stop stop -> lifecycle.stop();
+      case ProcessInput.Destroy destroy -> throw new IllegalArgumentException("not an event");
     }
   }
 

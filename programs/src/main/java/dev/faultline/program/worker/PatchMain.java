@@ -67,15 +67,16 @@ public final class PatchMain {
 
   /** Describes the handlers as far as the rewritten classes depend on them. */
   public static String hooks() {
-    return Handlers.CALLS.stream()
+    return InterceptorRegistry.CALLS.stream()
             .map(method -> method + Arrays.toString(method.getAnnotation(Intercept.class).value()))
             .collect(Collectors.joining())
-        + new TreeSet<>(Handlers.FIELDS.keySet());
+        + new TreeSet<>(InterceptorRegistry.FIELDS.keySet());
   }
 
   /** Takes the folder to write to. */
   public static void main(String[] arguments) throws IOException {
-    JdkRewriter rewriter = new JdkRewriter(Handlers.CALLS, Handlers.FIELDS.keySet());
+    JdkRewriter rewriter =
+        new JdkRewriter(InterceptorRegistry.CALLS, InterceptorRegistry.FIELDS.keySet());
     for (String module : MODULES) {
       SortedMap<String, byte[]> classes = rewriter.rewrite(read(module));
       if (module.equals("java.base")) {

@@ -2,12 +2,12 @@ package dev.faultline.program.worker;
 
 import dev.faultline.program.bridge.Vm;
 import dev.faultline.program.loader.ClassPath;
-import dev.faultline.program.wire.Decoder;
-import dev.faultline.program.wire.Encoder;
-import dev.faultline.program.wire.Input;
-import dev.faultline.program.wire.Output;
-import dev.faultline.program.wire.Request;
-import dev.faultline.program.wire.Response;
+import dev.faultline.program.wire.ProcessInput;
+import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.program.wire.WireDecoder;
+import dev.faultline.program.wire.WireEncoder;
+import dev.faultline.program.wire.WorkerRequest;
+import dev.faultline.program.wire.WorkerResponse;
 import java.io.DataInputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -46,17 +46,17 @@ public final class WorkerMain {
   private void serve() throws IOException {
     DataInputStream in = new DataInputStream(System.in);
     OutputStream out = new FileOutputStream(FileDescriptor.out);
-    Decoder decoder = new Decoder(WorkerMain.class.getClassLoader());
-    Encoder encoder = new Encoder();
+    WireDecoder decoder = new WireDecoder(WorkerMain.class.getClassLoader());
+    WireEncoder encoder = new WireEncoder();
     // An empty response says that the worker is ready.
-    encoder.writeFrame(new Response(List.of(), Response.NEVER), out);
+    encoder.writeFrame(new WorkerResponse(List.of(), WorkerResponse.NEVER), out);
     while (true) {
-      encoder.writeFrame(handle((Request) decoder.readFrame(in, System.err)), out);
+      encoder.writeFrame(handle((WorkerRequest) decoder.readFrame(in, System.err)), out);
     }
   }
 
-  private Response handle(Request request) {
-    if (request.input() instanceof Input.Start start) {
+  private WorkerResponse handle(WorkerRequest request) {
+    if (request.input() instanceof ProcessInput.Start start) {
       if (processes.isEmpty() && Vm.directBufferBytes().get() > MAX_DEAD_BUFFER_BYTES) {
         System.gc();
       }
@@ -68,10 +68,10 @@ public final class WorkerMain {
               classPaths.computeIfAbsent(start.spec().classPath(), ClassPath::new)));
     }
     GuestProcess process = Objects.requireNonNull(processes.get(request.process()));
-    if (request.input() instanceof Input.Destroy) {
+    if (request.input() instanceof ProcessInput.Destroy) {
       processes.remove(request.process());
-      return new Response(
-          process.destroy() ? List.of() : List.of(new Output.Leak()), Response.NEVER);
+      return new WorkerResponse(
+          process.destroy() ? List.of() : List.of(new ProcessOutput.Leak()), WorkerResponse.NEVER);
     }
     return process.handle(request);
   }

@@ -28,15 +28,15 @@ class EncodingTest {
     Random random = new Random(1);
     List<Object> values = Stream.generate(() -> value(random, 4)).limit(500).toList();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Encoder encoder = new Encoder();
+    WireEncoder encoder = new WireEncoder();
     for (Object value : values) {
       encoder.writeFrame(value, out);
     }
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(out.toByteArray()));
-    Decoder decoder = new Decoder(getClass().getClassLoader());
+    WireDecoder decoder = new WireDecoder(getClass().getClassLoader());
     for (Object value : values) {
       assertThat(decoder.readFrame(in, System.err)).isEqualTo(value);
-      assertThat(Decoder.fromText(Encoder.toText(value), getClass().getClassLoader()))
+      assertThat(WireDecoder.fromText(WireEncoder.toText(value), getClass().getClassLoader()))
           .isEqualTo(value);
     }
     assertThatThrownBy(() -> decoder.readFrame(in, System.err)).isInstanceOf(EOFException.class);
@@ -44,7 +44,7 @@ class EncodingTest {
 
   @Test
   void aValueWithoutAnOrderIsRefusedByItsClass() throws Exception {
-    assertThatThrownBy(() -> Encoder.toText(new Pair(1, new HashSet<>())))
+    assertThatThrownBy(() -> WireEncoder.toText(new Pair(1, new HashSet<>())))
         .hasMessageContaining("got java.util.HashSet");
   }
 

@@ -17,8 +17,8 @@ import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
+import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.CommonKey;
-import dev.faultline.values.DeclaredKeys;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class PlacementConformance {
           tier.numbered(tier.equals(protocol.tiers().getFirst()) ? SERVERS : tier.usual()));
     }
     if (protocol.replicaSets(config, nodes, Topology.FLAT).isEmpty()) {
-      return DeclaredKeys.of(config.getClass()).accepts(CommonKey.REPLICAS.key())
+      return AcceptedConfigKeys.of(config.getClass()).accepts(CommonKey.REPLICAS.key())
           ? List.of(
               "it has a replication factor, so Protocol.replicaSets must say where replicas go")
           : List.of();

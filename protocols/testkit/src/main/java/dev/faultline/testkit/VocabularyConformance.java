@@ -6,9 +6,9 @@ import dev.faultline.fault.Target;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
 import dev.faultline.simulation.TierNames;
+import dev.faultline.values.AcceptedConfigKeys;
+import dev.faultline.values.AcceptedConfigKeys.Spelling;
 import dev.faultline.values.CommonKey;
-import dev.faultline.values.DeclaredKeys;
-import dev.faultline.values.DeclaredKeys.Spelling;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.RecordShape;
@@ -79,7 +79,7 @@ public final class VocabularyConformance {
   }
 
   private void commonKeys(Class<?> config) {
-    DeclaredKeys declared = DeclaredKeys.of(config);
+    AcceptedConfigKeys declared = AcceptedConfigKeys.of(config);
     for (String key : declared.components().keySet()) {
       CommonKey.meantBy(key)
           .map(CommonKey::key)
@@ -96,7 +96,7 @@ public final class VocabularyConformance {
   }
 
   private void section(String prefix, Record defaults) {
-    DeclaredKeys declared = DeclaredKeys.of(defaults.getClass());
+    AcceptedConfigKeys declared = AcceptedConfigKeys.of(defaults.getClass());
     for (Spelling spelling : declared.aliases()) {
       if (declared.steps(spelling.setting()).isEmpty()) {
         violations.add(

@@ -1,12 +1,12 @@
 package dev.faultline.reports.page;
 
-import static dev.faultline.reports.page.PageData.micros;
+import static dev.faultline.reports.page.ReportPageData.micros;
 
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.MetricReportSection;
 import dev.faultline.figures.Panel;
-import dev.faultline.figures.Section;
-import dev.faultline.reports.FigureAxis;
-import dev.faultline.reports.Panels;
+import dev.faultline.reports.ChartPanelPreparer;
+import dev.faultline.reports.MetricAxis;
 import dev.faultline.reports.TimelineLayout;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** A system's own figures; {@code reports/page/src/measurements/data.ts} documents each field. */
 record MeasurementsData(
-    List<Section.Row> rows,
+    List<MetricReportSection.Row> rows,
     List<Value> values,
     List<String> notes,
     List<Series> series,
@@ -62,15 +62,15 @@ record MeasurementsData(
   }
 
   static MeasurementsData of(Measurements measured) {
-    List<Section.Chart> charts = measured.charts(false);
-    Panels panels =
-        new Panels(
+    List<MetricReportSection.Chart> charts = measured.charts(false);
+    ChartPanelPreparer panels =
+        new ChartPanelPreparer(
             Stream.concat(
                     charts.stream().flatMap(chart -> chart.panels().stream()),
                     measured.panels().stream())
                 .toList());
     return new MeasurementsData(
-        measured.sectionsAt(Section.Position.SYSTEM).stream()
+        measured.sectionsAt(MetricReportSection.Position.SYSTEM).stream()
             .flatMap(section -> section.rows().stream())
             .toList(),
         measured.withoutInapplicable().values().stream()
@@ -84,14 +84,14 @@ record MeasurementsData(
                 panels.curves().stream().map(MeasurementsData::curve),
                 panels.bars().stream().map(MeasurementsData::bars))
             .toList(),
-        micros(charts.stream().mapToLong(Section.Chart::until).max().orElse(0)),
-        measured.word(Section.Term.LOST_OPERATIONS),
-        measured.word(Section.Term.LEADERSHIP));
+        micros(charts.stream().mapToLong(MetricReportSection.Chart::until).max().orElse(0)),
+        measured.word(MetricReportSection.Term.LOST_OPERATIONS),
+        measured.word(MetricReportSection.Term.LEADERSHIP));
   }
 
   private static Series series(Panel.TimeSeries series) {
-    FigureAxis axis = FigureAxis.ofSeries(List.of(series));
-    List<Panel.Line> named = Panels.highest(series, COLORS);
+    MetricAxis axis = MetricAxis.ofSeries(List.of(series));
+    List<Panel.Line> named = ChartPanelPreparer.highest(series, COLORS);
     return new Series(
         series.title(),
         ticks(axis),
@@ -104,7 +104,7 @@ record MeasurementsData(
             .toList());
   }
 
-  private static List<Object> step(Panel.Point point, FigureAxis axis) {
+  private static List<Object> step(Panel.Point point, MetricAxis axis) {
     long time = micros((long) point.x());
     return Double.isNaN(point.y())
         ? List.of(time)
@@ -117,7 +117,10 @@ record MeasurementsData(
     return new Timeline(
         timeline.title(),
         timeline.kinds(),
-        Optional.of(IntStream.range(0, kinds).mapToObj(i -> Panels.severity(i, kinds)).toList())
+        Optional.of(
+                IntStream.range(0, kinds)
+                    .mapToObj(i -> ChartPanelPreparer.severity(i, kinds))
+                    .toList())
             .filter(any -> timeline.showsStates()),
         layout.lanes(),
         layout.bars().stream().map(bar -> interval(bar, timeline.kinds())).toList());
@@ -134,8 +137,8 @@ record MeasurementsData(
   }
 
   private static Plot curve(Panel.Curve curve) {
-    FigureAxis x = FigureAxis.xOf(List.of(curve));
-    FigureAxis y = FigureAxis.yOf(List.of(curve));
+    MetricAxis x = MetricAxis.xOf(List.of(curve));
+    MetricAxis y = MetricAxis.yOf(List.of(curve));
     List<Mark> marks =
         curve.points().stream()
             .map(point ->
@@ -148,7 +151,7 @@ record MeasurementsData(
   }
 
   private static Plot bars(Panel.Bars panel) {
-    FigureAxis y = FigureAxis.ofBars(List.of(panel));
+    MetricAxis y = MetricAxis.ofBars(List.of(panel));
     List<Tick> names = new ArrayList<>();
     List<Mark> marks = new ArrayList<>();
     for (Panel.Bar bar : panel.bars()) {
@@ -160,7 +163,7 @@ record MeasurementsData(
     return new Plot(panel.title(), Optional.of((float) y.at(0)), "", names, ticks(y), marks);
   }
 
-  private static List<Tick> ticks(FigureAxis axis) {
+  private static List<Tick> ticks(MetricAxis axis) {
     return axis.ticks().stream()
         .map(tick -> new Tick((float) axis.at(tick), axis.unit().format(tick)))
         .toList();

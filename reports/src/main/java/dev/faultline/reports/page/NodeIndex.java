@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** Assigns each node of a run its index on the page: servers first, then clients. */
 final class NodeIndex {
-  private final List<PageData.Node> nodes;
+  private final List<ReportPageData.Node> nodes;
   private final Map<NodeId, Integer> indexes = new HashMap<>();
 
   NodeIndex(PageRun run) {
@@ -32,7 +32,7 @@ final class NodeIndex {
     this.nodes =
         ordered.stream()
             .map(node ->
-                new PageData.Node(run.names().of(node), kind(node, clients), note(node, run)))
+                new ReportPageData.Node(run.names().of(node), kind(node, clients), note(node, run)))
             .toList();
   }
 
@@ -50,7 +50,7 @@ final class NodeIndex {
     return clients.contains(node) ? "client" : "server";
   }
 
-  List<PageData.Node> nodes() {
+  List<ReportPageData.Node> nodes() {
     return nodes;
   }
 

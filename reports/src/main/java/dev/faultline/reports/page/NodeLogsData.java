@@ -42,7 +42,7 @@ record NodeLogsData(
     NodeLogsData data =
         new NodeLogsData(
             lines.stream().map(Line::event).toList(),
-            lines.stream().map(line -> PageData.micros(line.time())).toList(),
+            lines.stream().map(line -> ReportPageData.micros(line.time())).toList(),
             lines.stream().map(line -> nodes.of(line.node())).toList(),
             lines.stream().map(Line::isMark).toList(),
             lines.stream().map(Line::text).toList(),

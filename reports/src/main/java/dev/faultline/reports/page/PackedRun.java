@@ -9,6 +9,6 @@ package dev.faultline.reports.page;
 public record PackedRun(String program, String json) {
   /** Serializes a run that shares the page's size budget with {@code share - 1} other runs. */
   public static PackedRun of(PageRun run, int share) {
-    return new PackedRun(run.program(), JsonValues.text(RunData.of(run, share)));
+    return new PackedRun(run.program(), JsonValues.text(RunPageDataBuilder.of(run, share)));
   }
 }

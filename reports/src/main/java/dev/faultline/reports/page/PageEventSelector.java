@@ -3,7 +3,7 @@ package dev.faultline.reports.page;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
-import dev.faultline.reports.story.FaultEvents;
+import dev.faultline.reports.story.FaultStartEventFinder;
 import dev.faultline.reports.story.Story;
 import dev.faultline.values.NumberFormats;
 import java.util.BitSet;
@@ -48,7 +48,7 @@ final class PageEventSelector {
     List<Long> begun =
         Stream.concat(story.picture().faults().stream(), faults.stream())
             .distinct()
-            .map(fault -> FaultEvents.of(recording, fault))
+            .map(fault -> FaultStartEventFinder.of(recording, fault))
             .filter(event -> event > 0)
             .toList();
     begun.stream().limit(MAX_FAULTS).forEach(this::pinFollowing);

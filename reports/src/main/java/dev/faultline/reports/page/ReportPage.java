@@ -1,6 +1,6 @@
 package dev.faultline.reports.page;
 
-import dev.faultline.reports.anomaly.CheckView;
+import dev.faultline.reports.anomaly.HistoryCheckView;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,7 +19,9 @@ public final class ReportPage {
 
   /** Writes the page for one run, or for several that the reader can switch between. */
   public static void write(Path file, String title, List<PackedRun> runs) throws IOException {
-    String about = JsonValues.text(new PageData(PageData.FORMAT, runs.getFirst().program(), title));
+    String about =
+        JsonValues.text(
+            new ReportPageData(ReportPageData.FORMAT, runs.getFirst().program(), title));
     String data =
         runs.stream()
             .map(PackedRun::json)
@@ -30,10 +32,11 @@ public final class ReportPage {
   }
 
   /** Returns the page for a history file. It has the findings' operations and no others. */
-  public static String of(CheckView check, String program) {
+  public static String of(HistoryCheckView check, String program) {
     String title = check.file();
     return page(
-        title, JsonValues.text(new PageData.History(PageData.FORMAT, program, title, check)));
+        title,
+        JsonValues.text(new ReportPageData.History(ReportPageData.FORMAT, program, title, check)));
   }
 
   /**

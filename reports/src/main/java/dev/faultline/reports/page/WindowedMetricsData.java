@@ -1,6 +1,6 @@
 package dev.faultline.reports.page;
 
-import static dev.faultline.reports.page.PageData.micros;
+import static dev.faultline.reports.page.ReportPageData.micros;
 
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
@@ -10,8 +10,8 @@ import dev.faultline.reports.Flow;
 import dev.faultline.reports.HeatGrid;
 import dev.faultline.reports.HeatScale;
 import dev.faultline.reports.LoadCurve;
-import dev.faultline.reports.OutcomeCurves;
-import dev.faultline.reports.SuccessCurve;
+import dev.faultline.reports.SuccessRateSeries;
+import dev.faultline.reports.TransactionOutcomeSeries;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Optional;
@@ -70,13 +70,13 @@ record WindowedMetricsData(
         limits.latency().stream()
             .map(limit -> new Label(limit.value() / 1e3, limit.label()))
             .toList(),
-        OutcomeCurves.of(result.traffic()).stream()
+        TransactionOutcomeSeries.of(result.traffic()).stream()
             .map(curve -> new Outcome(curve.key(), curve.label(), curve.counts()))
             .toList());
   }
 
   private static Success success(Availability availability, ChartThresholds limits) {
-    SuccessCurve curve = SuccessCurve.of(availability, limits);
+    SuccessRateSeries curve = SuccessRateSeries.of(availability, limits);
     return new Success(
         availability.windows().length() / 1e3,
         availability.perWindow().stream().map(Availability.Counts::due).toList(),
@@ -87,7 +87,7 @@ record WindowedMetricsData(
         labels(curve.limits()));
   }
 
-  private static List<Label> labels(List<SuccessCurve.Label> labels) {
+  private static List<Label> labels(List<SuccessRateSeries.Label> labels) {
     return labels.stream().map(label -> new Label(label.at(), label.text())).toList();
   }
 

@@ -9,10 +9,10 @@ import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.AvailabilityThreshold;
-import dev.faultline.metrics.FigureThreshold;
 import dev.faultline.metrics.ImpactThreshold;
-import dev.faultline.metrics.OutcomeThreshold;
-import dev.faultline.metrics.ScopedThreshold;
+import dev.faultline.metrics.MetricThreshold;
+import dev.faultline.metrics.OperationOutcomeThreshold;
+import dev.faultline.metrics.WindowedThreshold;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -79,12 +79,12 @@ record GateCoverage(List<Validation> gates, ClassCounts outcomes) {
   }
 
   private boolean boundsLosses(Validation gate) {
-    return switch (ScopedThreshold.unscoped(gate)) {
+    return switch (WindowedThreshold.unscoped(gate)) {
       case AvailabilityThreshold availability -> availability.of().isEmpty();
       case ImpactThreshold.RequestsLost lost -> true;
-      case OutcomeThreshold limits ->
+      case OperationOutcomeThreshold limits ->
           limits.bounds().stream().anyMatch(bound -> boundsLosses(bound.key()));
-      case FigureThreshold figure ->
+      case MetricThreshold figure ->
           figure.alias().filter(alias -> alias.boundsLosses(figure)).isPresent();
       default -> false;
     };

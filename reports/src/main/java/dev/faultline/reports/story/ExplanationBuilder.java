@@ -1,12 +1,12 @@
 package dev.faultline.reports.story;
 
-import dev.faultline.check.MessageTimes;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.check.ViolationMessageTimeEditor;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.metrics.Availability;
-import dev.faultline.simulation.Families;
+import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
@@ -24,7 +24,7 @@ public class ExplanationBuilder {
 
   /** Explains the first violation, or summarizes a run without one. */
   public static Story of(Account account) {
-    return Families.providers(FamilyExplainer.class).stream()
+    return PluginLoader.providers(FamilyExplainer.class).stream()
         .flatMap(family -> family.explain(account).stream())
         .findFirst()
         .orElseGet(() -> general(account));
@@ -34,7 +34,7 @@ public class ExplanationBuilder {
     Optional<Violation> violation = account.violation();
     if (violation.isEmpty()) {
       String incomplete =
-          Families.providers(FamilyExplainer.class).stream()
+          PluginLoader.providers(FamilyExplainer.class).stream()
               .flatMap(family -> family.incomplete(account.result()).stream())
               .findFirst()
               .map(clause -> ", but " + clause)
@@ -43,23 +43,25 @@ public class ExplanationBuilder {
     }
     Violation broken = violation.get();
     if (broken.stack().isPresent()) {
-      return new ExceptionStory(account, broken).story();
+      return new HandlerFailureExplainer(account, broken).story();
     }
     if (!broken.operations().isEmpty()) {
-      return new OperationConflictStory(account, broken).story();
+      return new HistoryAnomalyExplainer(account, broken).story();
     }
     if (!broken.evidence().isEmpty()) {
-      return new FactConflictStory(account, broken).story();
+      return new FactConflictExplainer(account, broken).story();
     }
-    if (OverloadStory.appliesTo(account, broken)) {
-      return new OverloadStory(account, broken).story();
+    if (OverloadExplainer.appliesTo(account, broken)) {
+      return new OverloadExplainer(account, broken).story();
     }
-    if (StallStory.appliesTo(account, broken)) {
-      return new StallStory(account, broken).story();
+    if (StallExplainer.appliesTo(account, broken)) {
+      return new StallExplainer(account, broken).story();
     }
     // Without evidence, as from a user's own check, the cause is unknown.
     return listingFaults(
-        account, MessageTimes.abbreviated(broken.message()), account.reason(broken.check()));
+        account,
+        ViolationMessageTimeEditor.abbreviated(broken.message()),
+        account.reason(broken.check()));
   }
 
   private static Story listingFaults(Account account, String headline, String reason) {

@@ -30,7 +30,7 @@ final class OperationTrace {
   private static final long EARLIER = -1;
 
   private final Recording recording;
-  private final SentMessages sentMessages;
+  private final SentMessageIndex sentMessages;
   private final Operation operation;
   private final long begins;
   private final long last;
@@ -43,7 +43,8 @@ final class OperationTrace {
   private final SortedSet<Long> events = new TreeSet<>();
 
   /** Collects the events of one operation, up to event number {@code until}. */
-  OperationTrace(Recording recording, SentMessages sentMessages, Operation operation, long until) {
+  OperationTrace(
+      Recording recording, SentMessageIndex sentMessages, Operation operation, long until) {
     this.recording = recording;
     this.sentMessages = sentMessages;
     this.operation = operation;
@@ -126,7 +127,7 @@ final class OperationTrace {
 
   /** Returns the event that sent a reply's request: its nearest cause on the receiving node. */
   Optional<Step> request(Step reply) {
-    return steps(Causes.of(recording, reply.cause()).reversed().stream())
+    return steps(CausalChainWalker.of(recording, reply.cause()).reversed().stream())
         .filter(step -> step.node().equals(reply.node()))
         .findFirst();
   }
@@ -160,7 +161,7 @@ final class OperationTrace {
   }
 
   private SortedSet<Long> chain(long event) {
-    return Causes.of(recording, event).tailSet(begins);
+    return CausalChainWalker.of(recording, event).tailSet(begins);
   }
 
   /** Returns the messages that a node handled between two events. */

@@ -80,7 +80,7 @@ record ReplyBeforeLostWrite(Step arrival, String reply, FaultSpan crash) {
   String text() {
     return arrival.node()
         + " "
-        + StepWords.of(arrival)
+        + NodeEventDescriber.of(arrival)
         + ", and answers "
         + reply
         + " without waiting for a sync";

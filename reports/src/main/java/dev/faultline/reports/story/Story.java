@@ -113,11 +113,11 @@ public record Story(
 
     /** Returns a diagram with a row for each node of the events. */
     public static Picture of(Account account, SortedSet<Long> events, List<FaultSpan> faults) {
-      return of(events, new StoryNodeOrder(account, events).lanes(faults), faults);
+      return of(events, new DiagramNodeOrder(account, events).lanes(faults), faults);
     }
 
     /** Returns a copy that labels the facts about one thing, such as a log entry. */
-    Picture with(String about, FactLabels marked) {
+    Picture with(String about, DiagramFactLabels marked) {
       return new Picture(
           events,
           nodes,

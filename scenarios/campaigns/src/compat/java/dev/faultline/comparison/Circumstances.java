@@ -6,18 +6,18 @@ import dev.faultline.scenario.Scenario;
 import java.util.List;
 
 /**
- * @deprecated Use {@link SharedConditions}.
+ * @deprecated Use {@link SharedComparisonConditions}.
  */
 @Deprecated
 public final class Circumstances {
-  private final SharedConditions conditions;
+  private final SharedComparisonConditions conditions;
 
-  private Circumstances(SharedConditions conditions) {
+  private Circumstances(SharedComparisonConditions conditions) {
     this.conditions = conditions;
   }
 
   public static Circumstances of(String name, CompletedRun run, String version) {
-    return new Circumstances(SharedConditions.of(name, run, version));
+    return new Circumstances(SharedComparisonConditions.of(name, run, version));
   }
 
   public Scenario around(Scenario other, String label, Protocols protocols) {

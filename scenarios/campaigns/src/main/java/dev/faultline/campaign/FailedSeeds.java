@@ -3,7 +3,7 @@ package dev.faultline.campaign;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.check.Violation;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,7 +30,7 @@ public record FailedSeeds(
   static FailedSeeds of(long seed, SeedRun run, Violation violation, Protocols protocols) {
     Shape shape = Shape.of(violation);
     return new FailedSeeds(
-        Tolerance.excess(run.scenario(), protocols).isEmpty()
+        FaultBudgetCheck.excess(run.scenario(), protocols).isEmpty()
             ? shape
             : new Shape(shape.check(), shape.text() + BEYOND_BUDGET, shape.standstill()),
         1,

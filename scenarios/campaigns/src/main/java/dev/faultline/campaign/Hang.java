@@ -91,7 +91,7 @@ public record Hang(
     String frames =
         stack.stream()
             .takeWhile(frame -> !isEngine(frame))
-            .dropWhile(frame -> cause == Cause.EXITS && !ProgramExit.isExit(frame))
+            .dropWhile(frame -> cause == Cause.EXITS && !SystemExitDetector.isExit(frame))
             .map(frame -> "at " + frame)
             .collect(Collectors.joining("\n"));
     return new Hang(scenario, code, cause, event, time, frames);

@@ -4,7 +4,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.RunRecording;
-import dev.faultline.execution.RunSetup;
+import dev.faultline.execution.SimulationFactory;
 import dev.faultline.execution.SimulationListener;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.story.ExplanationBuilder;
@@ -41,13 +41,13 @@ public final class HungRunRecorder {
       recording.keepOnlyEndOf(hang.event(), scenario.system().nodes().size());
     }
     try {
-      new RunSetup(scenario, protocols, SimulationListener.NONE)
+      new SimulationFactory(scenario, protocols, SimulationListener.NONE)
           .start(Options.DEFAULT.taping(recording))
           .runUntilEvent(hang.event());
     } catch (Reached reached) {
       // The event is recorded, and its handler has not started.
     }
-    RunSetup setup = new RunSetup(scenario, protocols, SimulationListener.NONE);
+    SimulationFactory setup = new SimulationFactory(scenario, protocols, SimulationListener.NONE);
     Simulation before = setup.start(Options.DEFAULT);
     before.runUntilEvent(hang.event() - 1);
     CompletedRun run =

@@ -1,7 +1,7 @@
 package dev.faultline.campaign;
 
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Families;
+import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.simulation.WorkerSupervisor;
 import java.time.Duration;
@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * waits for longer than the timeout. It counts only the time in which the thread uses the processor
  * or is blocked, so other load on the machine causes no false alarms.
  *
- * <p>The timeout is meant for users' code. {@link BuiltInCode} does work that the limits of its
- * settings bound, such as loading a million keys in one handler, and how long that takes depends on
- * the machine. It gets {@link #BUILT_IN_TIMEOUT}, which only a defect of ours exceeds.
+ * <p>The timeout is meant for users' code. {@link BuiltInCodeDetector} does work that the limits of
+ * its settings bound, such as loading a million keys in one handler, and how long that takes
+ * depends on the machine. It gets {@link #BUILT_IN_TIMEOUT}, which only a defect of ours exceeds.
  */
 final class Watchdog {
   /**
@@ -72,7 +72,7 @@ final class Watchdog {
       polls = 0;
       return Optional.empty();
     }
-    if (ProgramExit.isCalledBy(now.thread())) {
+    if (SystemExitDetector.isCalledBy(now.thread())) {
       return Optional.of(hang(now, Hang.Cause.EXITS));
     }
     if (++polls >= gracePolls) {
@@ -91,7 +91,7 @@ final class Watchdog {
 
   private boolean waitsForWorker(ActiveRun run) {
     return run.scenario().system().hasExternalProcesses()
-        && Families.providers(WorkerSupervisor.class).stream()
+        && PluginLoader.providers(WorkerSupervisor.class).stream()
             .anyMatch(supervisor -> supervisor.takeOver(run.thread().threadId(), timeout));
   }
 
@@ -111,7 +111,7 @@ final class Watchdog {
     } else {
       worked += spent;
     }
-    if (BuiltInCode.isAllOf(probe.stack(thread))) {
+    if (BuiltInCodeDetector.isAllOf(probe.stack(thread))) {
       builtIn += spent;
     }
   }

@@ -101,7 +101,7 @@ public final class ComparedScenarios {
       added.addAll(0, change.overrides());
       Scenario loaded =
           loader.load(file, Stream.concat(settings.stream(), added.stream()).toList());
-      InheritedChecks checks = InheritedChecks.of(change.checks(), loaded, protocols);
+      BaselineCheckInheritor checks = BaselineCheckInheritor.of(change.checks(), loaded, protocols);
       List<String> dropped = new ArrayList<>(change.dropped());
       checks.dropped().forEach(name -> dropped.add("the check " + name));
       if (!dropped.isEmpty()) {

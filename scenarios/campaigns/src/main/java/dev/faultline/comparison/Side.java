@@ -50,7 +50,10 @@ public record Side(String name, CompletedRun run, Measures measures, List<String
   /** Returns a copy that knows in which settings it does other work than the first run. */
   public Side comparedWith(CompletedRun first, Protocols protocols) {
     return new Side(
-        name, run, measures, WorkDifferences.between(first.scenario(), run.scenario(), protocols));
+        name,
+        run,
+        measures,
+        WorkloadDifferenceFinder.between(first.scenario(), run.scenario(), protocols));
   }
 
   public boolean doesDifferentWork() {

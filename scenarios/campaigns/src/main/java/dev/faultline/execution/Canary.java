@@ -48,7 +48,7 @@ public final class Canary implements AutoCloseable {
   /** Runs the scenario, and returns its fingerprint, including message contents, as text. */
   public static String fingerprint(Execution execution) {
     CompletedRun run = execution.run(RunRequest.withContents(), Progress.NONE);
-    return Fingerprints.text(run.result().fingerprint());
+    return FingerprintFormat.text(run.result().fingerprint());
   }
 
   /**

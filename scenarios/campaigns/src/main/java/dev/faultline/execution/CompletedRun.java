@@ -2,8 +2,8 @@ package dev.faultline.execution;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
-import dev.faultline.reports.problems.UncheckedProblemFinder;
-import dev.faultline.reports.problems.UncheckedProblems;
+import dev.faultline.reports.problems.UngatedProblemFinder;
+import dev.faultline.reports.problems.UngatedProblems;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
@@ -81,10 +81,10 @@ public record CompletedRun(
   }
 
   /** Finds what went wrong in the run although no check of the scenario covers it. */
-  public UncheckedProblems uncheckedProblems() {
+  public UngatedProblems uncheckedProblems() {
     List<Validation> gates = scenario.thresholds();
-    return new UncheckedProblems(
-        UncheckedProblemFinder.find(result, gates, names),
+    return new UngatedProblems(
+        UngatedProblemFinder.find(result, gates, names),
         gates.isEmpty()
             ? Optional.of(scenario.checks().stream().map(CompletedRun::name).toList())
             : Optional.empty());

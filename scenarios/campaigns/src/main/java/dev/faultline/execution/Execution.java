@@ -178,12 +178,16 @@ public final class Execution {
   private Optional<PreparedResult> execute(
       RunRequest request, BooleanSupplier abandon, Progress progress) {
     long began = System.nanoTime();
-    RunSetup setup = new RunSetup(scenario, protocols, listener);
+    SimulationFactory setup = new SimulationFactory(scenario, protocols, listener);
     return MemoryReserve.during(() -> simulate(setup, request, abandon, progress, began));
   }
 
   private Optional<PreparedResult> simulate(
-      RunSetup setup, RunRequest request, BooleanSupplier abandon, Progress progress, long began) {
+      SimulationFactory setup,
+      RunRequest request,
+      BooleanSupplier abandon,
+      Progress progress,
+      long began) {
     boolean continues = keepGoing && !request.stopsAtViolation();
     Options options = request.options().keepGoing(continues);
     Optional<WitnessAdapter> watcher = request.witness().map(WitnessAdapter::new);
@@ -214,8 +218,8 @@ public final class Execution {
             continues,
             System.nanoTime() - began,
             prepared.deployment().names(),
-            ScenarioGuarantees.of(scenario, prepared.deployment(), protocols)
-                .flatMap(ScenarioGuarantees::shortfall),
+            GuaranteeMismatchFinder.of(scenario, prepared.deployment(), protocols)
+                .flatMap(GuaranteeMismatchFinder::shortfall),
             WorkloadTimeoutWarning.of(scenario, prepared.deployment(), protocols, result));
     return Optional.of(new PreparedResult(run, prepared));
   }

@@ -53,11 +53,11 @@ public record FirstDifference(long event, long time, String first, String second
     }
     TraceEntry entry = entries.get(i);
     return new FirstDifference(
-        StepText.event(entry), entry.time(), text(one.steps, i), text(other.steps, i));
+        TraceStepFormatter.event(entry), entry.time(), text(one.steps, i), text(other.steps, i));
   }
 
   private static String text(List<TraceEntry> steps, int index) {
-    return index < steps.size() ? StepText.of(steps.get(index)) : NOTHING;
+    return index < steps.size() ? TraceStepFormatter.of(steps.get(index)) : NOTHING;
   }
 
   /** Advances one run event by event. */
@@ -70,7 +70,7 @@ public record FirstDifference(long event, long time, String first, String second
 
     Stepper(Scenario scenario, boolean keepGoing, Protocols protocols) {
       this.simulation =
-          new RunSetup(scenario, protocols, SimulationListener.NONE)
+          new SimulationFactory(scenario, protocols, SimulationListener.NONE)
               .start(Options.DEFAULT.tracing(steps::add).keepGoing(keepGoing));
       this.end = scenario.duration().toNanos();
     }

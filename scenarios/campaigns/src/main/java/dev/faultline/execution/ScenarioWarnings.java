@@ -8,12 +8,12 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SettingWarnings;
 import dev.faultline.scenario.SystemSection;
-import dev.faultline.scenario.budget.ArrivalsPrecheck;
+import dev.faultline.scenario.budget.ArrivalTimesPrecheck;
 import dev.faultline.scenario.budget.Budgets;
+import dev.faultline.scenario.budget.ByzantineBudgetCheck;
 import dev.faultline.scenario.budget.FaultBudgetPrecheck;
 import dev.faultline.scenario.budget.RestartTimingPrecheck;
 import dev.faultline.scenario.budget.TimeoutPrecheck;
-import dev.faultline.scenario.budget.TraitorBudget;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.Retention;
 import dev.faultline.values.NodeId;
@@ -48,25 +48,25 @@ public final class ScenarioWarnings {
             .workload()
             .filter(load -> scenario.drawsOperations() && scenario.found().isEmpty());
     Optional<String> arrivals =
-        drawn.flatMap(load -> ArrivalsPrecheck.warning(load, scenario.duration()));
-    Optional<String> resolution = drawn.flatMap(ArrivalsPrecheck::resolutionWarning);
+        drawn.flatMap(load -> ArrivalTimesPrecheck.warning(load, scenario.duration()));
+    Optional<String> resolution = drawn.flatMap(ArrivalTimesPrecheck::resolutionWarning);
     List<String> settings = SettingWarnings.of(scenario, run.settings(), protocols);
     List<String> restarts =
         scenario.isStored()
             ? List.of()
             : RestartTimingPrecheck.warnings(run.settings(), budgets.apply(run.settings().nodes()));
     List<String> consistency =
-        ScenarioGuarantees.of(scenario, run.deployment(), protocols)
-            .map(ScenarioGuarantees::warnings)
+        GuaranteeMismatchFinder.of(scenario, run.deployment(), protocols)
+            .map(GuaranteeMismatchFinder::warnings)
             .orElse(List.of());
     return Stream.of(
             settings.stream(),
             consistency.stream(),
-            GateWarnings.of(scenario, run.deployment(), protocols).stream(),
+            UnreportedMetricWarnings.of(scenario, run.deployment(), protocols).stream(),
             historyWarning(scenario, run).stream(),
             restarts.stream(),
             network.stream(),
-            TraitorBudget.warning(run.settings(), protocol, run.deployment()).stream(),
+            ByzantineBudgetCheck.warning(run.settings(), protocol, run.deployment()).stream(),
             arrivals.stream(),
             resolution.stream(),
             replacedLoadWarnings(scenario, key -> !scenario.isStored()),

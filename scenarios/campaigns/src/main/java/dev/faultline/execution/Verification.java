@@ -74,7 +74,7 @@ public final class Verification {
 
   /** Returns a listener that prints every step of a run as a line, for the other JVM to compare. */
   public static Execution.Witness teller(Consumer<String> lines) {
-    return (entry, fingerprint) -> lines.accept(StepComparison.line(entry, fingerprint));
+    return (entry, fingerprint) -> lines.accept(RunDivergenceFinder.line(entry, fingerprint));
   }
 
   private static String line(Checkpoint checkpoint) {
@@ -82,7 +82,7 @@ public final class Verification {
         + " "
         + checkpoint.events()
         + " "
-        + Fingerprints.text(checkpoint.fingerprint());
+        + FingerprintFormat.text(checkpoint.fingerprint());
   }
 
   /**
@@ -110,7 +110,7 @@ public final class Verification {
             DeterminismCheckJvm.start(arguments, execution.protocols().secrets());
         BufferedReader steps =
             new BufferedReader(new InputStreamReader(second.output(), StandardCharsets.UTF_8))) {
-      StepComparison comparison = new StepComparison(steps);
+      RunDivergenceFinder comparison = new RunDivergenceFinder(steps);
       CompletedRun run = execution.run(RunRequest.witnessedBy(comparison), progress);
       Optional<Finding.Different> found = comparison.difference(run.result().end());
       return found.isPresent() ? found.get() : new Finding.Elusive(firstDifference(mine, theirs));

@@ -4,7 +4,7 @@ import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuardedDeployment;
@@ -81,7 +81,7 @@ final class WorkloadTimeoutWarning {
   }
 
   private static String names(List<Timeout> timeouts, Deployment<?> system) {
-    RenamedKeys renamed = RenamedKeys.of(GuardedDeployment.typeOf(system));
+    RenamedScenarioKeys renamed = RenamedScenarioKeys.of(GuardedDeployment.typeOf(system));
     return timeouts.stream()
         .map(timeout ->
             renamed.currentPath(timeout.setting())

@@ -1,9 +1,9 @@
 package dev.faultline.sweep;
 
-import dev.faultline.scenario.PropertySections;
+import dev.faultline.scenario.PropertySectionFinder;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
-import dev.faultline.scenario.tree.TreePath;
+import dev.faultline.scenario.tree.YamlPath;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,7 +56,7 @@ public final class Grid {
     axes.addAll(plain.axes);
     along = plain.along;
     for (Axis axis : axes) {
-      PropertySections.propertyAt(axis.path(), config)
+      PropertySectionFinder.propertyAt(axis.path(), config)
           .ifPresent(key -> properties.put(axis.path(), key));
     }
   }
@@ -147,7 +147,7 @@ public final class Grid {
   List<String> overrides(List<String> values) {
     return IntStream.range(0, axes.size())
         .boxed()
-        .sorted(Comparator.comparingInt(i -> TreePath.steps(axes.get(i).path()).size()))
+        .sorted(Comparator.comparingInt(i -> YamlPath.steps(axes.get(i).path()).size()))
         .map(i -> axes.get(i).path() + "=" + values.get(i))
         .toList();
   }

@@ -1,6 +1,6 @@
 package dev.faultline.sweep;
 
-import dev.faultline.scenario.PropertySections;
+import dev.faultline.scenario.PropertySectionFinder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +116,8 @@ public record Series(String name, List<PointResult> points) {
     PointResult first = points.get(below.size());
     String least =
         "with "
-            + PropertySections.propertyAt(along.path(), first.point().scenario().system().config())
+            + PropertySectionFinder.propertyAt(
+                    along.path(), first.point().scenario().system().config())
                 .map(key -> key + " at least " + value(first))
                 .orElseGet(() -> along.atLeast(value(first)));
     String others = new Series(name, below).passingRanges();

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricAlias;
+import dev.faultline.figures.MetricReportSection;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
-import dev.faultline.figures.Section;
-import dev.faultline.reports.Panels;
+import dev.faultline.reports.ChartPanelPreparer;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public record StoredMeasurements(
     List<Value> values,
     List<Curve> curves,
     List<String> notes,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Section.Term, String> terms) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<MetricReportSection.Term, String> terms) {
   public StoredMeasurements {
     terms = new TreeMap<>(Objects.requireNonNullElse(terms, Map.of()));
   }
@@ -109,7 +109,7 @@ public record StoredMeasurements(
                         value -> value.metric().alias().flatMap(MetricAlias::column).isPresent()))
             .map(Value::of)
             .toList();
-    Map<Section.Term, String> terms = new TreeMap<>();
+    Map<MetricReportSection.Term, String> terms = new TreeMap<>();
     measured.sections().forEach(section -> terms.putAll(section.terms()));
     return values.isEmpty() && measured.isEmpty()
         ? Optional.empty()
@@ -117,7 +117,7 @@ public record StoredMeasurements(
             new StoredMeasurements(
                 values,
                 isComplete
-                    ? Panels.of(result).curves().stream().map(Curve::of).toList()
+                    ? ChartPanelPreparer.of(result).curves().stream().map(Curve::of).toList()
                     : List.of(),
                 measured.notes(),
                 terms));
@@ -125,7 +125,7 @@ public record StoredMeasurements(
 
   Measurements restore() {
     return new Measurements(restore(false), curves.stream().map(Curve::restore).toList(), notes)
-        .withSection(Section.of(restore(true)).withTerms(terms));
+        .withSection(MetricReportSection.of(restore(true)).withTerms(terms));
   }
 
   private List<MetricValue> restore(boolean areAliased) {

@@ -22,7 +22,9 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
         case Expectation.Undecided undecided -> run.standing() == Standing.UNDECIDED;
         case Expectation.Broken broken ->
             run.standing() != Standing.UNDECIDED
-                && run.failed().stream().filter(RunClassifier::isCheck).anyMatch(broken::covers);
+                && run.failed().stream()
+                    .filter(SweepRunClassifier::isCheck)
+                    .anyMatch(broken::covers);
       };
     }
   }

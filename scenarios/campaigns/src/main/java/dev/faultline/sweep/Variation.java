@@ -2,7 +2,7 @@ package dev.faultline.sweep;
 
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
-import dev.faultline.scenario.tree.TreePath;
+import dev.faultline.scenario.tree.YamlPath;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,7 +28,7 @@ public final class Variation {
     int equals = text.indexOf('=');
     this.text = text;
     this.path = text.substring(0, Math.max(0, equals));
-    if (TreePath.steps(path).isEmpty()) {
+    if (YamlPath.steps(path).isEmpty()) {
       throw error("expected PATH=a,b,c or PATH=FROM..TO:N, such as workload.rate=100/s..900/s:9");
     }
     if (path.equals("seed")) {

@@ -2,9 +2,9 @@ package dev.faultline.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.campaign.RangeMerger.Merged;
-import dev.faultline.campaign.RangeResult.Abort;
-import dev.faultline.campaign.RangeResult.End;
+import dev.faultline.campaign.SeedRangeMerger.Merged;
+import dev.faultline.campaign.SeedRangeResult.Abort;
+import dev.faultline.campaign.SeedRangeResult.End;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Strategy;
@@ -18,7 +18,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** {@link RangeRunner} and {@link RangeMerger}, with a scenario in which every seed fails. */
+/**
+ * {@link SeedRangeRunner} and {@link SeedRangeMerger}, with a scenario in which every seed fails.
+ */
 class RangesTest {
   private final Protocols protocols = Protocols.of(List.of(new ProbeProtocol()));
   private final SeedRunner runner = new SeedRunner(protocols);
@@ -44,12 +46,12 @@ class RangesTest {
 
   @Test
   void aCheckpointKeepsTheFailuresSoFarAndIsNeverComplete() {
-    List<RangeResult> checkpoints = new ArrayList<>();
+    List<SeedRangeResult> checkpoints = new ArrayList<>();
 
-    RangeResult whole = run(new Seeds(1, Campaign.GENERATION + 1), checkpoints::add);
+    SeedRangeResult whole = run(new Seeds(1, Campaign.GENERATION + 1), checkpoints::add);
 
     assertThat(whole.end()).isEqualTo(End.COMPLETE);
-    assertThat(checkpoints).extracting(RangeResult::end).containsOnly(End.UNFINISHED);
+    assertThat(checkpoints).extracting(SeedRangeResult::end).containsOnly(End.UNFINISHED);
     assertThat(checkpoints.getFirst().counts().failed()).as("saved at the first failure").isOne();
     assertThat(checkpoints.getLast().counts().failed()).isEqualTo(Campaign.GENERATION);
     assertThat(checkpoints.getLast().failures().getFirst().seeds()).startsWith(1L, 2L);
@@ -77,25 +79,26 @@ class RangesTest {
     assertThat(merged.result().wallNanos()).isEqualTo(7);
   }
 
-  private RangeResult run(Seeds seeds, Consumer<RangeResult> checkpoints) {
+  private SeedRangeResult run(Seeds seeds, Consumer<SeedRangeResult> checkpoints) {
     CampaignSettings settings = CampaignSettings.of(seeds);
-    return new RangeRunner(settings, strategy, List.of(), runner, CampaignWatcher.NONE, checkpoints)
+    return new SeedRangeRunner(
+            settings, strategy, List.of(), runner, CampaignWatcher.NONE, checkpoints)
         .run();
   }
 
   /** Merges ranges that cover the seeds 1 to 3. */
-  private Merged merge(RangeResult... ranges) {
-    RangeMerger merger =
-        new RangeMerger(CampaignSettings.of(new Seeds(1, 3)), strategy, List.of(), runner);
+  private Merged merge(SeedRangeResult... ranges) {
+    SeedRangeMerger merger =
+        new SeedRangeMerger(CampaignSettings.of(new Seeds(1, 3)), strategy, List.of(), runner);
     List.of(ranges).forEach(merger::add);
     return merger.finish(CampaignWatcher.NONE);
   }
 
   /** Returns a range of one seed that was not counted. */
-  private static RangeResult empty(long seed, End end, Optional<Abort> abort, long wallNanos) {
+  private static SeedRangeResult empty(long seed, End end, Optional<Abort> abort, long wallNanos) {
     Seeds seeds = new Seeds(seed, 1);
-    Coverage none = RangeResult.unstarted(seeds).coverage();
-    return new RangeResult(
+    Coverage none = SeedRangeResult.unstarted(seeds).coverage();
+    return new SeedRangeResult(
         seeds, end, abort, SeedCounts.NONE, none, List.of(), List.of(), 0, 0, 0, wallNanos, 0);
   }
 }

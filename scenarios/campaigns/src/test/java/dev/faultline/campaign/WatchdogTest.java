@@ -2,7 +2,7 @@ package dev.faultline.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.execution.RunSetup;
+import dev.faultline.execution.SimulationFactory;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -121,7 +121,8 @@ class WatchdogTest {
             .parse("system: { protocol: probe, nodes: 4 }\n", "probe.yaml", List.of());
     List<Boolean> isSetUp = new ArrayList<>();
 
-    new RunSetup(four, protocols, (seen, simulation) -> isSetUp.add(simulation.isPresent()))
+    new SimulationFactory(
+            four, protocols, (seen, simulation) -> isSetUp.add(simulation.isPresent()))
         .start(Options.DEFAULT);
 
     assertThat(isSetUp).endsWith(true).filteredOn(done -> !done).hasSizeGreaterThan(2 * 4);

@@ -8,7 +8,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.Simulation;
-import dev.faultline.testkit.LocksProtocol;
+import dev.faultline.testkit.LockingTestProtocol;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each operation holds a lock for 2 ms: until the client has the answer, and frees it. */
 class MeasuresTest {
-  private final Protocols protocols = Protocols.of(List.of(new LocksProtocol()));
+  private final Protocols protocols = Protocols.of(List.of(new LockingTestProtocol()));
 
   private String history = "full";
 

@@ -13,7 +13,7 @@ import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Value;
-import dev.faultline.scenario.tree.TreeReader;
+import dev.faultline.scenario.tree.YamlReader;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.NodeId;
@@ -180,7 +180,7 @@ class RenamedKeysTest {
     RecordCodec<Own> codec =
         new Codecs(Path.of(""), new Roster(List.of(), List.of())).record(Own.class);
     Value value =
-        new Value(TreeReader.file("own", "{ patience: 1, timeout: 2 }").orElseThrow(), "");
+        new Value(YamlReader.file("own", "{ patience: 1, timeout: 2 }").orElseThrow(), "");
     assertThat(codec.read(value)).isEqualTo(new Own(1, 2));
   }
 }

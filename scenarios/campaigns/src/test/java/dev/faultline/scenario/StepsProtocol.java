@@ -2,7 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
-import dev.faultline.testkit.LocksProtocol;
+import dev.faultline.testkit.LockingTestProtocol;
 import dev.faultline.values.About;
 import dev.faultline.values.AsText;
 import dev.faultline.values.NodeId;
@@ -101,7 +101,7 @@ final class StepsProtocol implements Protocol<StepsProtocol.Config> {
               + "]: no server is left for "
               + config.steps().getLast().action());
     }
-    LocksProtocol locks = new LocksProtocol();
+    LockingTestProtocol locks = new LockingTestProtocol();
     return locks.deploy(locks.defaults(), nodes, flaw);
   }
 }

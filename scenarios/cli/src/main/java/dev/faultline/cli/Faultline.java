@@ -24,16 +24,16 @@ import dev.faultline.cli.command.run.ReplayCommand;
 import dev.faultline.cli.command.run.RunCommand;
 import dev.faultline.cli.command.run.SweepCommand;
 import dev.faultline.cli.command.run.VerificationRerunCommand;
-import dev.faultline.cli.fuzz.FailureText;
-import dev.faultline.cli.shard.Cluster;
+import dev.faultline.cli.fuzz.FuzzFailureFormatter;
+import dev.faultline.cli.shard.RemoteExecutionCluster;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FamilyCommand;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.SecretVariables;
-import dev.faultline.scenario.tree.Secrets;
-import dev.faultline.simulation.Families;
+import dev.faultline.scenario.tree.SecretKeyDetector;
+import dev.faultline.simulation.PluginLoader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -50,19 +50,20 @@ import picocli.CommandLine.ParseResult;
 /** The command-line application: it turns arguments into an exit code, and never exits the JVM. */
 public final class Faultline {
   private final CliEnvironment environment;
-  private final Optional<Cluster> cluster;
+  private final Optional<RemoteExecutionCluster> cluster;
 
   Faultline(CliEnvironment environment) {
     this(environment, Optional.empty());
   }
 
-  private Faultline(CliEnvironment environment, Optional<Cluster> cluster) {
+  private Faultline(CliEnvironment environment, Optional<RemoteExecutionCluster> cluster) {
     this.environment = environment;
     this.cluster = cluster;
   }
 
   /** Runs a command with the ranges of {@code fuzz} and {@code sweep} on a cluster. */
-  public static int runOn(Cluster cluster, CliEnvironment environment, String... arguments) {
+  public static int runOn(
+      RemoteExecutionCluster cluster, CliEnvironment environment, String... arguments) {
     return new Faultline(environment, Optional.of(cluster)).run(arguments);
   }
 
@@ -110,7 +111,7 @@ public final class Faultline {
             new DebugCommand(environment),
             new NewCommand(environment))
         .forEach(root::addSubcommand);
-    for (FamilyCommand family : Families.providers(FamilyCommand.class)) {
+    for (FamilyCommand family : PluginLoader.providers(FamilyCommand.class)) {
       root.addSubcommand(family.create(environment));
     }
     List.of(
@@ -132,14 +133,14 @@ public final class Faultline {
   }
 
   private int executeWithoutSecrets(ParseResult parsed, SecretVariables secrets) {
-    ArgumentMask.Masked masked;
+    SecretArgumentMasker.Masked masked;
     try {
-      masked = ArgumentMask.masked(parsed, secrets);
+      masked = SecretArgumentMasker.masked(parsed, secrets);
     } catch (RuntimeException e) {
       return failed(e); // picocli handles only the exceptions of commands
     }
     if (masked.arguments().equals(parsed.expandedArgs())) {
-      ArgumentMask.classPath(parsed).ifPresent(option -> option.use(secrets));
+      SecretArgumentMasker.classPath(parsed).ifPresent(option -> option.use(secrets));
       return new CommandLine.RunLast().execute(parsed);
     }
     masked.warnings().forEach(environment::warn);
@@ -153,7 +154,7 @@ public final class Faultline {
 
   private int usageError(ParameterException exception) {
     environment.complain(
-        Secrets.masked(UsageErrorHandler.explain(exception, environment.command())));
+        SecretKeyDetector.masked(UsageErrorHandler.explain(exception, environment.command())));
     return ExitCode.BAD_INPUT;
   }
 
@@ -163,7 +164,7 @@ public final class Faultline {
       return ExitCode.BAD_INPUT;
     }
     if (exception instanceof HangException hung) {
-      environment.complain("faultline: " + FailureText.of(hung.hang()).strip());
+      environment.complain("faultline: " + FuzzFailureFormatter.of(hung.hang()).strip());
       return ExitCode.NOT_AS_EXPECTED;
     }
     if (exception instanceof IOException file) {

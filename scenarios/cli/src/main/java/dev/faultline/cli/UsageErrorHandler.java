@@ -1,6 +1,6 @@
 package dev.faultline.cli;
 
-import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.SpellingSuggester;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -49,13 +49,13 @@ final class UsageErrorHandler {
               .filter(option -> !option.hidden())
               .flatMap(option -> Arrays.stream(option.names()))
               .toList();
-      return "there is no option '" + word + "'" + Spelling.hint(word, names);
+      return "there is no option '" + word + "'" + SpellingSuggester.hint(word, names);
     }
     // The help omits hidden commands.
     Set<String> names = command.getHelp().subcommands().keySet();
     return names.isEmpty()
         ? "'" + word + "' is an unexpected extra argument"
-        : "there is no command '" + word + "'" + Spelling.hint(word, names);
+        : "there is no command '" + word + "'" + SpellingSuggester.hint(word, names);
   }
 
   private static String notAmong(ArgSpec argument, String word) {
@@ -70,6 +70,6 @@ final class UsageErrorHandler {
         + ", got '"
         + word
         + "'"
-        + Spelling.hint(word, names);
+        + SpellingSuggester.hint(word, names);
   }
 }

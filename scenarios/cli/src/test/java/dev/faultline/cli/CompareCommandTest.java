@@ -6,7 +6,7 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.SOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.testkit.LocksProtocol;
+import dev.faultline.testkit.LockingTestProtocol;
 import dev.faultline.testkit.ProbeProtocol;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -230,7 +230,7 @@ class CompareCommandTest {
   private void announceLocks() {
     shell.write(
         "classpath/META-INF/services/dev.faultline.simulation.Protocol",
-        ProbeProtocol.class.getName() + "\n" + LocksProtocol.class.getName());
+        ProbeProtocol.class.getName() + "\n" + LockingTestProtocol.class.getName());
   }
 
   @Test

@@ -1,18 +1,18 @@
 package dev.faultline.cli;
 
-import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.kafka.results.KafkaMeasurements;
 import dev.faultline.protocols.kafka.results.KafkaMetric;
-import dev.faultline.protocols.kafka.results.LogAnalysis;
-import dev.faultline.protocols.kafka.results.LogFigures;
-import dev.faultline.protocols.kafka.results.LogFigures.GroupFigures;
-import dev.faultline.protocols.kafka.results.LogFigures.LagSample;
-import dev.faultline.protocols.kafka.results.LogFigures.PartitionTimeline;
-import dev.faultline.protocols.kafka.results.LogFigures.ReplicationState;
-import dev.faultline.protocols.kafka.results.LogFigures.TopicFigures;
+import dev.faultline.protocols.kafka.results.KafkaMetricCalculator;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.LagSample;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionTimeline;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.ReplicationState;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.TopicFigures;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.testkit.ProbeProtocol;
@@ -63,7 +63,7 @@ public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
     }
   }
 
-  private static final class Meter implements LostWritesMeter {
+  private static final class Meter implements LostWritesMetricCollector {
     private final List<ReplicationState> states =
         new ArrayList<>(List.of(new ReplicationState(0, Optional.empty(), List.of())));
     private final int loss;
@@ -111,12 +111,12 @@ public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
 
     @Override
     public Measurements measure(long end) {
-      return KafkaMeasurements.of(new LogAnalysis(figures(end), 0, duration, end));
+      return KafkaMeasurements.of(new KafkaMetricCalculator(figures(end), 0, duration, end));
     }
 
-    private LogFigures figures(long end) {
+    private KafkaRunMetrics figures(long end) {
       LagSample lag = new LagSample(end / 2, 7);
-      return new LogFigures(
+      return new KafkaRunMetrics(
           List.of("a crash loses records"),
           List.of(new TopicFigures("orders", written, lost, 0, 0, 0)),
           List.of(new PartitionTimeline("orders-0", false, 1, 1, states, 0)),

@@ -3,7 +3,7 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Meters;
+import dev.faultline.simulation.MetricCollectorLookup;
 import dev.faultline.simulation.Upgradable;
 import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
@@ -189,7 +189,8 @@ class OwnFiguresTest {
     Deployment<?> system =
         protocol.deploy(protocol.defaults(), List.of(NodeId.of("n1")), Optional.empty());
 
-    assertThat(Meters.of(Upgradable.of(system, system), Extensions.NONE, 0, 1)).isPresent();
+    assertThat(MetricCollectorLookup.of(Upgradable.of(system, system), Extensions.NONE, 0, 1))
+        .isPresent();
   }
 
   @ParameterizedTest

@@ -6,7 +6,7 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
-import dev.faultline.fault.LeaderTargets;
+import dev.faultline.fault.LeaderTargetFinder;
 import dev.faultline.fault.Target;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.Distribution;
@@ -138,10 +138,11 @@ class ProgramDrawsTest {
   @Test
   void faultsSuitPrograms() {
     assertThat(effects(drawn()))
-        .noneMatch(LeaderTargets::areIn)
+        .noneMatch(LeaderTargetFinder::areIn)
         .extracting(Effect::kind)
         .containsOnly("crash", "kill", "stop", "partition", "clog", "pause", "disk");
-    assertThat(effects(drawn("system.config.facts={leader: x}"))).anyMatch(LeaderTargets::areIn);
+    assertThat(effects(drawn("system.config.facts={leader: x}")))
+        .anyMatch(LeaderTargetFinder::areIn);
     assertThat(effects(drawn("fuzz.faults=[clock]")))
         .extracting(Effect::kind)
         .containsOnly("clock");

@@ -3,8 +3,8 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.scenario.OverrideMask;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.SecretOverrideMasker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -148,7 +148,9 @@ class SecretsTest {
     shell.write("small.yaml", written);
 
     assertThat(run("show|FILE").out()).isEqualTo(written);
-    assertThat(new OverrideMask(Protocols::installed).masked("fuzz.mix={ resetPassword: 100% }"))
+    assertThat(
+            new SecretOverrideMasker(Protocols::installed)
+                .masked("fuzz.mix={ resetPassword: 100% }"))
         .isEqualTo("fuzz.mix={ resetPassword: 100% }");
   }
 

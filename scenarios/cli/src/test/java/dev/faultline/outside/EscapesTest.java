@@ -208,7 +208,7 @@ class EscapesTest {
       """;
 
   @TempDir private static Path folder;
-  private static WatchingLoader loader;
+  private static InstrumentingClassLoader loader;
   private static Protocols protocols;
 
   @BeforeAll
@@ -224,7 +224,8 @@ class EscapesTest {
     Files.createDirectories(harmless.getParent());
     Files.writeString(harmless, "# for charts\n\norg.lib.Library$Metrics. # all of it\n");
     loader =
-        new WatchingLoader(new URL[] {folder.toUri().toURL()}, EscapesTest.class.getClassLoader());
+        new InstrumentingClassLoader(
+            new URL[] {folder.toUri().toURL()}, EscapesTest.class.getClassLoader());
     protocols = Protocols.visibleTo(loader);
   }
 

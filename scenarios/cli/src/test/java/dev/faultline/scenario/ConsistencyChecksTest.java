@@ -17,7 +17,7 @@ import dev.faultline.execution.Progress;
 import dev.faultline.execution.RunRequest;
 import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.history.Operation;
-import dev.faultline.service.ConsistencyChecks;
+import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.RunResult;
@@ -196,9 +196,11 @@ class ConsistencyChecksTest {
             later));
     Ending ending = new Ending(history, 0, 0, 0, 0);
     Service txn = PROTOCOLS.service("txn");
-    assertThat(ConsistencyChecks.of(txn, ConsistencyModel.SERIALIZABLE).judge(ending).verdict())
+    assertThat(
+            ConsistencyCheckLookup.of(txn, ConsistencyModel.SERIALIZABLE).judge(ending).verdict())
         .isEqualTo(Verdict.UNDECIDED);
-    assertThat(ConsistencyChecks.of(txn, ConsistencyModel.LINEARIZABLE).judge(ending).verdict())
+    assertThat(
+            ConsistencyCheckLookup.of(txn, ConsistencyModel.LINEARIZABLE).judge(ending).verdict())
         .isNotEqualTo(Verdict.UNDECIDED);
   }
 

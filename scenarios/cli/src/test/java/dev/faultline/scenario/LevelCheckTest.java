@@ -9,7 +9,7 @@ import dev.faultline.cli.record.ResultJson;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
-import dev.faultline.testkit.LocksProtocol;
+import dev.faultline.testkit.LockingTestProtocol;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +30,7 @@ class LevelCheckTest {
         - { level: { queue: { most: "< 2" } } }
       """;
 
-  private final Protocols protocols = Protocols.of(List.of(new LocksProtocol()));
+  private final Protocols protocols = Protocols.of(List.of(new LockingTestProtocol()));
 
   @Test
   void eachLimitIsACheck() {

@@ -8,8 +8,8 @@ import dev.faultline.fault.Lie;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.budget.Budgets;
+import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.Drift;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -49,7 +49,7 @@ final class FaultArbitraries {
   }
 
   /** Generates faults with one traitor each, and no more of them than the system tolerates. */
-  Arbitrary<List<Fault>> traitors(TraitorSupport support) {
+  Arbitrary<List<Fault>> traitors(ByzantineFaultSupport support) {
     Arbitrary<Lie> lies =
         Combinators.combine(
                 Arbitraries.of(support.lieNames()),

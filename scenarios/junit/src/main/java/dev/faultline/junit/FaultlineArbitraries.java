@@ -5,9 +5,9 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.budget.Budgets;
+import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
-import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.WorkloadSettings;
 import dev.faultline.workload.WorkloadSettings.Popularity;
@@ -128,7 +128,7 @@ public final class FaultlineArbitraries {
         new FaultArbitraries(base.system().nodes(), Budgets.of(system), length);
     Arbitrary<List<Fault>> others =
         generator.faults().list().uniqueElements(Fault::id).ofMaxSize(MAX_FAULTS);
-    return TraitorSupport.of(system)
+    return ByzantineFaultSupport.of(system)
         .filter(support -> support.tolerated() > 0)
         .map(support ->
             Combinators.combine(generator.traitors(support), others)

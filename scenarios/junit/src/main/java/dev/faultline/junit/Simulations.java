@@ -141,7 +141,7 @@ public final class Simulations {
     // A minimal scenario is known to reach its bug under its own seed only.
     boolean minimal = scenario.found().isPresent() && !isDrawn(scenario);
     long first = minimal && firstSeed == FIRST_SEED ? scenario.seed() : firstSeed;
-    Seeds range = SeedProperties.orElse(new Seeds(first, seeds));
+    Seeds range = SeedSystemProperties.orElse(new Seeds(first, seeds));
     boolean regression = minimal && range.first() == scenario.seed();
     // A single seed has no timeout, so that a debugger can stop in its handlers.
     Duration timeout = range.count() == 1 ? NO_TIMEOUT : patience;
@@ -188,7 +188,8 @@ public final class Simulations {
     return run;
   }
 
-  private FailureText failureText(Duration hangTimeout) {
-    return new FailureText(subject.protocols(), FailureFiles.below(folder), hangTimeout);
+  private TestFailureMessageBuilder failureText(Duration hangTimeout) {
+    return new TestFailureMessageBuilder(
+        subject.protocols(), TestFailureFileWriter.below(folder), hangTimeout);
   }
 }

@@ -6,9 +6,9 @@ import dev.faultline.campaign.CampaignResult;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.CampaignVerdict;
 import dev.faultline.campaign.Hang;
-import dev.faultline.campaign.ProgramExit;
 import dev.faultline.campaign.SeedOutcomeCounter;
 import dev.faultline.campaign.Seeds;
+import dev.faultline.campaign.SystemExitDetector;
 import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.run.SeedRun;
@@ -46,7 +46,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
   private final Duration timeout;
   private final boolean regression;
   private final SeedRunner runner;
-  private final FailureText text;
+  private final TestFailureMessageBuilder text;
 
   private final List<Long> failed = new ArrayList<>();
   private final SeedOutcomeCounter tally = new SeedOutcomeCounter(List.of());
@@ -74,7 +74,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
       LongFunction<Scenario> scenarios,
       boolean regression,
       Protocols protocols,
-      FailureText text) {
+      TestFailureMessageBuilder text) {
     super(Long.MAX_VALUE, Spliterator.ORDERED | Spliterator.NONNULL);
     this.seeds = seeds;
     this.stopAfter = stopAfter;
@@ -145,7 +145,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
 
   private Optional<String> exitMessage() {
     return Optional.ofNullable(running)
-        .flatMap(run -> ProgramExit.of(run.scenario(), run.thread()))
+        .flatMap(run -> SystemExitDetector.of(run.scenario(), run.thread()))
         .map(text::of);
   }
 

@@ -10,9 +10,9 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.simulation.TimingAssumption;
-import dev.faultline.testkit.GroupedProtocol;
+import dev.faultline.testkit.GroupedServersTestProtocol;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -93,8 +93,8 @@ class ArbitraryScenarioProperties {
   }
 
   private static final Duration BOUND = Duration.ofMillis(50);
-  private static final GroupedProtocol PICKY =
-      new GroupedProtocol(
+  private static final GroupedServersTestProtocol PICKY =
+      new GroupedServersTestProtocol(
           TimingAssumption.NONE.messagesWithin(BOUND), TimingAssumption.NONE.pausesWithin(BOUND));
 
   @Provide
@@ -105,6 +105,6 @@ class ArbitraryScenarioProperties {
   @Property(tries = 300, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
   @Label("faults keep what the protocol relies on")
   void keepsWhatIsReliedOn(@ForAll("pickyScenarios") Scenario scenario) {
-    assertThat(Tolerance.permits(scenario, Protocols.of(List.of(PICKY)))).isTrue();
+    assertThat(FaultBudgetCheck.permits(scenario, Protocols.of(List.of(PICKY)))).isTrue();
   }
 }

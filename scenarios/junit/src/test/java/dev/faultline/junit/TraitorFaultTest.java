@@ -16,7 +16,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.simulation.RunResult;
 import java.time.Duration;
 import java.util.List;
@@ -105,8 +105,8 @@ class TraitorFaultTest {
         load(
             "{ at: 0s, for: 100ms, traitor: { target: n1 } }, { at: 500ms, traitor: { target: n2, lies: [] } }");
 
-    assertThat(Tolerance.permits(same, PROTOCOLS)).isTrue();
-    assertThat(Tolerance.permits(two, PROTOCOLS)).isFalse();
+    assertThat(FaultBudgetCheck.permits(same, PROTOCOLS)).isTrue();
+    assertThat(FaultBudgetCheck.permits(two, PROTOCOLS)).isFalse();
     assertThat(ScenarioWarnings.of(two, PROTOCOLS))
         .containsExactly("the faults can turn 2 of 3 nodes into traitors; beacon tolerates 1");
     assertThat(reread(two)).isEqualTo(two);

@@ -91,14 +91,14 @@ public final class Agent implements ClassFileTransformer {
 
   /**
    * Returns false for loaders that cannot see Faultline, such as the JDK's, and for a {@link
-   * WatchingLoader}, which instruments its classes itself.
+   * InstrumentingClassLoader}, which instruments its classes itself.
    */
   private static boolean canSeeFaultline(@Nullable ClassLoader loader) {
     ClassLoader each = loader;
     while (each != null && each != OURS) {
       each = each.getParent();
     }
-    return each != null && !(loader instanceof WatchingLoader);
+    return each != null && !(loader instanceof InstrumentingClassLoader);
   }
 
   private static boolean isOurs(String className) {

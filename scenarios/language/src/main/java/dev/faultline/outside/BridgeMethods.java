@@ -64,14 +64,14 @@ final class BridgeMethods {
       int access = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
       MethodVisitor plain =
           type.visitMethod(access, bridge.getName(), bridge.getDesc(), null, null);
-      RewriteAction action = RewriteAction.of(call.getOwner(), call.getName(), call.getDesc());
+      JdkCallRewrite action = JdkCallRewrite.of(call.getOwner(), call.getName(), call.getDesc());
       plain.visitCode();
       if (action.needsReceiver()) {
         plain.visitVarInsn(Opcodes.ALOAD, 0);
-        CallRewriter.insertHook(plain, action, call.getOwner(), call.getName());
+        JdkCallRewriter.insertHook(plain, action, call.getOwner(), call.getName());
         write(call, bridge, plain);
       } else {
-        write(call, bridge, new CallRewriter(plain, parent, this));
+        write(call, bridge, new JdkCallRewriter(plain, parent, this));
       }
     });
   }

@@ -10,8 +10,8 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Instruments a class so that it reports nondeterministic JDK calls to {@link Outside}. Its
- * behavior and line numbers do not change.
+ * Instruments a class so that it reports nondeterministic JDK calls to {@link NondeterminismHooks}.
+ * Its behavior and line numbers do not change.
  */
 final class ClassInstrumenter extends ClassVisitor {
   private final String parent;
@@ -53,11 +53,11 @@ final class ClassInstrumenter extends ClassVisitor {
       int item = source.getItem(i);
       if (item > 0 && isMethod(source.readByte(item - 1))) {
         int name = source.getItem(source.readUnsignedShort(item + 2));
-        if (RewriteAction.of(
+        if (JdkCallRewrite.of(
                 source.readClass(item, buffer),
                 source.readUTF8(name, buffer),
                 source.readUTF8(name + 2, buffer))
-            != RewriteAction.NONE) {
+            != JdkCallRewrite.NONE) {
           return true;
         }
       }
@@ -70,7 +70,7 @@ final class ClassInstrumenter extends ClassVisitor {
     return tag == 10 || tag == 11;
   }
 
-  /** Makes a subclass of Random extend {@link WatchedRandom} instead. */
+  /** Makes a subclass of Random extend {@link InstrumentedRandom} instead. */
   @Override
   public void visit(
       int version,
@@ -79,7 +79,8 @@ final class ClassInstrumenter extends ClassVisitor {
       @Nullable String signature,
       @Nullable String superName,
       String @Nullable [] interfaces) {
-    String above = CallRewriter.RANDOM.equals(superName) ? CallRewriter.WATCHED_RANDOM : superName;
+    String above =
+        JdkCallRewriter.RANDOM.equals(superName) ? JdkCallRewriter.WATCHED_RANDOM : superName;
     super.visit(version, access, name, signature, above, interfaces);
   }
 
@@ -90,7 +91,7 @@ final class ClassInstrumenter extends ClassVisitor {
       String descriptor,
       @Nullable String signature,
       String @Nullable [] exceptions) {
-    return new CallRewriter(
+    return new JdkCallRewriter(
         super.visitMethod(access, name, descriptor, signature, exceptions), parent, bridges);
   }
 

@@ -101,7 +101,9 @@ public class NondeterminismDetector implements ThreadGuard {
             .filter(type -> type.getProtectionDomain() == program.getProtectionDomain())
             .isPresent();
     boolean isRewritten =
-        creator.filter(type -> type.getClassLoader() instanceof WatchingLoader).isPresent();
+        creator
+            .filter(type -> type.getClassLoader() instanceof InstrumentingClassLoader)
+            .isPresent();
     Listener handler = handler();
     if (handler == null ? isSystem : stack.isJdkInternalThread() || (isSystem && !isRewritten)) {
       report(NondeterminismSource.THREAD, stack, "new Thread()", handler);

@@ -5,11 +5,11 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.LinearizabilityValidation;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Violation;
-import dev.faultline.service.ConsistencyChecks;
+import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.ExternalProcesses;
-import dev.faultline.simulation.GuaranteedModels;
+import dev.faultline.simulation.ExternalProcessConfig;
+import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.LayeredDeployment;
 import java.util.ArrayList;
@@ -56,18 +56,18 @@ public record AvailableChecks(
         hasModel,
         isLinearizable,
         hasModel ? List.of(ConsistencyModel.LINEARIZABLE) : List.of(),
-        GuaranteedModels.linearizableIf(hasModel && isLinearizable).declared());
+        GuaranteedConsistencyModels.linearizableIf(hasModel && isLinearizable).declared());
   }
 
   /** Returns the checks that are available for a system and its clients' service, if any. */
   public static AvailableChecks of(
       String protocol, Deployment<?> deployment, Optional<Service> service) {
     List<Invariant> invariants = deployment.invariants();
-    List<ConsistencyModel> models = service.map(ConsistencyChecks::models).orElse(List.of());
-    GuaranteedModels guarantees =
+    List<ConsistencyModel> models = service.map(ConsistencyCheckLookup::models).orElse(List.of());
+    GuaranteedConsistencyModels guarantees =
         service
-            .map(used -> GuaranteedModels.of(deployment, used.name()))
-            .orElse(new GuaranteedModels(List.of()));
+            .map(used -> GuaranteedConsistencyModels.of(deployment, used.name()))
+            .orElse(new GuaranteedConsistencyModels(List.of()));
     return new AvailableChecks(
         protocol,
         Stream.concat(
@@ -111,8 +111,8 @@ public record AvailableChecks(
   List<String> violationNames(List<Check> checks, Deployment<?> deployment) {
     List<String> ofNodes =
         deployment
-            .capability(ExternalProcesses.class)
-            .map(ExternalProcesses::failureNames)
+            .capability(ExternalProcessConfig.class)
+            .map(ExternalProcessConfig::failureNames)
             .orElse(List.of());
     return Stream.of(
             checks.stream().flatMap(this::violationNames), ENGINE_CHECKS.stream(), ofNodes.stream())

@@ -6,12 +6,12 @@ import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.OneOfCodec;
-import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Mapping;
-import dev.faultline.service.ConsistencyChecks;
+import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.Service;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a check: {@code linearizable}, a protocol's invariants, one of them, or a gate. */
 final class CheckCodec implements Codec<Check> {
-  private static final RenamedKeys RENAMED = RenamedKeys.of(Check.class);
+  private static final RenamedScenarioKeys RENAMED = RenamedScenarioKeys.of(Check.class);
 
   private final AvailableChecks available;
   private final List<Service> services;
@@ -91,7 +91,7 @@ final class CheckCodec implements Codec<Check> {
     throw value.error(
         services.isEmpty()
             ? model.key() + " checks what clients saw, so it needs a workload or operations"
-            : ConsistencyChecks.unsupported(services.getFirst(), model));
+            : ConsistencyCheckLookup.unsupported(services.getFirst(), model));
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
@@ -26,7 +26,7 @@ final class ConfigAbbreviator {
     RecordShape shape = RecordShape.of(present.getClass());
     List<Entry> entries = new ArrayList<>();
     for (int i : shape.differing(present, usual)) {
-      String key = RenamedKeys.of(present.getClass()).current(shape.key(i));
+      String key = RenamedScenarioKeys.of(present.getClass()).current(shape.key(i));
       written
           .find(key)
           .map(Entry::value)

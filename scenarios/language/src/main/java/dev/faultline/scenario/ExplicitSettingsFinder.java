@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.scenario.form.RecordCodec;
-import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
@@ -15,7 +15,7 @@ import java.util.Map;
  * Finds the protocol settings that a scenario states explicitly. Paths use the component names of
  * the configuration record, which can differ from the YAML keys.
  */
-record ExplicitSettingsFinder(RenamedKeys renamed) {
+record ExplicitSettingsFinder(RenamedScenarioKeys renamed) {
 
   /** Returns the path of each value in a configuration, such as {@code steps[1].undo}. */
   List<String> in(Tree config) {

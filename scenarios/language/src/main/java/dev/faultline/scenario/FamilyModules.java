@@ -3,8 +3,8 @@ package dev.faultline.scenario;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
-import dev.faultline.simulation.Families;
 import dev.faultline.simulation.FamilyModule;
+import dev.faultline.simulation.PluginLoader;
 import java.util.Optional;
 
 /** Rejects what needs the {@link FamilyModule} of a protocol, if the class path lacks it. */
@@ -45,7 +45,7 @@ public final class FamilyModules {
         .find(system.protocol())
         .map(protocol -> protocol.getClass().getAnnotation(FamilyModule.class))
         .filter(module ->
-            Families.providers(FamilyLanguage.class).stream()
+            PluginLoader.providers(FamilyLanguage.class).stream()
                 .noneMatch(family -> family.artifact().equals(module.artifact())));
   }
 

@@ -17,7 +17,7 @@ import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
-import dev.faultline.scenario.form.Words;
+import dev.faultline.scenario.form.WordListFormatter;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.values.DurationRange;
@@ -98,7 +98,9 @@ final class FaultCodec implements Codec<Fault> {
     String start = start(keys);
     if (effect.isAimedAt(new Target.Reporter()) && !WITH_REPORTER.contains(start)) {
       throw written.error(
-          "the target 'reporter' can be used with " + Words.either(WITH_REPORTER) + " only");
+          "the target 'reporter' can be used with "
+              + WordListFormatter.either(WITH_REPORTER)
+              + " only");
     }
     return switch (start) {
       case "at" -> once(id, new Anchor.At(keys.require("at", time)), keys, effect);
@@ -114,7 +116,7 @@ final class FaultCodec implements Codec<Fault> {
     if (given.size() != 1) {
       String got = given.isEmpty() ? "none" : String.join(" and ", given);
       throw keys.mapping()
-          .error("expected exactly one of " + Words.either(STARTS) + ", got " + got);
+          .error("expected exactly one of " + WordListFormatter.either(STARTS) + ", got " + got);
     }
     return given.getFirst();
   }

@@ -1,10 +1,10 @@
 package dev.faultline.scenario;
 
 import dev.faultline.figures.MetricUnit;
-import dev.faultline.metrics.FigureLimit;
-import dev.faultline.metrics.FigureThreshold;
 import dev.faultline.metrics.GateAlias;
 import dev.faultline.metrics.GateAlias.SubjectKey;
+import dev.faultline.metrics.MetricLimit;
+import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.Threshold;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a gate in the spelling of a {@link GateAlias}: one limit, and the subject's keys. */
-record GateAliasCodec(GateAlias alias) implements Codec<FigureThreshold> {
+record GateAliasCodec(GateAlias alias) implements Codec<MetricThreshold> {
   private record Written(GateAlias.Limit figure, Threshold threshold) {}
 
   @Override
@@ -29,7 +29,7 @@ record GateAliasCodec(GateAlias alias) implements Codec<FigureThreshold> {
   }
 
   @Override
-  public FigureThreshold read(Value value) {
+  public MetricThreshold read(Value value) {
     OneOfCodec<Written> limits = limits();
     Keys keys =
         Keys.of(
@@ -51,11 +51,11 @@ record GateAliasCodec(GateAlias alias) implements Codec<FigureThreshold> {
                     + other);
       }
     }
-    return new FigureThreshold(
+    return new MetricThreshold(
         Optional.of(alias),
         own.stream().flatMap(key -> keys.read(key, Codecs.TEXT).stream()).toList(),
         limit.figure().key(),
-        List.of(FigureLimit.of(limit.threshold())));
+        List.of(MetricLimit.of(limit.threshold())));
   }
 
   private OneOfCodec<Written> limits() {
@@ -92,7 +92,7 @@ record GateAliasCodec(GateAlias alias) implements Codec<FigureThreshold> {
   }
 
   @Override
-  public Tree write(FigureThreshold gate) {
+  public Tree write(MetricThreshold gate) {
     GateAlias.Limit figure = alias.limitWithKey(gate.key());
     List<Tree.Entry> entries = new ArrayList<>();
     for (int i = 0; i < gate.subject().size(); i++) {

@@ -5,16 +5,16 @@ import dev.faultline.check.Invariant;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.form.Codecs;
-import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.tree.Tree;
-import dev.faultline.scenario.tree.TreePrinter;
+import dev.faultline.scenario.tree.YamlPrinter;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
-import dev.faultline.values.DeclaredKeys;
+import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.Varied;
@@ -89,25 +89,26 @@ public final class Glossary {
    */
   private static List<Setting> configuration(
       String prefix, Record defaults, Map<String, List<String>> aliases) {
-    for (DeclaredKeys.Spelling spelling : DeclaredKeys.of(defaults.getClass()).aliases()) {
+    for (AcceptedConfigKeys.Spelling spelling :
+        AcceptedConfigKeys.of(defaults.getClass()).aliases()) {
       String alias = spelling.alias();
       aliases
           .computeIfAbsent(prefix + spelling.setting(), first -> new ArrayList<>())
-          .add(alias.startsWith(DeclaredKeys.TOP) ? alias.substring(1) : prefix + alias);
+          .add(alias.startsWith(AcceptedConfigKeys.TOP) ? alias.substring(1) : prefix + alias);
     }
     Tree.Mapping written = (Tree.Mapping) codecs().record(defaults).write(defaults);
     RecordShape shape = RecordShape.of(defaults.getClass());
     List<RecordComponent> components = shape.components();
     List<Setting> settings = new ArrayList<>();
     for (int i = 0; i < shape.size(); i++) {
-      String key = RenamedKeys.of(defaults.getClass()).current(shape.key(i));
+      String key = RenamedScenarioKeys.of(defaults.getClass()).current(shape.key(i));
       String name = prefix + key;
       About about = components.get(i).getAnnotation(About.class);
       Optional<Record> section = shape.section(defaults, i);
       Optional<String> usual =
           written
               .find(key)
-              .map(entry -> section.isPresent() ? "{}" : TreePrinter.inLine(entry.value()));
+              .map(entry -> section.isPresent() ? "{}" : YamlPrinter.inLine(entry.value()));
       String others = String.join(", ", aliases.getOrDefault(name, List.of()));
       String text =
           (about == null ? "" : about.value()) + (others.isEmpty() ? "" : " Also: " + others + ".");

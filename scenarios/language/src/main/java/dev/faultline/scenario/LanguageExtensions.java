@@ -3,14 +3,14 @@ package dev.faultline.scenario;
 import dev.faultline.check.Validation;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.EffectExtension;
-import dev.faultline.scenario.fault.ExtensionCodec;
+import dev.faultline.scenario.fault.FaultExtensionCodec;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.tree.Tree;
-import dev.faultline.simulation.Families;
+import dev.faultline.simulation.PluginLoader;
 import dev.faultline.values.About;
 import dev.faultline.values.Extensions;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class LanguageExtensions {
 
   private static LanguageExtensions ofFamilies() {
     LanguageExtensions all = new LanguageExtensions(List.of(), List.of(), List.of());
-    for (FamilyLanguage family : Families.providers(FamilyLanguage.class)) {
+    for (FamilyLanguage family : PluginLoader.providers(FamilyLanguage.class)) {
       all = family.extend(all);
     }
     return all;
@@ -62,7 +62,7 @@ public final class LanguageExtensions {
   /** Returns a copy with a fault; the key must be its {@link EffectExtension#kind}. */
   public <E extends Record & EffectExtension> LanguageExtensions withFault(
       String key, Class<E> type) {
-    Entry<Effect> fault = new Entry<>(key, type, codecs -> ExtensionCodec.of(type, codecs));
+    Entry<Effect> fault = new Entry<>(key, type, codecs -> FaultExtensionCodec.of(type, codecs));
     return new LanguageExtensions(sections, append(faults, fault), gates);
   }
 

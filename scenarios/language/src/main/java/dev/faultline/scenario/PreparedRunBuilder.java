@@ -1,14 +1,14 @@
 package dev.faultline.scenario;
 
+import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.SameRule;
-import dev.faultline.check.SharedInvariant;
 import dev.faultline.check.Validation;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.random.Chance;
-import dev.faultline.service.ConsistencyChecks;
+import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuardedDeployment;
@@ -30,7 +30,7 @@ final class PreparedRunBuilder {
 
   static PreparedRun of(Scenario scenario, Protocols protocols) {
     Protocol<?> protocol = protocols.guarded(scenario.system().protocol());
-    CoreRecovery.refusal(scenario, protocols)
+    QuorumOnlyRecoveryValidator.refusal(scenario, protocols)
         .ifPresent(why -> {
           throw new IllegalArgumentException(why);
         });
@@ -101,7 +101,7 @@ final class PreparedRunBuilder {
     return applicable.stream()
         .filter(invariant ->
             isNamed(invariant, checks)
-                || (invariant instanceof SharedInvariant shared && shared.isRequired())
+                || (invariant instanceof CheckerBackedInvariant shared && shared.isRequired())
                 || (all
                     && scenario.semantics().isAtLeast(invariant.since())
                     && !scenario.expect().isForestalledBy(invariant)
@@ -173,9 +173,9 @@ final class PreparedRunBuilder {
       switch (check) {
         case Check.Linearizable linearizable ->
             validations.add(
-                ConsistencyChecks.of(service.orElseThrow(), ConsistencyModel.LINEARIZABLE));
+                ConsistencyCheckLookup.of(service.orElseThrow(), ConsistencyModel.LINEARIZABLE));
         case Check.Consistency(ConsistencyModel model) ->
-            validations.add(ConsistencyChecks.of(service.orElseThrow(), model));
+            validations.add(ConsistencyCheckLookup.of(service.orElseThrow(), model));
         case Check.Limit(Validation threshold) -> validations.add(threshold);
         case Check.Rules rules -> {}
         case Check.Rule(String name) ->

@@ -1,12 +1,12 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Value;
-import dev.faultline.scenario.form.Words;
+import dev.faultline.scenario.form.WordListFormatter;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Overrides;
 import dev.faultline.scenario.tree.Tree;
-import dev.faultline.values.DeclaredKeys;
+import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.Shared;
@@ -54,7 +54,7 @@ public record ProtocolOverrideAdapter(
     Optional<String> other;
     Tree tree;
     try {
-      tree = ScenarioLoader.tree(file.toString(), SourceText.read(file));
+      tree = ScenarioLoader.tree(file.toString(), ScenarioFileReader.read(file));
       for (String setting : settings) {
         tree = ScenarioLoader.override(setting, tree, protocols);
       }
@@ -83,7 +83,7 @@ public record ProtocolOverrideAdapter(
     List<String> dropped = new ArrayList<>();
     String first = original.system().protocol();
     List<String> changed = changedKeys(original, protocols);
-    RenamedKeys renamed = renamed(first, protocols);
+    RenamedScenarioKeys renamed = renamed(first, protocols);
     for (String spelling : configKeys(tree)) {
       String key = renamed.former(spelling);
       String path = CONFIG + "." + spelling;
@@ -161,7 +161,7 @@ public record ProtocolOverrideAdapter(
 
   private static String refusal(
       String earlier, String present, List<String> left, Protocols protocols) {
-    RenamedKeys renamed = renamed(earlier, protocols);
+    RenamedScenarioKeys renamed = renamed(earlier, protocols);
     List<String> shared =
         left.stream()
             .map(renamed::former)
@@ -170,7 +170,7 @@ public record ProtocolOverrideAdapter(
     if (shared.isEmpty()) {
       return present
           + " has no setting "
-          + Words.either(left)
+          + WordListFormatter.either(left)
           + ", which the scenario sets for "
           + earlier
           + "; set "
@@ -189,7 +189,7 @@ public record ProtocolOverrideAdapter(
         + " cannot run the scenario's own "
         + String.join(", ", shared.stream().map(renamed::current).toList())
         + ": it has only its built-in ones. Expected "
-        + Words.either(able)
+        + WordListFormatter.either(able)
         + ", or also set "
         + CONFIG
         + "=null to run the built-in ones, which is different work and cannot be compared";
@@ -206,7 +206,7 @@ public record ProtocolOverrideAdapter(
   }
 
   private static boolean hasKey(String protocol, String key, Protocols protocols) {
-    return DeclaredKeys.of(defaults(protocol, protocols).getClass())
+    return AcceptedConfigKeys.of(defaults(protocol, protocols).getClass())
         .accepts(renamed(protocol, protocols).former(key));
   }
 
@@ -217,8 +217,8 @@ public record ProtocolOverrideAdapter(
         .anyMatch(renamed(protocol, protocols).former(key)::equals);
   }
 
-  private static RenamedKeys renamed(String protocol, Protocols protocols) {
-    return RenamedKeys.of(defaults(protocol, protocols).getClass());
+  private static RenamedScenarioKeys renamed(String protocol, Protocols protocols) {
+    return RenamedScenarioKeys.of(defaults(protocol, protocols).getClass());
   }
 
   private static List<String> sharedKeys(String protocol, Protocols protocols) {

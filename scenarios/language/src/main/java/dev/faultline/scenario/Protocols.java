@@ -1,9 +1,9 @@
 package dev.faultline.scenario;
 
 import dev.faultline.outside.NondeterminismDetector;
-import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.service.Service;
-import dev.faultline.service.Services;
+import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.ClassPathAware;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Extensible;
@@ -53,10 +53,10 @@ public final class Protocols {
     Stream<Service> provided =
         protocols.stream()
             .map(ClassPathAware::loaderOf)
-            .filter(loader -> loader != Services.class.getClassLoader())
+            .filter(loader -> loader != ServiceRegistry.class.getClassLoader())
             .distinct()
-            .flatMap(loader -> Services.visibleTo(loader).stream());
-    return byName(Stream.concat(Services.all().stream(), provided).toList());
+            .flatMap(loader -> ServiceRegistry.visibleTo(loader).stream());
+    return byName(Stream.concat(ServiceRegistry.all().stream(), provided).toList());
   }
 
   /** Indexes services by name; several class loaders may provide the same one. */
@@ -233,7 +233,7 @@ public final class Protocols {
    */
   public Service service(String name) {
     Service service = services.get(name);
-    return service != null ? service : Services.named(name);
+    return service != null ? service : ServiceRegistry.named(name);
   }
 
   /**
@@ -298,7 +298,7 @@ public final class Protocols {
   /** Rejects a class path that has nothing for this protocol, whose name may be misspelled. */
   void requireUsefulClassPath(String name) {
     if (classPathError.isPresent()
-        && Spelling.nearest(name, names())
+        && SpellingSuggester.nearest(name, names())
             .flatMap(this::find)
             .filter(ClassPathAware.class::isInstance)
             .isEmpty()) {

@@ -2,7 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
-import dev.faultline.scenario.tree.Secrets;
+import dev.faultline.scenario.tree.SecretKeyDetector;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -17,13 +17,13 @@ public final class ScenarioException extends RuntimeException {
 
   /** Creates an exception whose message is shown to the user unchanged. */
   public ScenarioException(String message) {
-    super(Secrets.masked(message));
+    super(SecretKeyDetector.masked(message));
     this.input = null;
   }
 
   /** Creates an exception for invalid input at a known position. */
   public ScenarioException(InputException input) {
-    super(Secrets.masked(input.line()));
+    super(SecretKeyDetector.masked(input.line()));
     this.input = input;
   }
 

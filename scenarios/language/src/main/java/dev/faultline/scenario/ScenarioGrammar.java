@@ -14,13 +14,13 @@ import dev.faultline.scenario.form.OrchestratedNames;
 import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.service.Service;
+import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.simulation.TierNames;
-import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.Drift;
 import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
@@ -123,7 +123,9 @@ record ScenarioGrammar(
             deployment.administrator().isPresent(),
             system.upgrade().isPresent(),
             Orchestration.of(deployment).isPresent(),
-            TraitorSupport.of(deployment).map(TraitorSupport::lieNames).orElse(List.of())),
+            ByzantineFaultSupport.of(deployment)
+                .map(ByzantineFaultSupport::lieNames)
+                .orElse(List.of())),
         new VirtualTimeCodec(end),
         fuzz,
         protocols.language());
@@ -189,9 +191,9 @@ record ScenarioGrammar(
         .with("faults", new FaultsCodec(fault))
         .orElse("faults", List.of())
         .with("checks", checks())
-        .with("expect", ExpectCodec.of(violationNames))
+        .with("expect", ExpectedVerdictCodec.of(violationNames))
         .orElse("expect", new Expectation.Pass())
-        .with("recovery", new RecoveryCodec())
+        .with("recovery", new RecoveryModeCodec())
         .orElse("recovery", Healing.ALL)
         .with("bounds", bounds())
         .orElse("bounds", Bounds.DEFAULT)

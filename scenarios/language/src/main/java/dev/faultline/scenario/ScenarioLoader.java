@@ -1,14 +1,14 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.DataFiles;
-import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.DataFileCache;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
-import dev.faultline.scenario.tree.LookAlikes;
 import dev.faultline.scenario.tree.Overrides;
 import dev.faultline.scenario.tree.Place;
 import dev.faultline.scenario.tree.Tree;
-import dev.faultline.scenario.tree.TreeReader;
+import dev.faultline.scenario.tree.UnicodeConfusableDetector;
+import dev.faultline.scenario.tree.YamlReader;
 import dev.faultline.simulation.Protocol;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ public final class ScenarioLoader {
 
   private final Protocols protocols;
   private final Consumer<String> remarks;
-  private final DataFiles files = new DataFiles();
+  private final DataFileCache files = new DataFileCache();
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
   public ScenarioLoader(Protocols protocols) {
@@ -55,7 +55,7 @@ public final class ScenarioLoader {
   public Scenario load(Path file, List<String> overrides) {
     try {
       Path folder = Objects.requireNonNullElse(file.getParent(), Path.of(""));
-      return read(file.toString(), SourceText.read(file), nameOf(file), folder, overrides);
+      return read(file.toString(), ScenarioFileReader.read(file), nameOf(file), folder, overrides);
     } catch (InputException e) {
       throw new ScenarioException(e);
     }
@@ -81,7 +81,7 @@ public final class ScenarioLoader {
   public static String about(Path file) {
     try {
       Optional<Tree> about =
-          tree(file.toString(), SourceText.read(file)) instanceof Tree.Mapping top
+          tree(file.toString(), ScenarioFileReader.read(file)) instanceof Tree.Mapping top
               ? top.find("about").map(Tree.Entry::value)
               : Optional.empty();
       return about.orElse(null) instanceof Tree.Scalar scalar ? scalar.text() : "";
@@ -95,7 +95,7 @@ public final class ScenarioLoader {
     try {
       List<SuspectedTypo> typos = new ArrayList<>();
       Tree tree = protocols.secrets().resolved(overridden(tree(source, text), overrides, typos));
-      DataFiles ofThis = files.fork();
+      DataFileCache ofThis = files.fork();
       Scenario scenario =
           new ScenarioReader(protocols, folder)
               .read(new Value(tree, "", Optional.of(ofThis)), name);
@@ -110,13 +110,13 @@ public final class ScenarioLoader {
       boolean inScenario = e.place().origin().equals(source);
       // A protocol's own validation may quote a secret.
       String problem = protocols.secrets().redacted(e.problem());
-      String hint = inScenario ? LookAlikes.hint(text, e.place()) : "";
+      String hint = inScenario ? UnicodeConfusableDetector.hint(text, e.place()) : "";
       throw new ScenarioException(new InputException(e.place(), problem + hint));
     }
   }
 
   static Tree tree(String source, String text) {
-    return TreeReader.file(source, text)
+    return YamlReader.file(source, text)
         .map(ScenarioLoader::withoutDefinitions)
         .orElseThrow(() ->
             new InputException(
@@ -130,7 +130,7 @@ public final class ScenarioLoader {
     Tree changed = override(override, tree, protocol);
     String[] pathAndValue = override.split("=", 2);
     if (protocol.isPresent() && pathAndValue[1].strip().matches("null|~")) {
-      for (String other : KeyAliases.otherNames(pathAndValue[0], changed, protocol.get())) {
+      for (String other : KeyAliasResolver.otherNames(pathAndValue[0], changed, protocol.get())) {
         changed = override(other + "=null", changed, protocol);
       }
     }
@@ -145,7 +145,7 @@ public final class ScenarioLoader {
         steps ->
             protocol
                 .flatMap(ScenarioLoader::configClass)
-                .map(config -> PropertySections.target(steps, tree, config))
+                .map(config -> PropertySectionFinder.target(steps, tree, config))
                 .orElseGet(() -> Overrides.Target.plain(steps)));
   }
 
@@ -159,7 +159,7 @@ public final class ScenarioLoader {
               path.size() > 2 ? protocol.flatMap(ScenarioLoader::configClass) : Optional.empty();
           default -> Optional.empty();
         };
-    return owner.flatMap(type -> RenamedKeys.of(type).alias(path.getLast()));
+    return owner.flatMap(type -> RenamedScenarioKeys.of(type).alias(path.getLast()));
   }
 
   /** Returns the class of a protocol's configuration; empty if its defaults are invalid. */

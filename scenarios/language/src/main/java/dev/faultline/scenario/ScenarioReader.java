@@ -6,15 +6,15 @@ import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.GeographyCodecs;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.RecordCodec;
-import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Families;
 import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Extensions;
@@ -43,7 +43,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
   /** Reads a scenario, which is called {@code name} unless it states a name. */
   Scenario read(Value root, String name) {
     Scenario scenario = decode(root, name);
-    for (FamilyLanguage family : Families.providers(FamilyLanguage.class)) {
+    for (FamilyLanguage family : PluginLoader.providers(FamilyLanguage.class)) {
       family.validateEnvironment(scenario, root, protocols);
     }
     return scenario;
@@ -54,9 +54,9 @@ record ScenarioReader(Protocols protocols, Path folder) {
     if (!(written.tree() instanceof Mapping)) {
       throw written.expected("a scenario, which has a system and more");
     }
-    Value root = KeyAliases.resolve(written, protocols);
+    Value root = KeyAliasResolver.resolve(written, protocols);
     Codecs codecs = formsWithoutNodes();
-    MisplacedKeys.refuse(root, protocols, codecs);
+    MisplacedKeyDetector.refuse(root, protocols, codecs);
     Keys keys = topLevelKeys(root, codecs);
     Scenario read = sections(root, keys, codecs, name);
     // A stored run states the settings with which it ran.
@@ -100,7 +100,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
             semantics,
             end(keys),
             roster -> domains(keys, roster, codecs));
-    Healing recovery = keys.read("recovery", new RecoveryCodec()).orElse(Healing.ALL);
+    Healing recovery = keys.read("recovery", new RecoveryModeCodec()).orElse(Healing.ALL);
     keys.get("checks").ifPresent(list -> FamilyModules.requireForGates(list, system, protocols));
     List<Check> checks =
         keys.read("checks", grammar.checks()).orElseGet(() -> grammar.available().usual(recovery));
@@ -118,7 +118,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
     Scenario read =
         withRequiredTcp(
             scenario.read(root).edited(draft -> draft.extensions = sections), root, deployment);
-    CoreRecovery.refusal(read, protocols)
+    QuorumOnlyRecoveryValidator.refusal(read, protocols)
         .ifPresent(why -> {
           throw keys.get("recovery").orElse(root).error(why);
         });
@@ -130,11 +130,11 @@ record ScenarioReader(Protocols protocols, Path folder) {
     List<Value> writtenChecks =
         keys.get("checks").map(list -> list.items(grammar.checks())).orElse(List.of());
     SloGateValidator.refuse(read, writtenChecks, protocols.service(read));
-    for (FamilyLanguage family : Families.providers(FamilyLanguage.class)) {
+    for (FamilyLanguage family : PluginLoader.providers(FamilyLanguage.class)) {
       family.validate(read, root, deployment);
     }
 
-    new FigureGateValidator(read, deployment, protocols.service(read)).refuse(writtenChecks);
+    new MetricThresholdValidator(read, deployment, protocols.service(read)).refuse(writtenChecks);
     return read;
   }
 
@@ -183,7 +183,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
         .ifPresent(misfit -> {
           throw root.refusal(
               "system.config."
-                  + RenamedKeys.of(scenario.system().config().getClass()).sentence(misfit));
+                  + RenamedScenarioKeys.of(scenario.system().config().getClass()).sentence(misfit));
         });
     return scenario;
   }
@@ -248,7 +248,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
   }
 
   private static void rejectRemovingLastVoter(Scenario scenario, Keys keys) {
-    LastVoter.removal(scenario.system().nodes(), scenario.faults())
+    LastVoterRemovalPrecheck.removal(scenario.system().nodes(), scenario.faults())
         .ifPresent(command -> {
           throw keys.get("faults")
               .orElseThrow()

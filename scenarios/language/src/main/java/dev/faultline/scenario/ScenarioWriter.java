@@ -2,7 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.tree.Tree;
-import dev.faultline.scenario.tree.TreePrinter;
+import dev.faultline.scenario.tree.YamlPrinter;
 import dev.faultline.simulation.Protocol;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,19 +29,19 @@ public final class ScenarioWriter {
    */
   public String print(Scenario scenario, Optional<String> schema) {
     String modeline = schema.map(at -> "# yaml-language-server: $schema=" + at + "\n").orElse("");
-    return modeline + TreePrinter.print(protocols.secrets().withReferences(tree(scenario)));
+    return modeline + YamlPrinter.print(protocols.secrets().withReferences(tree(scenario)));
   }
 
   /** Prints a scenario in full and with the values of its secrets, for digests and workers. */
   public String printWithSecrets(Scenario scenario) {
-    return TreePrinter.print(tree(scenario));
+    return YamlPrinter.print(tree(scenario));
   }
 
   /** Prints a scenario without default values and without generated fault ids. */
   public String printBriefly(Scenario scenario) {
     ScenarioAbbreviator abbreviation = new ScenarioAbbreviator(scenario, protocols);
     boolean usualIds = withUsualIds(scenario).faults().equals(scenario.faults());
-    return TreePrinter.print(
+    return YamlPrinter.print(
         protocols
             .secrets()
             .withReferences(
@@ -50,7 +50,7 @@ public final class ScenarioWriter {
 
   /** Returns whether {@link #printBriefly} needs at most half the size limit of a scenario file. */
   public boolean fitsInFile(Scenario scenario) {
-    return printBriefly(scenario).length() <= SourceText.MAX_BYTES / 2;
+    return printBriefly(scenario).length() <= ScenarioFileReader.MAX_BYTES / 2;
   }
 
   /** Returns a copy whose faults have generated ids. */
@@ -69,7 +69,7 @@ public final class ScenarioWriter {
    */
   public String printWithFormerKeys(Scenario scenario) {
     Optional<Protocol<?>> protocol = protocols.find(scenario.system().protocol());
-    return TreePrinter.print((Tree.Mapping) withFormerKeys(tree(scenario), List.of(), protocol));
+    return YamlPrinter.print((Tree.Mapping) withFormerKeys(tree(scenario), List.of(), protocol));
   }
 
   private static Tree withFormerKeys(Tree tree, List<String> path, Optional<Protocol<?>> protocol) {

@@ -1,12 +1,12 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.tree.InputException;
-import dev.faultline.scenario.tree.Secrets;
+import dev.faultline.scenario.tree.SecretKeyDetector;
 import dev.faultline.scenario.tree.Tree;
-import dev.faultline.scenario.tree.TreePath;
-import dev.faultline.scenario.tree.TreePrinter;
-import dev.faultline.scenario.tree.TreeReader;
+import dev.faultline.scenario.tree.YamlPath;
+import dev.faultline.scenario.tree.YamlPrinter;
+import dev.faultline.scenario.tree.YamlReader;
 import dev.faultline.values.Inline;
 import dev.faultline.values.RecordShape;
 import java.lang.reflect.ParameterizedType;
@@ -57,7 +57,7 @@ public final class SecretExtractor {
    */
   public String extracted(String path, String value) {
     try {
-      Optional<Tree> tree = TreeReader.option(path, value);
+      Optional<Tree> tree = YamlReader.option(path, value);
       if (tree.isEmpty()) {
         return value;
       }
@@ -70,7 +70,7 @@ public final class SecretExtractor {
       }
       return changed instanceof Tree.Scalar reference
           ? reference.text()
-          : TreePrinter.inLine(changed);
+          : YamlPrinter.inLine(changed);
     } catch (InputException notYaml) {
       if (isSecret(path, value, false)) {
         throw new ScenarioException(path + ": the value is not YAML; put it in single quotes");
@@ -90,7 +90,8 @@ public final class SecretExtractor {
         boolean follows = false;
         for (Tree item : list.items()) {
           items.add(extracted(path + "[" + items.size() + "]", item, follows));
-          follows = item instanceof Tree.Scalar word && Secrets.isSecretOption(word.text());
+          follows =
+              item instanceof Tree.Scalar word && SecretKeyDetector.isSecretOption(word.text());
         }
         yield new Tree.Sequence(items, list.place());
       }
@@ -109,7 +110,7 @@ public final class SecretExtractor {
   private static boolean canBeSecret(Tree.Scalar scalar) {
     return (scalar.kind() == Tree.Kind.TEXT || scalar.kind() == Tree.Kind.NUMBER)
         && !scalar.text().isEmpty()
-        && !Secrets.isReference(scalar.text());
+        && !SecretKeyDetector.isReference(scalar.text());
   }
 
   private Tree reference(String path, String value) {
@@ -124,16 +125,16 @@ public final class SecretExtractor {
   }
 
   private boolean isSecret(String path, String text, boolean followsSecretOption) {
-    boolean hasSecret = followsSecretOption || !Secrets.valuesIn(text).isEmpty();
-    List<String> steps = TreePath.steps(path);
+    boolean hasSecret = followsSecretOption || !SecretKeyDetector.valuesIn(text).isEmpty();
+    List<String> steps = YamlPath.steps(path);
     if (steps.size() <= 2
-        || !PropertySections.ROOTS.contains(steps.subList(0, 2))
-        || !(hasSecret || steps.stream().anyMatch(Secrets::isSecretText))) {
+        || !PropertySectionFinder.ROOTS.contains(steps.subList(0, 2))
+        || !(hasSecret || steps.stream().anyMatch(SecretKeyDetector::isSecretText))) {
       return false;
     }
     return configs().stream()
         .flatMap(config -> textKeys(config, "", steps.subList(2, steps.size())))
-        .anyMatch(key -> hasSecret || Secrets.isSecretText(key));
+        .anyMatch(key -> hasSecret || SecretKeyDetector.isSecretText(key));
   }
 
   /**
@@ -171,7 +172,7 @@ public final class SecretExtractor {
       return textKeys(component.getGenericType(), "", steps);
     }
     String key = RecordShape.key(component);
-    RenamedKeys renamed = RenamedKeys.of(component.getDeclaringRecord());
+    RenamedScenarioKeys renamed = RenamedScenarioKeys.of(component.getDeclaringRecord());
     return IntStream.rangeClosed(1, steps.size())
         .filter(length -> renamed.former(String.join(".", steps.subList(0, length))).equals(key))
         .boxed()

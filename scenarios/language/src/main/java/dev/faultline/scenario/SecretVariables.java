@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.scenario.tree.InputException;
-import dev.faultline.scenario.tree.Secrets;
+import dev.faultline.scenario.tree.SecretKeyDetector;
 import dev.faultline.scenario.tree.Tree;
 import java.util.Collections;
 import java.util.Comparator;
@@ -36,7 +36,8 @@ public final class SecretVariables {
     this.values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
     String alternatives =
         values.values().stream()
-            .flatMap(value -> Stream.concat(Stream.of(value), Secrets.valuesIn(value).stream()))
+            .flatMap(value ->
+                Stream.concat(Stream.of(value), SecretKeyDetector.valuesIn(value).stream()))
             .filter(value -> value.length() >= MIN_REDACTED_LENGTH)
             .sorted(Comparator.comparingInt(String::length).reversed())
             .map(Pattern::quote)
@@ -49,7 +50,8 @@ public final class SecretVariables {
     Map<String, String> values = new TreeMap<>(environment);
     values
         .entrySet()
-        .removeIf(each -> !Secrets.isReference("$" + each.getKey()) || each.getValue().isEmpty());
+        .removeIf(each ->
+            !SecretKeyDetector.isReference("$" + each.getKey()) || each.getValue().isEmpty());
     return new SecretVariables(values);
   }
 
@@ -61,7 +63,7 @@ public final class SecretVariables {
   /** Returns a variable for a setting's value: one that has this value, or else a free one. */
   String nameFor(String setting, String value) {
     String stem =
-        Secrets.VARIABLE_PREFIX
+        SecretKeyDetector.VARIABLE_PREFIX
             + setting.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_").replaceAll("_$", "");
     String name = stem;
     for (int i = 2; values.containsKey(name); i++) {
@@ -78,7 +80,9 @@ public final class SecretVariables {
 
   /** Replaces the values in free text, such as a line of a log. */
   public String redacted(String text) {
-    return inText.map(pattern -> pattern.matcher(text).replaceAll(Secrets.HIDDEN)).orElse(text);
+    return inText
+        .map(pattern -> pattern.matcher(text).replaceAll(SecretKeyDetector.HIDDEN))
+        .orElse(text);
   }
 
   /**
@@ -98,7 +102,7 @@ public final class SecretVariables {
   }
 
   private Tree.Scalar resolvedValue(Tree.Scalar scalar) {
-    if (!Secrets.isReference(scalar.text())) {
+    if (!SecretKeyDetector.isReference(scalar.text())) {
       return scalar;
     }
     String name = scalar.text().substring(1);
@@ -123,7 +127,7 @@ public final class SecretVariables {
 
   /** Changes the texts in the sections that hold a protocol's settings. */
   private static Tree inSettings(Tree tree, List<String> path, UnaryOperator<Tree.Scalar> change) {
-    boolean isInside = PropertySections.ROOTS.contains(path);
+    boolean isInside = PropertySectionFinder.ROOTS.contains(path);
     if (!isInside && path.size() == 2) {
       return tree;
     }

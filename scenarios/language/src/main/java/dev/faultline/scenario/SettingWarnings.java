@@ -1,6 +1,6 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
@@ -37,7 +37,7 @@ public final class SettingWarnings {
                 .map(other -> PreparedRunBuilder.config(protocol, other))
                 .orElse(config),
             run);
-    RenamedKeys renamed = RenamedKeys.of(config.getClass());
+    RenamedScenarioKeys renamed = RenamedScenarioKeys.of(config.getClass());
     Stream<String> inactive =
         protocol.inactiveSettings(config, run).stream()
             .filter(setting ->
@@ -51,7 +51,10 @@ public final class SettingWarnings {
   }
 
   private static Optional<String> warning(
-      InactiveSetting setting, Optional<String> flaw, List<String> stated, RenamedKeys renamed) {
+      InactiveSetting setting,
+      Optional<String> flaw,
+      List<String> stated,
+      RenamedScenarioKeys renamed) {
     List<String> paths = stated.stream().filter(setting::covers).toList();
     Optional<String> subject =
         paths.isEmpty()

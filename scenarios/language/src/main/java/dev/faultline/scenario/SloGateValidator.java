@@ -3,8 +3,8 @@ package dev.faultline.scenario;
 import dev.faultline.check.Validation;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.OperationClass;
-import dev.faultline.metrics.OutcomeThreshold;
-import dev.faultline.metrics.ScopedThreshold;
+import dev.faultline.metrics.OperationOutcomeThreshold;
+import dev.faultline.metrics.WindowedThreshold;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.service.Service;
 import dev.faultline.values.Durations;
@@ -28,18 +28,19 @@ final class SloGateValidator {
     for (int i = 0; i < written.size(); i++) {
       if (scenario.checks().get(i) instanceof Check.Limit(Validation gate)) {
         Value check = written.get(i);
-        if (gate instanceof OutcomeThreshold outcomes && service.isPresent()) {
+        if (gate instanceof OperationOutcomeThreshold outcomes && service.isPresent()) {
           refuseUnknownOutcomes(outcomes, check.get("outcomes").orElseThrow(), service.get());
-        } else if (gate instanceof ScopedThreshold scoped && scoped.window().isPresent()) {
+        } else if (gate instanceof WindowedThreshold scoped && scoped.window().isPresent()) {
           Value keys = check.get("latency").or(() -> check.get("availability")).orElseThrow();
           refuseWindow(
-              scoped.window().get(), keys.get(SloGateScopeKeys.WINDOW).orElseThrow(), scenario);
+              scoped.window().get(), keys.get(SloScopeSettings.WINDOW).orElseThrow(), scenario);
         }
       }
     }
   }
 
-  private static void refuseUnknownOutcomes(OutcomeThreshold gate, Value keys, Service service) {
+  private static void refuseUnknownOutcomes(
+      OperationOutcomeThreshold gate, Value keys, Service service) {
     List<String> possible =
         Stream.concat(
                 Stream.of(OperationClass.values())
@@ -48,7 +49,7 @@ final class SloGateValidator {
                 service.businessOutcomes().stream().map(BusinessOutcome::key))
             .distinct()
             .toList();
-    for (OutcomeThreshold.Bound bound : gate.bounds()) {
+    for (OperationOutcomeThreshold.Bound bound : gate.bounds()) {
       if (!possible.contains(bound.key())) {
         throw keys.get(bound.key())
             .orElseThrow()

@@ -1,8 +1,8 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.scenario.tree.Tree;
-import dev.faultline.scenario.tree.TreePath;
+import dev.faultline.scenario.tree.YamlPath;
 import dev.faultline.values.RecordShape;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +22,14 @@ record SuspectedTypo(List<String> path, String hint) {
 
   /** Looks for such a key in a valid override, given the tree that it was applied to. */
   static Optional<SuspectedTypo> in(String override, Tree before) {
-    List<String> steps = TreePath.steps(override.substring(0, override.indexOf('=')));
+    List<String> steps = YamlPath.steps(override.substring(0, override.indexOf('=')));
     Tree tree = before;
     for (int i = 0; i < steps.size() - 1 && tree instanceof Tree.Mapping mapping; i++) {
       Optional<Tree.Entry> entry = mapping.find(steps.get(i));
       if (entry.isEmpty()) {
         String hint =
-            Spelling.hint(steps.get(i), mapping.entries().stream().map(Tree.Entry::key).toList());
+            SpellingSuggester.hint(
+                steps.get(i), mapping.entries().stream().map(Tree.Entry::key).toList());
         return hint.isEmpty() || hasKey(before, steps.get(i), i)
             ? Optional.empty()
             : Optional.of(new SuspectedTypo(steps.subList(0, i + 1), hint));

@@ -5,7 +5,7 @@ import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.RecordCodec;
-import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
@@ -93,12 +93,12 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
   /** Checks that the system can be deployed, before and after an upgrade. */
   private static void check(
       Protocol<?> protocol, SystemSection system, Keys keys, RecordCodec<?> codec) {
-    RenamedKeys renamed = RenamedKeys.of(system.config().getClass());
-    boolean hasFiles = PropertySections.areIn(system.config().getClass());
+    RenamedScenarioKeys renamed = RenamedScenarioKeys.of(system.config().getClass());
+    boolean hasFiles = PropertySectionFinder.areIn(system.config().getClass());
     Value config =
         keys.get("config")
             .map(renamed::normalize)
-            .map(written -> hasFiles ? PropertySections.withFiles(written, codec) : written)
+            .map(written -> hasFiles ? PropertySectionFinder.withFiles(written, codec) : written)
             .orElse(keys.mapping());
     Deployment<?> deployment = config.checked(() -> deploy(protocol, system, keys));
     if (deployment.administrator().isEmpty() && !system.spares().isEmpty()) {

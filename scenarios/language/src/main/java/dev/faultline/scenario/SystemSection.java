@@ -2,7 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.form.Roster;
-import dev.faultline.simulation.ExternalProcesses;
+import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -115,9 +115,9 @@ public record SystemSection(
     return new SystemSection(protocol, nodes, spares, config, upgrade, flaw, other, stated);
   }
 
-  /** Returns whether the nodes run in {@link ExternalProcesses}. */
+  /** Returns whether the nodes run in {@link ExternalProcessConfig}. */
   @API(status = API.Status.INTERNAL)
   public boolean hasExternalProcesses() {
-    return config instanceof ExternalProcesses;
+    return config instanceof ExternalProcessConfig;
   }
 }

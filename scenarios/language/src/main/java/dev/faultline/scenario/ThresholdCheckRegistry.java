@@ -2,7 +2,6 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.Validation;
 import dev.faultline.metrics.AvailabilityThreshold;
-import dev.faultline.metrics.FigureThreshold;
 import dev.faultline.metrics.GateAlias;
 import dev.faultline.metrics.ImpactThreshold.ExecutedTwice;
 import dev.faultline.metrics.ImpactThreshold.RequestsLost;
@@ -12,8 +11,9 @@ import dev.faultline.metrics.ImpactThreshold.WritesLost;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.LevelThreshold;
 import dev.faultline.metrics.MessagesPerOperation;
-import dev.faultline.metrics.OutcomeThreshold;
-import dev.faultline.metrics.ScopedThreshold;
+import dev.faultline.metrics.MetricThreshold;
+import dev.faultline.metrics.OperationOutcomeThreshold;
+import dev.faultline.metrics.WindowedThreshold;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.OneOfCodec;
@@ -32,14 +32,14 @@ final class ThresholdCheckRegistry {
             .or(
                 "availability",
                 AvailabilityThreshold.class.getAnnotation(About.class).value(),
-                check -> ScopedThreshold.unscoped(check) instanceof AvailabilityThreshold,
-                new AvailabilityCodec(kinds.isEmpty() ? Codecs.TEXT : EnumCodec.of(kinds)))
+                check -> WindowedThreshold.unscoped(check) instanceof AvailabilityThreshold,
+                new AvailabilityThresholdCodec(kinds.isEmpty() ? Codecs.TEXT : EnumCodec.of(kinds)))
             .or(
                 "latency",
                 LatencyThreshold.class.getAnnotation(About.class).value(),
-                check -> ScopedThreshold.unscoped(check) instanceof LatencyThreshold,
-                new LatencyCodec())
-            .or("outcomes", OutcomeThreshold.class, new OutcomesCodec())
+                check -> WindowedThreshold.unscoped(check) instanceof LatencyThreshold,
+                new LatencyThresholdCodec())
+            .or("outcomes", OperationOutcomeThreshold.class, new OutcomeThresholdCodec())
             .or("gauge", LevelThreshold.class, new GaugeThresholdCodec())
             .or(
                 "messagesPerOperation",
@@ -72,13 +72,13 @@ final class ThresholdCheckRegistry {
               alias.key(),
               alias.about(),
               check ->
-                  check instanceof FigureThreshold gate && gate.alias().equals(Optional.of(alias)),
-              new GateAliasCodec(alias).as(gate -> gate, FigureThreshold.class::cast));
+                  check instanceof MetricThreshold gate && gate.alias().equals(Optional.of(alias)),
+              new GateAliasCodec(alias).as(gate -> gate, MetricThreshold.class::cast));
     }
     return gates.or(
-        FigureThresholdCodec.KEY,
-        FigureThreshold.class.getAnnotation(About.class).value(),
-        check -> check instanceof FigureThreshold gate && gate.alias().isEmpty(),
-        new FigureThresholdCodec().as(gate -> gate, FigureThreshold.class::cast));
+        MetricThresholdCodec.KEY,
+        MetricThreshold.class.getAnnotation(About.class).value(),
+        check -> check instanceof MetricThreshold gate && gate.alias().isEmpty(),
+        new MetricThresholdCodec().as(gate -> gate, MetricThreshold.class::cast));
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
+import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.SharedInvariant;
 import dev.faultline.fault.TriggerDefinitions;
 import dev.faultline.network.Envelope;
 import dev.faultline.scenario.form.Codec;
@@ -10,10 +10,10 @@ import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.UnionCodec;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.ExternalProcesses;
+import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.LayeredDeployment;
-import dev.faultline.simulation.Meters;
+import dev.faultline.simulation.MetricCollectorLookup;
 import dev.faultline.trace.SilentFact;
 import dev.faultline.values.Extensions;
 import java.lang.reflect.ParameterizedType;
@@ -72,11 +72,11 @@ public record Vocabulary(List<String> facts, List<String> messages) {
   public static Vocabulary of(Deployment<?> deployment) {
     // A silent fact triggers no fault, and campaigns do not count it. The released systems
     // still list theirs, because the scenarios of their seeds depend on this list.
-    boolean withSilent = !Meters.isMetered(deployment);
+    boolean withSilent = !MetricCollectorLookup.isMetered(deployment);
     return new Vocabulary(
         deployment
-            .capability(ExternalProcesses.class)
-            .map(ExternalProcesses::factNames)
+            .capability(ExternalProcessConfig.class)
+            .map(ExternalProcessConfig::factNames)
             .orElseGet(() -> facts(deployment.invariants(), withSilent)),
         LayeredDeployment.of(deployment)
             .map(Vocabulary::messages)
@@ -125,7 +125,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
     }
     families.forEach(family -> facts.addAll((withSilent ? MEMBERS : TRACED_MEMBERS).get(family)));
     for (Invariant invariant : invariants) {
-      if (invariant instanceof SharedInvariant shared) {
+      if (invariant instanceof CheckerBackedInvariant shared) {
         shared.checker().untraced().forEach(family -> MEMBERS.get(family).forEach(facts::remove));
       }
     }

@@ -8,7 +8,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
-import dev.faultline.testkit.LocksProtocol;
+import dev.faultline.testkit.LockingTestProtocol;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -60,7 +60,7 @@ class AtRestTest {
   }
 
   private static RunResult run(String text) {
-    Protocols protocols = Protocols.of(List.of(new LocksProtocol()));
+    Protocols protocols = Protocols.of(List.of(new LockingTestProtocol()));
     PreparedRun run =
         new ScenarioLoader(protocols).parse(text, "locks.yaml", List.of()).prepare(protocols);
     return new Simulation(run.deployment(), run.settings(), run.options()).run();

@@ -2,7 +2,7 @@ package dev.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +46,7 @@ class GroupFaultsTest {
         faults: [{ at: 1s, %s }]
         """
             .formatted(effect);
-    return Tolerance.permits(
+    return FaultBudgetCheck.permits(
         new ScenarioLoader(ToyProtocol.INSTALLED).parse(text, "scenario.yaml", List.of()),
         ToyProtocol.INSTALLED);
   }

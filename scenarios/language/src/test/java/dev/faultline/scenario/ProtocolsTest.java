@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.check.Model;
 import dev.faultline.service.Service;
-import dev.faultline.service.Services;
+import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.GuardedProtocol;
 import dev.faultline.simulation.Protocol;
 import java.lang.reflect.Proxy;
@@ -32,7 +32,7 @@ class ProtocolsTest {
 
   @Test
   void twoServicesOfOneNameAreToldApart() {
-    Service kv = Services.named("kv");
+    Service kv = ServiceRegistry.named("kv");
 
     assertThat(Protocols.byName(List.of(kv, kv))).containsOnlyKeys("kv");
     assertThatThrownBy(() -> Protocols.byName(List.of(kv, new Namesake())))

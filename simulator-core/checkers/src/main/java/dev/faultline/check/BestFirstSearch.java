@@ -37,7 +37,7 @@ final class BestFirstSearch {
   private static final class Node {
     @Nullable Node parent;
     final int operation;
-    final SearchPosition position;
+    final LinearizationSearchState position;
 
     /** The linearized operations of unknown outcome, numbered group by group. */
     final BitSet used;
@@ -50,7 +50,7 @@ final class BestFirstSearch {
     /** How many of the position's open operations have been tried; one more once it is deferred. */
     int tried;
 
-    Node(@Nullable Node parent, int operation, SearchPosition position, BitSet used) {
+    Node(@Nullable Node parent, int operation, LinearizationSearchState position, BitSet used) {
       this.parent = parent;
       this.operation = operation;
       this.position = position;
@@ -59,9 +59,9 @@ final class BestFirstSearch {
   }
 
   private final HistoryPartition<?, ?, ?> partition;
-  private final SearchBudget budget;
-  private final EqualOperations equal;
-  private final Map<SearchPosition, Node> visited = new HashMap<>();
+  private final LinearizationSearchBudget budget;
+  private final EquivalentOperationGroups equal;
+  private final Map<LinearizationSearchState, Node> visited = new HashMap<>();
   private final PriorityQueue<Node> queue =
       new PriorityQueue<>((a, b) -> Long.compare(b.priority, a.priority));
   private final BitSet difference = new BitSet();
@@ -69,11 +69,11 @@ final class BestFirstSearch {
   private long words;
   private boolean forgot;
 
-  BestFirstSearch(HistoryPartition<?, ?, ?> partition, SearchBudget budget) {
+  BestFirstSearch(HistoryPartition<?, ?, ?> partition, LinearizationSearchBudget budget) {
     this.partition = partition;
     this.budget = budget;
-    equal = new EqualOperations(partition);
-    furthest = new Node(null, NONE, SearchPosition.start(partition), new BitSet());
+    equal = new EquivalentOperationGroups(partition);
+    furthest = new Node(null, NONE, LinearizationSearchState.start(partition), new BitSet());
     queue.add(furthest);
   }
 
@@ -208,7 +208,7 @@ final class BestFirstSearch {
   }
 
   private void visit(Node parent, int operation, int state, BitSet used) {
-    SearchPosition position = parent.position.after(partition, operation, state);
+    LinearizationSearchState position = parent.position.after(partition, operation, state);
     Node previous = visited.get(position);
     for (Node other = previous; other != null; other = other.alternative) {
       if (isSubset(other.used, used)) {

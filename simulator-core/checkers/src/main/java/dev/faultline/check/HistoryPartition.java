@@ -53,7 +53,7 @@ final class HistoryPartition<S, O, R> {
   private final List<S> states = new ArrayList<>();
   private LongIntMap steps;
   private final int initial;
-  private final StateProducerIndex<S> producers;
+  private final OperationsByResultingState<S> producers;
   private final OperationEffectInference inference;
   private final int knownStates;
   private int indistinctId = NONE;
@@ -137,10 +137,10 @@ final class HistoryPartition<S, O, R> {
     }
   }
 
-  private StateProducerIndex<S> findProducers() {
+  private OperationsByResultingState<S> findProducers() {
     int[] varies = IntStream.range(0, operations.length).filter(this::varies).toArray();
     List<O> requests = Arrays.stream(varies).mapToObj(this::operation).toList();
-    return new StateProducerIndex<>(this, states.size(), varies, model.authors(requests));
+    return new OperationsByResultingState<>(this, states.size(), varies, model.authors(requests));
   }
 
   /** Returns the only state from which operation {@code i} leads to this one, or {@link #NONE}. */
@@ -239,7 +239,7 @@ final class HistoryPartition<S, O, R> {
     return inference.witness(i);
   }
 
-  StateProducerIndex<S> producers() {
+  OperationsByResultingState<S> producers() {
     return producers;
   }
 

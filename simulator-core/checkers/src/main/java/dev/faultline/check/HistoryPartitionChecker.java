@@ -55,7 +55,7 @@ final class HistoryPartitionChecker {
   }
 
   /** Explains the violation in terms of labelled operations. */
-  Finding finding(SearchBudget budget) {
+  Finding finding(LinearizationSearchBudget budget) {
     if (contradiction.isEmpty() && knownPrefix.isEmpty()) {
       searchBestFirst(budget);
     }
@@ -68,7 +68,7 @@ final class HistoryPartitionChecker {
     List<Operation> witnesses =
         new AnomalyClassifier<>(part)
             .of(reason, prefix).operations().stream().map(part::original).toList();
-    FindingBuilder finding = new FindingBuilder(part.model());
+    LinearizabilityFindingBuilder finding = new LinearizabilityFindingBuilder(part.model());
     witnesses.forEach(finding::label);
     for (int i = 1; i < witnesses.size(); i++) {
       finding.orderInTime(witnesses.get(i - 1), witnesses.get(i));
@@ -79,7 +79,7 @@ final class HistoryPartitionChecker {
   }
 
   /** Searches for a linearization with a small step limit, and then for a contradiction. */
-  void checkQuickly(SearchBudget budget) {
+  void checkQuickly(LinearizationSearchBudget budget) {
     HistoryPartition<?, ?, ?> partition = part.number(true, budget.maxWords());
     searched = partition.size();
     End end = searchQuickly(partition, true, budget);
@@ -87,7 +87,8 @@ final class HistoryPartitionChecker {
       end = searchQuickly(partition, false, budget);
     }
     if (end != End.FOUND) {
-      contradiction = new ContradictionFinder(part.number(false, budget.maxWords())).find();
+      contradiction =
+          new NonLinearizabilityProofFinder(part.number(false, budget.maxWords())).find();
       if (contradiction.isPresent() || end == End.EXHAUSTED) {
         verdict = Verdict.VIOLATION;
       }
@@ -95,7 +96,7 @@ final class HistoryPartitionChecker {
   }
 
   /** Runs a {@link BestFirstSearch} if the quick check was inconclusive. */
-  void checkBestFirst(SearchBudget budget) {
+  void checkBestFirst(LinearizationSearchBudget budget) {
     if (verdict == Verdict.UNDECIDED) {
       verdict =
           switch (searchBestFirst(budget)) {
@@ -106,8 +107,8 @@ final class HistoryPartitionChecker {
     }
   }
 
-  private End searchBestFirst(SearchBudget budget) {
-    SearchBudget slice = budget.slice(budget.left() / 2);
+  private End searchBestFirst(LinearizationSearchBudget budget) {
+    LinearizationSearchBudget slice = budget.slice(budget.left() / 2);
     BestFirstSearch search = new BestFirstSearch(part.number(true, budget.maxWords()), slice);
     End end = search.run();
     budget.join(slice);
@@ -118,7 +119,7 @@ final class HistoryPartitionChecker {
   }
 
   /** Searches with the remaining budget if the quick check was inconclusive. */
-  void checkThoroughly(SearchBudget budget) {
+  void checkThoroughly(LinearizationSearchBudget budget) {
     if (verdict != Verdict.UNDECIDED) {
       return;
     }
@@ -138,13 +139,16 @@ final class HistoryPartitionChecker {
   }
 
   private End searchQuickly(
-      HistoryPartition<?, ?, ?> partition, boolean heuristic, SearchBudget budget) {
+      HistoryPartition<?, ?, ?> partition, boolean heuristic, LinearizationSearchBudget budget) {
     return search(partition, heuristic, budget, QUICK_STEPS + QUICK_STEPS_EACH * partition.size());
   }
 
   private End search(
-      HistoryPartition<?, ?, ?> partition, boolean heuristic, SearchBudget budget, long steps) {
-    SearchBudget slice = budget.slice(steps);
+      HistoryPartition<?, ?, ?> partition,
+      boolean heuristic,
+      LinearizationSearchBudget budget,
+      long steps) {
+    LinearizationSearchBudget slice = budget.slice(steps);
     End end = new LinearizationSearch(partition, heuristic, slice).run();
     budget.join(slice);
     if (end == End.FOUND) {

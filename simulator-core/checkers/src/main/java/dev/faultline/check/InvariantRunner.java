@@ -1,8 +1,8 @@
 package dev.faultline.check;
 
 import dev.faultline.trace.Fact;
-import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.PerClassCache;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +43,9 @@ public class InvariantRunner implements Verdicts {
     }
 
     private long evaluations() {
-      return invariant instanceof SharedInvariant member ? member.evaluations() : evaluations;
+      return invariant instanceof CheckerBackedInvariant member
+          ? member.evaluations()
+          : evaluations;
     }
   }
 
@@ -51,10 +53,10 @@ public class InvariantRunner implements Verdicts {
    * Passes each fact to a shared checker once, and to its invariants only if it shows a violation.
    */
   private final class SharedDispatcher extends NamedInvariant {
-    private final SharedChecker checker;
+    private final MultiInvariantChecker checker;
     private final List<InvariantState> members = new ArrayList<>();
 
-    SharedDispatcher(SharedInvariant first) {
+    SharedDispatcher(CheckerBackedInvariant first) {
       super(first.name(), "", first.checker().observes());
       this.checker = first.checker();
     }
@@ -64,7 +66,7 @@ public class InvariantRunner implements Verdicts {
       if (checker.check(reported, reporter, verdicts)) {
         for (InvariantState member : members) {
           current = member;
-          ((SharedInvariant) member.invariant).report(verdicts);
+          ((CheckerBackedInvariant) member.invariant).report(verdicts);
         }
       }
     }
@@ -75,13 +77,13 @@ public class InvariantRunner implements Verdicts {
 
   private final List<InvariantState> states = new ArrayList<>();
   private final List<Violation> violations = new ArrayList<>();
-  private final Map<SharedChecker, SharedDispatcher> shared = new LinkedHashMap<>();
+  private final Map<MultiInvariantChecker, SharedDispatcher> shared = new LinkedHashMap<>();
 
   /** What facts are passed to: the invariants, with one dispatcher for all that share a checker. */
   private final List<InvariantState> receivers = new ArrayList<>();
 
   /** The invariants that observe each fact class. */
-  private final ClassTable<InvariantState[]> routes = new ClassTable<>(this::findObservers);
+  private final PerClassCache<InvariantState[]> routes = new PerClassCache<>(this::findObservers);
 
   private @Nullable InvariantState current;
   private @Nullable Fact fact;
@@ -99,7 +101,7 @@ public class InvariantRunner implements Verdicts {
     for (Invariant invariant : invariants) {
       InvariantState state = new InvariantState(invariant);
       states.add(state);
-      if (state.invariant instanceof SharedInvariant member) {
+      if (state.invariant instanceof CheckerBackedInvariant member) {
         dispatcherOf(member).members.add(state);
       } else {
         receivers.add(state);
@@ -114,14 +116,14 @@ public class InvariantRunner implements Verdicts {
   public void detectQuiescenceWith(Supplier<List<Invariant>> all) {
     if (shared.isEmpty()) {
       for (Invariant invariant : all.get()) {
-        if (invariant instanceof SharedInvariant member) {
+        if (invariant instanceof CheckerBackedInvariant member) {
           dispatcherOf(member);
         }
       }
     }
   }
 
-  private SharedDispatcher dispatcherOf(SharedInvariant member) {
+  private SharedDispatcher dispatcherOf(CheckerBackedInvariant member) {
     return shared.computeIfAbsent(
         member.checker(),
         checker -> {
@@ -167,9 +169,9 @@ public class InvariantRunner implements Verdicts {
     return Violation.thrown(what, thrown, time, event);
   }
 
-  /** Tells every {@link SharedChecker} that the recovery phase starts. */
+  /** Tells every {@link MultiInvariantChecker} that the recovery phase starts. */
   public void onRecoveryStart() {
-    shared.keySet().forEach(SharedChecker::onRecoveryStart);
+    shared.keySet().forEach(MultiInvariantChecker::onRecoveryStart);
   }
 
   /** Returns whether any invariant checks the quiescent state. */
@@ -180,18 +182,19 @@ public class InvariantRunner implements Verdicts {
   /** Returns whether all invariants of the quiescent state can tell that it has been reached. */
   public boolean canDetectQuiescence() {
     return states.stream()
-        .allMatch(state -> !state.judgesRest || state.invariant instanceof SharedInvariant);
+        .allMatch(state -> !state.judgesRest || state.invariant instanceof CheckerBackedInvariant);
   }
 
-  /** Returns whether every {@link SharedChecker} finds the system quiescent. */
+  /** Returns whether every {@link MultiInvariantChecker} finds the system quiescent. */
   public boolean isQuiescent() {
-    return shared.keySet().stream().allMatch(SharedChecker::isQuiescent);
+    return shared.keySet().stream().allMatch(MultiInvariantChecker::isQuiescent);
   }
 
-  /** Returns the total {@link ReplicationLag} that the invariants see. */
+  /** Returns the total {@link ReplicationLagAwareInvariant} that the invariants see. */
   public long replicationLag() {
     return states.stream()
-        .mapToLong(state -> state.invariant instanceof ReplicationLag replicas ? replicas.lag() : 0)
+        .mapToLong(state ->
+            state.invariant instanceof ReplicationLagAwareInvariant replicas ? replicas.lag() : 0)
         .sum();
   }
 
@@ -209,7 +212,7 @@ public class InvariantRunner implements Verdicts {
     event = number;
     quiescent = true;
     for (InvariantState state : states) {
-      if (state.judgesRest || state.invariant instanceof SharedInvariant) {
+      if (state.judgesRest || state.invariant instanceof CheckerBackedInvariant) {
         current = state;
         state.sawQuiescence = true;
         try {
@@ -320,7 +323,9 @@ public class InvariantRunner implements Verdicts {
       return undecided(state, "the run has no recovery phase, or ended before quiescence");
     }
     PropertyStatus status =
-        state.invariant instanceof SharedInvariant member ? member.status().orElse(null) : null;
+        state.invariant instanceof CheckerBackedInvariant member
+            ? member.status().orElse(null)
+            : null;
     return switch (status) {
       case null -> passed(state, Optional.empty());
       case PropertyStatus.Waived(String reason) -> passed(state, Optional.of(reason));
@@ -339,7 +344,7 @@ public class InvariantRunner implements Verdicts {
             state.invariant.name(),
             Verdict.PASS,
             evaluations,
-            waiver.map(SharedInvariant.WAIVED::concat))
+            waiver.map(CheckerBackedInvariant.WAIVED::concat))
         : undecided(state, "never evaluated");
   }
 

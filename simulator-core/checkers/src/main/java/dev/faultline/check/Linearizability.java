@@ -102,7 +102,7 @@ public final class Linearizability<S, O, R> {
 
   /** Checks a history, whose operations and results must be those of the model. */
   public Report check(List<Operation> history) {
-    SearchBudget budget = new SearchBudget(maxSteps, maxWords);
+    LinearizationSearchBudget budget = new LinearizationSearchBudget(maxSteps, maxWords);
     List<HistoryPartitionChecker> checks = checks(history);
     checks.forEach(check -> check.checkQuickly(budget));
     checks.forEach(check -> check.checkThoroughly(budget));

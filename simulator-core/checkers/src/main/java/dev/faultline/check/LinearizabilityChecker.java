@@ -54,7 +54,7 @@ public final class LinearizabilityChecker implements HistoryChecker {
     List<Operation> ordered = new ArrayList<>(history);
     ordered.sort(Linearizability.BY_INVOCATION);
     HistoryReport report =
-        specification instanceof SpecializedModel<?, ?, ?> specialized
+        specification instanceof CustomLinearizabilityModel<?, ?, ?> specialized
             ? specialized.check(ordered, this::search)
             : search(specification, ordered);
     return VacuousHistory.isVacuous(history) ? report.withWarning(VacuousHistory.WARNING) : report;
@@ -70,7 +70,8 @@ public final class LinearizabilityChecker implements HistoryChecker {
 
   private HistoryReport search(Model<?, ?, ?> model, List<Operation> history) {
     long steps = maxSteps.orElse(STEPS + STEPS_EACH * history.size());
-    SearchBudget budget = new SearchBudget(steps, WORDS + WORDS_EACH * history.size(), true);
+    LinearizationSearchBudget budget =
+        new LinearizationSearchBudget(steps, WORDS + WORDS_EACH * history.size(), true);
     List<HistoryPartitionChecker> checks = new Linearizability<>(model).checks(history);
     long operations = checks.stream().mapToLong(HistoryPartitionChecker::operations).sum();
     Optional<Finding> finding =

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  *       because it can be moved there in any order that has it later.
  *   <li>Only one of several interchangeable operations is tried.
  *   <li>A state is not left while a pending operation needs it and nothing can restore it.
- *   <li>The candidate that {@link OperationClustersByState#preferences} ranks first is tried first.
+ *   <li>The candidate that {@link OperationsByModelState#preferences} ranks first is tried first.
  *       The others are collected only if it fails, and those that may never have taken effect come
  *       last.
  *   <li>Only dead ends are memoized.
@@ -42,7 +42,7 @@ final class LinearizationSearch {
   private final HistoryPartition<?, ?, ?> partition;
   private final PartialLinearization placement;
   private final boolean heuristic;
-  private final SearchBudget budget;
+  private final LinearizationSearchBudget budget;
   private final long[] preferences;
   private final Hash128Set deadEnds = new Hash128Set();
   private final BacktrackingStack decisions = new BacktrackingStack();
@@ -61,12 +61,13 @@ final class LinearizationSearch {
    * @param heuristic whether operations with an unknown outcome are placed only where that seems to
    *     help; only a successful search is then conclusive
    */
-  LinearizationSearch(HistoryPartition<?, ?, ?> partition, boolean heuristic, SearchBudget budget) {
+  LinearizationSearch(
+      HistoryPartition<?, ?, ?> partition, boolean heuristic, LinearizationSearchBudget budget) {
     this.partition = partition;
     this.budget = budget;
     placement = new PartialLinearization(partition);
     this.heuristic = heuristic;
-    preferences = new OperationClustersByState(partition).preferences();
+    preferences = new OperationsByModelState(partition).preferences();
     state = partition.initial();
     chargedWords = partition.written();
   }

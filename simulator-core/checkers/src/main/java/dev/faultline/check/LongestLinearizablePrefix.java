@@ -64,7 +64,8 @@ record LongestLinearizablePrefix(List<Operation> order, Operation next, boolean 
   private static Attempt attempt(HistoryPartition<?, ?, ?> partition) {
     End end = End.GAVE_UP;
     for (boolean heuristic : new boolean[] {true, false}) {
-      SearchBudget budget = new SearchBudget(STEPS + STEPS_EACH * partition.size(), WORDS);
+      LinearizationSearchBudget budget =
+          new LinearizationSearchBudget(STEPS + STEPS_EACH * partition.size(), WORDS);
       LinearizationSearch search = new LinearizationSearch(partition, heuristic, budget);
       end = search.run();
       if (end == End.FOUND) {

@@ -31,12 +31,14 @@ public final class ConsistencyChecker implements HistoryChecker {
   private static final long BASE_STEPS = 5_000_000;
   private static final long STEPS_PER_OPERATION = 300;
 
-  private final Specification specification;
+  private final ModelAdapter specification;
   private final OptionalLong maxSteps;
-  private final Convergence.Deadline deadline;
+  private final EventualConvergenceCheck.Deadline deadline;
 
   private ConsistencyChecker(
-      Specification specification, OptionalLong maxSteps, Convergence.Deadline deadline) {
+      ModelAdapter specification,
+      OptionalLong maxSteps,
+      EventualConvergenceCheck.Deadline deadline) {
     this.specification = specification;
     this.maxSteps = maxSteps;
     this.deadline = deadline;
@@ -45,7 +47,7 @@ public final class ConsistencyChecker implements HistoryChecker {
   /** Returns a checker whose searches may take 5 million steps, and 300 more per operation. */
   public static ConsistencyChecker of(Model<?, ?, ?> dataType) {
     return new ConsistencyChecker(
-        Specification.of(dataType), OptionalLong.empty(), Convergence.Deadline.NONE);
+        ModelAdapter.of(dataType), OptionalLong.empty(), EventualConvergenceCheck.Deadline.NONE);
   }
 
   /** Returns a copy whose searches give up after this many steps each. */
@@ -67,7 +69,8 @@ public final class ConsistencyChecker implements HistoryChecker {
     return new ConsistencyChecker(
         specification,
         maxSteps,
-        new Convergence.Deadline(OptionalLong.of(time.toNanos()), deadline.fromNanos()));
+        new EventualConvergenceCheck.Deadline(
+            OptionalLong.of(time.toNanos()), deadline.fromNanos()));
   }
 
   /**
@@ -78,7 +81,7 @@ public final class ConsistencyChecker implements HistoryChecker {
     return new ConsistencyChecker(
         specification,
         maxSteps,
-        new Convergence.Deadline(deadline.settleNanos(), OptionalLong.of(timeNanos)));
+        new EventualConvergenceCheck.Deadline(deadline.settleNanos(), OptionalLong.of(timeNanos)));
   }
 
   @Override
@@ -105,6 +108,6 @@ public final class ConsistencyChecker implements HistoryChecker {
               + model.key());
     }
     long steps = maxSteps.orElse(BASE_STEPS + STEPS_PER_OPERATION * history.size());
-    return new Analysis(specification, history, steps).check(model, deadline);
+    return new ConsistencyAnalysis(specification, history, steps).check(model, deadline);
   }
 }

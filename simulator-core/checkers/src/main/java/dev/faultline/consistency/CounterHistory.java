@@ -15,7 +15,7 @@ final class CounterHistory {
   final List<Reading> reads = new ArrayList<>();
 
   /** An increment. */
-  record Entry(Event event, long amount) {}
+  record Entry(HistoryEvent event, long amount) {}
 
   /**
    * A read.
@@ -24,7 +24,7 @@ final class CounterHistory {
    * @param ownSum the sum of the session's earlier increments
    * @param lastOwn the last of those
    */
-  record Reading(Event event, long value, long ownSum, @Nullable Event lastOwn) {}
+  record Reading(HistoryEvent event, long value, long ownSum, @Nullable HistoryEvent lastOwn) {}
 
   /** The least and the greatest sum of a subset of increments. */
   record Range(long min, long max) {
@@ -47,11 +47,11 @@ final class CounterHistory {
     }
   }
 
-  CounterHistory(Object name, long initial, List<AccessHistory.Step> steps) {
+  CounterHistory(Object name, long initial, List<ReadWriteHistory.Step> steps) {
     this.name = name;
     Map<Integer, Long> sums = new HashMap<>();
-    Map<Integer, Event> latest = new HashMap<>();
-    for (AccessHistory.Step step : steps) {
+    Map<Integer, HistoryEvent> latest = new HashMap<>();
+    for (ReadWriteHistory.Step step : steps) {
       int session = step.event().session();
       if (step.access() instanceof Access.Increment increment && increment.amount() != 0) {
         increments.add(new Entry(step.event(), increment.amount()));
@@ -68,14 +68,14 @@ final class CounterHistory {
     }
   }
 
-  Range range(Predicate<Event> selected) {
+  Range range(Predicate<HistoryEvent> selected) {
     return increments.stream()
         .filter(entry -> selected.test(entry.event()))
         .map(entry -> Range.of(entry.amount()))
         .reduce(Range.ZERO, Range::plus);
   }
 
-  SubsetSums sums(Predicate<Event> selected) {
+  SubsetSums sums(Predicate<HistoryEvent> selected) {
     return new SubsetSums(
         increments.stream()
             .filter(each -> selected.test(each.event()))
@@ -96,7 +96,7 @@ final class CounterHistory {
   List<Entry> acknowledged() {
     return increments.stream()
         .filter(entry -> entry.event().isOk())
-        .sorted(Comparator.comparing(Entry::event, Event.BY_COMPLETION))
+        .sorted(Comparator.comparing(Entry::event, HistoryEvent.BY_COMPLETION))
         .toList();
   }
 }

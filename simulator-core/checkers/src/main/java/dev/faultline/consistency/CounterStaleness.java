@@ -13,7 +13,7 @@ final class CounterStaleness {
   private final List<Prefix> prefixes = new ArrayList<>();
 
   /** The increments that were acknowledged up to one of them. */
-  private record Prefix(Event last, long sum, long largest) {}
+  private record Prefix(HistoryEvent last, long sum, long largest) {}
 
   CounterStaleness(CounterHistory counter) {
     range = counter.range(event -> true);
@@ -27,7 +27,7 @@ final class CounterStaleness {
   }
 
   /** Returns a read's lag; empty if the counter has decrements, or the value is out of range. */
-  Optional<Lag> lagOf(Reading read) {
+  Optional<ReadStaleness> lagOf(Reading read) {
     if (range.min() < 0 || !range.contains(read.value())) {
       return Optional.empty();
     }
@@ -39,11 +39,11 @@ final class CounterStaleness {
     }
     int included = BinarySearch.countWhile(prefixes, each -> each.sum() <= read.value());
     if (included >= before) {
-      return Optional.of(Lag.NONE);
+      return Optional.of(ReadStaleness.NONE);
     }
     Prefix expected = prefixes.get(before - 1);
     return Optional.of(
-        new Lag(
+        new ReadStaleness(
             Math.ceilDiv(expected.sum() - read.value(), expected.largest()),
             invoked - prefixes.get(included).last().completed()));
   }

@@ -55,7 +55,7 @@ final class InterleavingSearch {
 
   private record Call(
       int rank,
-      Event event,
+      HistoryEvent event,
       Part part,
       boolean readOnly,
       @Nullable State needs,
@@ -63,9 +63,9 @@ final class InterleavingSearch {
 
   private record Move(Call call, State before) {}
 
-  private final Specification specification;
-  private final Sessions sessions;
-  private final Budget budget;
+  private final ModelAdapter specification;
+  private final HistoryBySession sessions;
+  private final ConsistencySearchBudget budget;
   private final List<Call> calls = new ArrayList<>();
   private final int[] ranks;
   private final NavigableSet<Integer> nextWrites = new TreeSet<>();
@@ -81,14 +81,16 @@ final class InterleavingSearch {
   private int sharedWithBest;
   private int fewestResultsLeft = Integer.MAX_VALUE;
 
-  InterleavingSearch(Specification specification, Sessions sessions, Budget budget) {
+  InterleavingSearch(
+      ModelAdapter specification, HistoryBySession sessions, ConsistencySearchBudget budget) {
     this.specification = specification;
     this.sessions = sessions;
     this.budget = budget;
     ranks = new int[sessions.events().size()];
     nextStateId = ranks.length;
     Map<Object, Part> parts = new HashMap<>();
-    for (Event event : sessions.events().stream().sorted(Event.BY_COMPLETION).toList()) {
+    for (HistoryEvent event :
+        sessions.events().stream().sorted(HistoryEvent.BY_COMPLETION).toList()) {
       addCall(
           event,
           parts.computeIfAbsent(
@@ -97,7 +99,7 @@ final class InterleavingSearch {
     }
   }
 
-  private void addCall(Event event, Part part) {
+  private void addCall(HistoryEvent event, Part part) {
     Effect<Object> effect = specification.effect(event.operation());
     State produces =
         switch (effect) {
@@ -120,7 +122,7 @@ final class InterleavingSearch {
     countRemaining(call, 1);
   }
 
-  Decision run() {
+  ConsistencyVerdict run() {
     sessions.firsts().forEach(event -> setNext(event, true));
     sessions.firsts().forEach(this::executeReadsFrom);
     rememberIfBest();
@@ -133,10 +135,10 @@ final class InterleavingSearch {
       } else if (moves.size() > forcedMoves) {
         lastTried = undoLastWrite();
       } else {
-        return Decision.violation(explain());
+        return ConsistencyVerdict.violation(explain());
       }
     }
-    return Decision.passed();
+    return ConsistencyVerdict.passed();
   }
 
   private boolean tryWrite(Call call) {
@@ -162,8 +164,8 @@ final class InterleavingSearch {
     return true;
   }
 
-  private void executeReadsFrom(@Nullable Event first) {
-    Event event = first;
+  private void executeReadsFrom(@Nullable HistoryEvent first) {
+    HistoryEvent event = first;
     while (event != null && callOf(event).readOnly() && execute(callOf(event))) {
       event = sessions.next(event);
     }
@@ -209,7 +211,7 @@ final class InterleavingSearch {
     low ^= Hash.mix(2 * id + 2);
   }
 
-  private void setNext(@Nullable Event event, boolean isNext) {
+  private void setNext(@Nullable HistoryEvent event, boolean isNext) {
     if (event != null) {
       Call call = callOf(event);
       Set<Integer> next = call.readOnly() ? call.part().nextReads : nextWrites;
@@ -244,7 +246,7 @@ final class InterleavingSearch {
         });
   }
 
-  private Call callOf(Event event) {
+  private Call callOf(HistoryEvent event) {
     return calls.get(ranks[event.index()]);
   }
 
@@ -258,7 +260,7 @@ final class InterleavingSearch {
   }
 
   private Finding explain() {
-    return DeadEndExplanation.explain(
+    return InterleavingFailureExplainer.explain(
         specification, sessions, best.stream().map(move -> move.call().event()).toList());
   }
 }

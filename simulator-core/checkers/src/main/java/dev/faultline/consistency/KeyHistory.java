@@ -11,10 +11,10 @@ final class KeyHistory {
   final @Nullable Object initial;
 
   /** By id, without gaps. */
-  final List<Update> updates = new ArrayList<>();
+  final List<WriteAccess> updates = new ArrayList<>();
 
   /** In the order of invocation. */
-  final List<Query> reads = new ArrayList<>();
+  final List<ReadAccess> reads = new ArrayList<>();
 
   KeyHistory(Object name, @Nullable Object initial) {
     this.name = name;
@@ -26,7 +26,7 @@ final class KeyHistory {
   }
 
   /** Returns an update's index in {@link #updates}. */
-  int offset(Update update) {
+  int offset(WriteAccess update) {
     return update.id() - firstId();
   }
 

@@ -20,24 +20,25 @@ final class KeyStaleness {
   private final Map<Integer, Long> firstSeen = new HashMap<>();
 
   /** For each repeated value, the freshest of each prefix of its candidates. */
-  private final Map<Access, List<Sources>> freshestByValue = new HashMap<>();
+  private final Map<Access, List<SourceWrites>> freshestByValue = new HashMap<>();
 
   /** An update, and the earliest invocation among it and those that completed later. */
-  private record Acknowledged(Update update, long completed, long earliestInvocation) {}
+  private record Acknowledged(WriteAccess update, long completed, long earliestInvocation) {}
 
   KeyStaleness(KeyHistory key) {
     long earliest = Long.MAX_VALUE;
-    for (Update update :
+    for (WriteAccess update :
         key.updates.stream()
             .filter(each -> each.event().isOk())
-            .sorted(Comparator.comparing(Update::event, Event.BY_COMPLETION.reversed()))
+            .sorted(Comparator.comparing(WriteAccess::event, HistoryEvent.BY_COMPLETION.reversed()))
             .toList()) {
       earliest = Math.min(earliest, update.event().invoked());
       acknowledged.add(new Acknowledged(update, update.event().completed(), earliest));
     }
     Collections.reverse(acknowledged);
-    for (Query read : key.reads) {
-      Update base = read.candidates().isUnique() ? read.candidates().all().getFirst().base() : null;
+    for (ReadAccess read : key.reads) {
+      WriteAccess base =
+          read.candidates().isUnique() ? read.candidates().all().getFirst().base() : null;
       if (base != null && !base.event().isOk()) {
         firstSeen.merge(base.id(), read.event().completed(), Math::min);
       }
@@ -45,15 +46,15 @@ final class KeyStaleness {
   }
 
   /** Returns the least lag that explains a read; empty if it cannot be traced to earlier writes. */
-  Optional<Lag> lagOf(Query read) {
-    List<Sources> candidates = read.candidates().invokedBy(read.event().completed());
+  Optional<ReadStaleness> lagOf(ReadAccess read) {
+    List<SourceWrites> candidates = read.candidates().invokedBy(read.event().completed());
     if (candidates.isEmpty() || !read.candidates().complete()) {
       return Optional.empty();
     }
-    Sources newest = candidates.getLast();
-    Lag least = lag(read.event(), newest);
+    SourceWrites newest = candidates.getLast();
+    ReadStaleness least = lag(read.event(), newest);
     if (candidates.size() > 1 && least.isStale()) {
-      List<Sources> freshest =
+      List<SourceWrites> freshest =
           freshestByValue.computeIfAbsent(
               read.access(), value -> freshestOfPrefixes(read.candidates().all()));
       for (int i = candidates.size() - 2;
@@ -66,8 +67,8 @@ final class KeyStaleness {
     return Optional.of(least);
   }
 
-  private List<Sources> freshestOfPrefixes(List<Sources> candidates) {
-    List<Sources> freshest = new ArrayList<>(candidates);
+  private List<SourceWrites> freshestOfPrefixes(List<SourceWrites> candidates) {
+    List<SourceWrites> freshest = new ArrayList<>(candidates);
     for (int i = 1; i < freshest.size(); i++) {
       if (freshness(freshest.get(i - 1)) > freshness(freshest.get(i))) {
         freshest.set(i, freshest.get(i - 1));
@@ -77,13 +78,13 @@ final class KeyStaleness {
   }
 
   /** Returns a time such that a value misses all writes that began after it. */
-  private long freshness(Sources sources) {
+  private long freshness(SourceWrites sources) {
     return sources.additions().isEmpty() ? writtenBy(sources) : Long.MAX_VALUE;
   }
 
   /** Returns the time by which the base of a value had certainly been written. */
-  private long writtenBy(Sources sources) {
-    Update base = sources.base();
+  private long writtenBy(SourceWrites sources) {
+    WriteAccess base = sources.base();
     if (base == null) {
       return Long.MIN_VALUE;
     }
@@ -92,25 +93,25 @@ final class KeyStaleness {
         : firstSeen.getOrDefault(base.id(), Long.MAX_VALUE);
   }
 
-  private Lag lag(Event read, Sources sources) {
+  private ReadStaleness lag(HistoryEvent read, SourceWrites sources) {
     long written = writtenBy(sources);
-    Update base = sources.base();
-    int[] contained = sources.all().stream().mapToInt(Update::id).toArray();
+    WriteAccess base = sources.base();
+    int[] contained = sources.all().stream().mapToInt(WriteAccess::id).toArray();
     Arrays.sort(contained);
     long lastContained =
         sources.all().stream()
-            .map(Update::event)
-            .filter(Event::isOk)
-            .mapToLong(Event::completed)
+            .map(WriteAccess::event)
+            .filter(HistoryEvent::isOk)
+            .mapToLong(HistoryEvent::completed)
             .max()
             .orElse(Long.MIN_VALUE);
     int beforeRead =
         BinarySearch.countWhile(acknowledged, each -> each.completed() < read.invoked());
-    Lag lag = Lag.NONE;
+    ReadStaleness lag = ReadStaleness.NONE;
     int index = BinarySearch.countWhile(acknowledged, each -> each.completed() < written);
     while (index < acknowledged.size() && acknowledged.get(index).completed() <= read.invoked()) {
       Acknowledged next = acknowledged.get(index);
-      Event write = next.update().event();
+      HistoryEvent write = next.update().event();
       boolean restIsMissed =
           index < beforeRead
               && next.earliestInvocation() > written
@@ -121,7 +122,7 @@ final class KeyStaleness {
       if (newer
           && write.precedesInRealTime(read)
           && Arrays.binarySearch(contained, next.update().id()) < 0) {
-        lag = lag.plus(new Lag(count, read.invoked() - next.completed()));
+        lag = lag.plus(new ReadStaleness(count, read.invoked() - next.completed()));
       }
       index += count;
     }

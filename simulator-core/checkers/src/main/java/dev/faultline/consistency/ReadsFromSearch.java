@@ -24,31 +24,32 @@ final class ReadsFromSearch {
       "written values repeat, and the search for the write behind each read";
 
   private final ConsistencyModel model;
-  private final Assumptions assumptions;
-  private final Budget budget;
+  private final ReplicaAssumptions assumptions;
+  private final ConsistencySearchBudget budget;
 
   /** A read whose remaining candidates are yet to be tried. */
-  private record Branch(ReadsFrom before, Query read, Iterator<Sources> remaining) {}
+  private record Branch(
+      ReadsFromRelation before, ReadAccess read, Iterator<SourceWrites> remaining) {}
 
-  ReadsFromSearch(ConsistencyModel model, Assumptions assumptions, long maxSteps) {
+  ReadsFromSearch(ConsistencyModel model, ReplicaAssumptions assumptions, long maxSteps) {
     this.model = model;
     this.assumptions = assumptions;
-    budget = new Budget(TASK, maxSteps);
+    budget = new ConsistencySearchBudget(TASK, maxSteps);
   }
 
   /** Decides from the reads whose sources are certain. */
-  Decision withoutChoices(ReadsFrom certain) {
+  ConsistencyVerdict withoutChoices(ReadsFromRelation certain) {
     return violation(certain)
-        .map(finding -> Decision.violation(finding.get()))
+        .map(finding -> ConsistencyVerdict.violation(finding.get()))
         .orElseGet(() ->
             certain.unresolved().isEmpty()
-                ? Decision.passed()
-                : Decision.undecided("written values repeat"));
+                ? ConsistencyVerdict.passed()
+                : ConsistencyVerdict.undecided("written values repeat"));
   }
 
   /** Decides a history that {@link #withoutChoices} could not. */
-  Decision withChoices(ReadsFrom certain) {
-    ReadsFrom likely = ReadsFrom.likely(certain.history);
+  ConsistencyVerdict withChoices(ReadsFromRelation certain) {
+    ReadsFromRelation likely = ReadsFromRelation.likely(certain.history);
     Optional<Finding> example = violation(likely).map(Supplier::get);
     List<Operation> suspects =
         example.stream()
@@ -56,33 +57,33 @@ final class ReadsFromSearch {
             .map(Witness::operation)
             .toList();
     if ((example.isEmpty() && likely.unresolved().isEmpty()) || canComplete(certain, suspects)) {
-      return Decision.passed();
+      return ConsistencyVerdict.passed();
     }
     if (!certain.history.reads.stream().allMatch(read -> read.candidates().complete())) {
-      return Decision.undecided(
+      return ConsistencyVerdict.undecided(
           "appended texts repeat, and a value can be split into them in too many ways");
     }
     return example
         .map(finding ->
-            Decision.violation(finding)
+            ConsistencyVerdict.violation(finding)
                 .withWarning(
                     "Written values repeat. Every way to match reads with writes has a violation; the finding matches each read with the most recent write of its value."))
         .orElseThrow();
   }
 
   /** Backtracks through the choices, beginning with the reads of the suspects. */
-  private boolean canComplete(ReadsFrom certain, List<Operation> suspects) {
+  private boolean canComplete(ReadsFromRelation certain, List<Operation> suspects) {
     long branchBytes = (long) Integer.BYTES * certain.history.reads.size();
     Deque<Branch> branches = new ArrayDeque<>();
-    ReadsFrom choice = certain;
+    ReadsFromRelation choice = certain;
     while (true) {
       budget.spend((long) STEPS_PER_EVENT * certain.history.events().size());
       if (violation(choice).isEmpty()) {
-        List<Query> open = choice.unresolved();
+        List<ReadAccess> open = choice.unresolved();
         if (open.isEmpty()) {
           return true;
         }
-        Query next =
+        ReadAccess next =
             open.stream()
                 .filter(read -> suspects.contains(read.event().operation()))
                 .findFirst()
@@ -102,14 +103,14 @@ final class ReadsFromSearch {
     }
   }
 
-  private static Iterator<Sources> byPlausibility(Query read) {
-    List<Sources> all = read.candidates().all();
-    List<Sources> past = read.candidates().invokedBy(read.event().completed());
+  private static Iterator<SourceWrites> byPlausibility(ReadAccess read) {
+    List<SourceWrites> all = read.candidates().all();
+    List<SourceWrites> past = read.candidates().invokedBy(read.event().completed());
     return Stream.concat(past.reversed().stream(), all.subList(past.size(), all.size()).stream())
         .iterator();
   }
 
-  private Optional<Supplier<Finding>> violation(ReadsFrom readsFrom) {
-    return VisibilityCheck.find(readsFrom, model, assumptions);
+  private Optional<Supplier<Finding>> violation(ReadsFromRelation readsFrom) {
+    return WriteVisibilityCheck.find(readsFrom, model, assumptions);
   }
 }

@@ -26,9 +26,10 @@ public record Staleness(
 
   /** Measures a history; the result is empty unless the model is a {@link ReadWriteModel}. */
   public static Optional<Staleness> measure(Model<?, ?, ?> model, List<Operation> history) {
-    return Optional.of(Specification.of(model))
-        .filter(Specification::hasAccesses)
-        .map(specification -> new ReadLags(new AccessHistory(specification, history)).measure());
+    return Optional.of(ModelAdapter.of(model))
+        .filter(ModelAdapter::hasAccesses)
+        .map(specification ->
+            new ReadStalenessCalculator(new ReadWriteHistory(specification, history)).measure());
   }
 
   /** Returns the share of the measured reads that were stale, from 0 to 1. */

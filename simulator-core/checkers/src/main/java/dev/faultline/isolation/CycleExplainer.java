@@ -3,7 +3,7 @@ package dev.faultline.isolation;
 import dev.faultline.check.Finding;
 import dev.faultline.check.Finding.Dependency;
 import dev.faultline.check.Finding.Relation;
-import dev.faultline.isolation.Version.Successor;
+import dev.faultline.isolation.KeyVersion.Successor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,13 +17,13 @@ final class CycleExplainer {
   private final IndexedHistory history;
 
   /** A run of edges that one transitive dependency replaces. */
-  private record Step(Cycle.Edge first, Cycle.Edge last, int target) {}
+  private record Step(DependencyCycle.Edge first, DependencyCycle.Edge last, int target) {}
 
   CycleExplainer(IndexedHistory history) {
     this.history = history;
   }
 
-  Finding explain(Anomalies.Kind kind, Cycle cycle, long count) {
+  Finding explain(AnomalyCollector.Kind kind, DependencyCycle cycle, long count) {
     List<Step> steps = merge(cycle);
     Step earliest = Collections.min(steps, Comparator.comparingInt(step -> step.first.source()));
     Collections.rotate(steps, -steps.indexOf(earliest));
@@ -49,14 +49,14 @@ final class CycleExplainer {
         title + " (" + kind.key() + ")",
         summary,
         count,
-        StepText.witnesses(history, transactions),
+        MicroOperationFormatter.witnesses(history, transactions),
         dependencies);
   }
 
-  private List<Step> merge(Cycle cycle) {
+  private List<Step> merge(DependencyCycle cycle) {
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < cycle.edges().size(); i++) {
-      Cycle.Edge edge = cycle.edges().get(i);
+      DependencyCycle.Edge edge = cycle.edges().get(i);
       int target = cycle.after(i).source();
       boolean merges =
           !steps.isEmpty()
@@ -72,18 +72,18 @@ final class CycleExplainer {
   }
 
   /** Process order is transitive, and so is the version order of one key. */
-  private boolean continues(Step step, Cycle.Edge next) {
-    return switch (EdgeLabel.relation(step.last.label())) {
-      case PROCESS -> next.kind() == EdgeLabel.PROCESS;
+  private boolean continues(Step step, DependencyCycle.Edge next) {
+    return switch (DependencyEdgeLabel.relation(step.last.label())) {
+      case PROCESS -> next.kind() == DependencyEdgeLabel.PROCESS;
       case WW ->
-          next.kind() == EdgeLabel.WW
+          next.kind() == DependencyEdgeLabel.WW
               && isSameOrLaterWrite(version(next), successor(step).version());
       case WR, RW, REALTIME -> false;
     };
   }
 
-  private static boolean isSameOrLaterWrite(Version version, Version of) {
-    Version write = of;
+  private static boolean isSameOrLaterWrite(KeyVersion version, KeyVersion of) {
+    KeyVersion write = of;
     while (write != null && write != version) {
       write = write.overwrittenBy;
     }
@@ -116,9 +116,9 @@ final class CycleExplainer {
   }
 
   private Dependency dependency(Step step, int from, int to) {
-    String first = StepText.label(from);
-    String second = StepText.label(to);
-    Relation relation = EdgeLabel.relation(step.first.label());
+    String first = MicroOperationFormatter.label(from);
+    String second = MicroOperationFormatter.label(to);
+    Relation relation = DependencyEdgeLabel.relation(step.first.label());
     String explanation =
         switch (relation) {
           case WW ->
@@ -128,7 +128,7 @@ final class CycleExplainer {
                   + " came after "
                   + first
                   + "'s of "
-                  + StepText.value(version(step.first).value)
+                  + MicroOperationFormatter.value(version(step.first).value)
                   + evidence(step, second);
           case WR -> second + " observed " + first + "'s " + write(version(step.first));
           case RW -> antiDependency(step, first, second);
@@ -137,15 +137,17 @@ final class CycleExplainer {
         };
     boolean hasKey = relation != Relation.PROCESS && relation != Relation.REALTIME;
     Optional<String> key =
-        hasKey ? Optional.of(StepText.value(version(step.first).key.name)) : Optional.empty();
+        hasKey
+            ? Optional.of(MicroOperationFormatter.value(version(step.first).key.name))
+            : Optional.empty();
     return new Dependency(from, to, relation, key, explanation);
   }
 
   /** The reader may have observed the write too: in another read, or in an incompatible order. */
   private String antiDependency(Step step, String reader, String writer) {
-    Version read = version(step.first);
-    Version later = successor(step).version();
-    boolean isList = history.type() == ObjectType.LIST;
+    KeyVersion read = version(step.first);
+    KeyVersion later = successor(step).version();
+    boolean isList = history.type() == KeyDataType.LIST;
     String missed = writer + "'s " + write(later) + (isList ? "" : evidence(step, writer));
     if (!observed(step.first.source(), later)) {
       return reader + " did not observe " + missed;
@@ -153,11 +155,11 @@ final class CycleExplainer {
     String state =
         read.isInitial()
             ? "the initial state"
-            : (isList ? "a list that ends in " : "") + StepText.value(read.value);
+            : (isList ? "a list that ends in " : "") + MicroOperationFormatter.value(read.value);
     return reader + " read " + state + ", which precedes " + missed;
   }
 
-  private boolean observed(int transaction, Version version) {
+  private boolean observed(int transaction, KeyVersion version) {
     return history.steps(transaction).stream()
         .anyMatch(step ->
             step instanceof MicroOp.Read read
@@ -167,8 +169,8 @@ final class CycleExplainer {
 
   private String evidence(Step step, String writer) {
     Successor successor = successor(step);
-    String earlier = StepText.value(version(step.first).value);
-    String later = StepText.value(successor.version().value);
+    String earlier = MicroOperationFormatter.value(version(step.first).value);
+    String later = MicroOperationFormatter.value(successor.version().value);
     return switch (successor.evidence()) {
       case OBSERVED -> "";
       case NEVER_READ -> " (a read found " + earlier + " without " + later + ")";
@@ -185,23 +187,23 @@ final class CycleExplainer {
     };
   }
 
-  private Version version(Cycle.Edge edge) {
-    return history.versions().get(EdgeLabel.versionId(edge.label()));
+  private KeyVersion version(DependencyCycle.Edge edge) {
+    return history.versions().get(DependencyEdgeLabel.versionId(edge.label()));
   }
 
   /** Returns the version that the target of a ww or rw dependency wrote. */
   private Successor successor(Step step) {
     return version(step.last).successors.stream()
         .filter(each -> each.version().writer == step.target)
-        .filter(each -> history.type() == ObjectType.LIST || each.version().overwrittenBy == null)
+        .filter(each -> history.type() == KeyDataType.LIST || each.version().overwrittenBy == null)
         .filter(each ->
-            step.last.kind() == EdgeLabel.RW
-                || each.evidence() != Version.Evidence.READ_BEFORE_WRITE)
+            step.last.kind() == DependencyEdgeLabel.RW
+                || each.evidence() != KeyVersion.Evidence.READ_BEFORE_WRITE)
         .findFirst()
         .orElseThrow();
   }
 
-  private String write(Version version) {
-    return StepText.write(history.type(), version);
+  private String write(KeyVersion version) {
+    return MicroOperationFormatter.write(history.type(), version);
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.isolation;
 
 import dev.faultline.graph.Digraph;
-import dev.faultline.isolation.Anomalies.Kind;
+import dev.faultline.isolation.AnomalyCollector.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,33 +20,35 @@ final class CycleSearch {
   /** Naming the examples may take this many times more, as it scans all edges of their vertices. */
   private static final long NAMING_FACTOR = 10;
 
-  private final ParallelEdges parallelEdges;
-  private final List<Cycle> cycles = new ArrayList<>();
-  private final List<Cycle> ambiguous = new ArrayList<>();
+  private final ParallelEdgeResolver parallelEdges;
+  private final List<DependencyCycle> cycles = new ArrayList<>();
+  private final List<DependencyCycle> ambiguous = new ArrayList<>();
   private long stepsLeft;
   private boolean complete = true;
 
   /** Searches the graph; the limit applies to G-single, whose search may take quadratic time. */
-  CycleSearch(IndexedHistory history, Digraph graph, Precedence precedence, long maxSteps) {
-    parallelEdges = new ParallelEdges(history, graph);
+  CycleSearch(
+      IndexedHistory history, Digraph graph, TransactionOrderConstraint precedence, long maxSteps) {
+    parallelEdges = new ParallelEdgeResolver(history, graph);
     stepsLeft = maxSteps;
-    for (Component component : Component.of(graph)) {
-      Digraph split = SnapshotGraph.of(component.graph());
+    for (StronglyConnectedComponent component : StronglyConnectedComponent.of(graph)) {
+      Digraph split = StartCommitDependencyGraph.of(component.graph());
       for (List<AnomalyType> hierarchy : HIERARCHIES) {
-        List<AnomalyType> moreSevere = findMostSevere(component, split, hierarchy, Precedence.NONE);
-        if (precedence != Precedence.NONE) {
+        List<AnomalyType> moreSevere =
+            findMostSevere(component, split, hierarchy, TransactionOrderConstraint.NONE);
+        if (precedence != TransactionOrderConstraint.NONE) {
           findMostSevere(component, split, moreSevere, precedence);
         }
       }
     }
   }
 
-  List<Cycle> cycles() {
+  List<DependencyCycle> cycles() {
     return cycles;
   }
 
-  /** Returns the cycles that {@link ParallelEdges} turn into another kind. */
-  List<Cycle> ambiguous() {
+  /** Returns the cycles that {@link ParallelEdgeResolver} turn into another kind. */
+  List<DependencyCycle> ambiguous() {
     return ambiguous;
   }
 
@@ -57,23 +59,27 @@ final class CycleSearch {
 
   /** Finds the first of the types that occurs, and returns those before it. */
   private List<AnomalyType> findMostSevere(
-      Component component, Digraph split, List<AnomalyType> types, Precedence precedence) {
+      StronglyConnectedComponent component,
+      Digraph split,
+      List<AnomalyType> types,
+      TransactionOrderConstraint precedence) {
     for (AnomalyType type : types) {
       Kind kind = new Kind(type, precedence);
-      if (find(new CycleCandidates(component, split, kind), kind, EXAMPLE_STEPS + split.edges())) {
+      if (find(
+          new ShortCycleEnumerator(component, split, kind), kind, EXAMPLE_STEPS + split.edges())) {
         return types.subList(0, types.indexOf(type));
       }
     }
     return types;
   }
 
-  private boolean find(CycleCandidates candidates, Kind kind, long exampleSteps) {
-    Optional<Cycle> first = first(candidates, kind);
+  private boolean find(ShortCycleEnumerator candidates, Kind kind, long exampleSteps) {
+    Optional<DependencyCycle> first = first(candidates, kind);
     long limit = candidates.steps() + exampleSteps;
     long namingLimit = parallelEdges.steps() + NAMING_FACTOR * exampleSteps;
-    Cycle best = null;
-    for (Optional<Cycle> next = first; next.isPresent(); next = candidates.next(limit)) {
-      Cycle cycle = parallelEdges.strongest(next.get());
+    DependencyCycle best = null;
+    for (Optional<DependencyCycle> next = first; next.isPresent(); next = candidates.next(limit)) {
+      DependencyCycle cycle = parallelEdges.strongest(next.get());
       boolean shorter = best == null || cycle.edges().size() < best.edges().size();
       if (shorter && cycle.kind().equals(kind) && parallelEdges.reducedKind(cycle).equals(kind)) {
         best = cycle;
@@ -90,11 +96,11 @@ final class CycleSearch {
     return true;
   }
 
-  private Optional<Cycle> first(CycleCandidates candidates, Kind kind) {
+  private Optional<DependencyCycle> first(ShortCycleEnumerator candidates, Kind kind) {
     if (kind.type() != AnomalyType.G_SINGLE) {
       return candidates.next(Long.MAX_VALUE);
     }
-    Optional<Cycle> first = candidates.next(stepsLeft);
+    Optional<DependencyCycle> first = candidates.next(stepsLeft);
     stepsLeft -= candidates.steps();
     complete &= first.isPresent() || candidates.isExhausted();
     return first;

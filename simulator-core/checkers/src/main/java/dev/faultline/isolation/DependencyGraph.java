@@ -2,8 +2,8 @@ package dev.faultline.isolation;
 
 import dev.faultline.graph.Digraph;
 import dev.faultline.graph.IntList;
-import dev.faultline.isolation.Version.Evidence;
-import dev.faultline.isolation.Version.Successor;
+import dev.faultline.isolation.KeyVersion.Evidence;
+import dev.faultline.isolation.KeyVersion.Successor;
 import dev.faultline.values.BinarySearch;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -25,17 +25,19 @@ final class DependencyGraph {
   private final Digraph graph;
   private boolean empty = true;
 
-  DependencyGraph(IndexedHistory history, Precedence precedence, boolean exhaustive) {
+  DependencyGraph(
+      IndexedHistory history, TransactionOrderConstraint precedence, boolean exhaustive) {
     this.history = history;
     graph = new Digraph(history.size());
     switch (precedence) {
       case NONE -> {}
       case PROCESS ->
-          addProcessOrder(EdgeLabel.PROCESS, exhaustive ? history::isCommitted : history::isOk);
+          addProcessOrder(
+              DependencyEdgeLabel.PROCESS, exhaustive ? history::isCommitted : history::isOk);
       case REALTIME -> {
         addRealTimeOrder();
         // A process may invoke a transaction at the instant at which its previous one completed.
-        addProcessOrder(EdgeLabel.REALTIME, history::isCommitted);
+        addProcessOrder(DependencyEdgeLabel.REALTIME, history::isCommitted);
       }
     }
     history.versions().forEach(this::addDependencies);
@@ -50,25 +52,31 @@ final class DependencyGraph {
     return empty;
   }
 
-  private void addDependencies(Version version) {
+  private void addDependencies(KeyVersion version) {
     boolean installed = isInstalled(version);
     for (int i = 0; installed && i < version.readers.size(); i++) {
-      link(version.writer, version.readers.get(i), EdgeLabel.of(EdgeLabel.WR, version));
+      link(
+          version.writer,
+          version.readers.get(i),
+          DependencyEdgeLabel.of(DependencyEdgeLabel.WR, version));
     }
     IntList overwriters = new IntList();
     for (Successor successor : version.successors) {
       if (isInstalled(successor.version())) {
         overwriters.add(successor.version().writer);
         if (installed && successor.evidence() != Evidence.READ_BEFORE_WRITE) {
-          link(version.writer, successor.version().writer, EdgeLabel.of(EdgeLabel.WW, version));
+          link(
+              version.writer,
+              successor.version().writer,
+              DependencyEdgeLabel.of(DependencyEdgeLabel.WW, version));
         }
       }
     }
-    linkAll(version.readers, overwriters, EdgeLabel.of(EdgeLabel.RW, version));
+    linkAll(version.readers, overwriters, DependencyEdgeLabel.of(DependencyEdgeLabel.RW, version));
   }
 
   /** An append of unknown outcome that nobody read has no outgoing edge, and is on no cycle. */
-  private boolean isInstalled(Version version) {
+  private boolean isInstalled(KeyVersion version) {
     return switch (history.type()) {
       case LIST -> version.writer != Digraph.NONE && !history.isAborted(version.writer);
       case REGISTER -> version.overwrittenBy == null && history.isCommitted(version.writer);
@@ -109,9 +117,9 @@ final class DependencyGraph {
   private int addChain(int length, IntUnaryOperator target) {
     int first = graph.vertices();
     for (int i = 0; i < length; i++) {
-      graph.addEdge(graph.addVertex(), target.applyAsInt(i), EdgeLabel.CONTINUATION);
+      graph.addEdge(graph.addVertex(), target.applyAsInt(i), DependencyEdgeLabel.CONTINUATION);
       if (i > 0) {
-        graph.addEdge(first + i - 1, first + i, EdgeLabel.CONTINUATION);
+        graph.addEdge(first + i - 1, first + i, DependencyEdgeLabel.CONTINUATION);
       }
     }
     return first;
@@ -126,7 +134,7 @@ final class DependencyGraph {
         long completed = history.operation(transaction).completed();
         int next = BinarySearch.countWhile(invocations.length, i -> invocations[i] <= completed);
         if (next < history.size()) {
-          link(transaction, chain + next, EdgeLabel.REALTIME);
+          link(transaction, chain + next, DependencyEdgeLabel.REALTIME);
         }
       }
     }
@@ -148,6 +156,6 @@ final class DependencyGraph {
     if (source != target) {
       graph.addEdge(source, target, label);
     }
-    empty &= source == target && history.type() == ObjectType.LIST;
+    empty &= source == target && history.type() == KeyDataType.LIST;
   }
 }

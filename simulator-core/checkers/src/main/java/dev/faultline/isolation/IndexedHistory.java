@@ -28,18 +28,18 @@ final class IndexedHistory {
     }
   }
 
-  private final ObjectType type;
+  private final KeyDataType type;
   private final InitialValues initialValues;
   private final List<Operation> operations;
   private final Function<Operation, Transaction> decoder;
   private final Map<Object, KeyHistory> keys = new LinkedHashMap<>();
-  private final List<Version> versions = new ArrayList<>();
+  private final List<KeyVersion> versions = new ArrayList<>();
   private final BitSet ok = new BitSet();
   private final BitSet failed = new BitSet();
   private final BitSet observed = new BitSet();
 
   IndexedHistory(
-      ObjectType type,
+      KeyDataType type,
       InitialValues initialValues,
       List<Operation> history,
       Function<Operation, Transaction> decoder) {
@@ -67,11 +67,11 @@ final class IndexedHistory {
     if (!isOk(transaction)) {
       return;
     }
-    if (type == ObjectType.REGISTER && read.values().size() > 1) {
+    if (type == KeyDataType.REGISTER && read.values().size() > 1) {
       throw new InvalidHistoryException(
           operation(transaction),
           "expected one value in the register "
-              + StepText.value(read.key())
+              + MicroOperationFormatter.value(read.key())
               + ", got "
               + read.values().size());
     }
@@ -80,15 +80,15 @@ final class IndexedHistory {
 
   private void indexWrite(int transaction, MicroOp.Write write) {
     KeyHistory key = key(write.key());
-    Version version = version(key, write.value());
+    KeyVersion version = version(key, write.value());
     boolean isInitial = write.value().equals(initialValues.of(key.name));
     if (isInitial || version.writer != Digraph.NONE) {
       throw new InvalidHistoryException(
           operation(transaction),
           "expected unique writes, but "
-              + StepText.value(write.value())
+              + MicroOperationFormatter.value(write.value())
               + (isInitial ? " is the initial value of key " : " was already written to key ")
-              + StepText.value(key.name));
+              + MicroOperationFormatter.value(key.name));
     }
     version.writer = transaction;
     Access access = access(key, transaction);
@@ -117,17 +117,17 @@ final class IndexedHistory {
   }
 
   /** Returns the version with a value; it has no writer if no transaction wrote the value. */
-  Version version(KeyHistory key, Object value) {
-    Version version = key.versions.get(value);
+  KeyVersion version(KeyHistory key, Object value) {
+    KeyVersion version = key.versions.get(value);
     if (version == null) {
-      version = new Version(versions.size(), key, value);
+      version = new KeyVersion(versions.size(), key, value);
       key.versions.put(value, version);
       versions.add(version);
     }
     return version;
   }
 
-  Version versionRead(KeyHistory key, MicroOp.Read read) {
+  KeyVersion versionRead(KeyHistory key, MicroOp.Read read) {
     Object value = read.values().isEmpty() ? null : read.values().getLast();
     return Objects.equals(value, initialValues.of(key.name))
         ? key.initial
@@ -135,12 +135,12 @@ final class IndexedHistory {
   }
 
   /** Returns the value that a read of a register's version returns, or null if it is absent. */
-  @Nullable Object valueOf(Version version) {
+  @Nullable Object valueOf(KeyVersion version) {
     return version.isInitial() ? initialValues.of(version.key.name) : version.value;
   }
 
   /** Returns all versions, by id. */
-  List<Version> versions() {
+  List<KeyVersion> versions() {
     return versions;
   }
 
@@ -148,7 +148,7 @@ final class IndexedHistory {
     return keys.values();
   }
 
-  ObjectType type() {
+  KeyDataType type() {
     return type;
   }
 
@@ -182,7 +182,7 @@ final class IndexedHistory {
   }
 
   /** Notes that a version was read, so that its writer committed if its outcome is unknown. */
-  void markObserved(Version version) {
+  void markObserved(KeyVersion version) {
     if (version.writer != Digraph.NONE && !isAborted(version.writer)) {
       observed.set(version.writer);
     }

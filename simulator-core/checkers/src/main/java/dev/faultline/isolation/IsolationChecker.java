@@ -39,7 +39,7 @@ public final class IsolationChecker implements HistoryChecker {
     ELLE
   }
 
-  private final ObjectType type;
+  private final KeyDataType type;
   private final InitialValues initialValues;
   private final Set<VersionOrderAssumption> assumptions;
   private final Mode mode;
@@ -47,7 +47,7 @@ public final class IsolationChecker implements HistoryChecker {
   private final Function<Operation, Transaction> decoder;
 
   private IsolationChecker(
-      ObjectType type,
+      KeyDataType type,
       InitialValues initialValues,
       Set<VersionOrderAssumption> assumptions,
       Mode mode,
@@ -64,7 +64,7 @@ public final class IsolationChecker implements HistoryChecker {
   /** Returns a checker for transactions that read lists and append to them. */
   public static IsolationChecker listAppend() {
     return new IsolationChecker(
-        ObjectType.LIST,
+        KeyDataType.LIST,
         InitialValues.NONE,
         Set.of(),
         Mode.STRONGEST_WITHIN_LIMITS,
@@ -75,7 +75,7 @@ public final class IsolationChecker implements HistoryChecker {
   /** Returns a checker for transactions that read and write registers. */
   public static IsolationChecker rwRegister(Set<VersionOrderAssumption> assumptions) {
     return new IsolationChecker(
-        ObjectType.REGISTER,
+        KeyDataType.REGISTER,
         InitialValues.NONE,
         assumptions,
         Mode.STRONGEST_WITHIN_LIMITS,
@@ -91,7 +91,7 @@ public final class IsolationChecker implements HistoryChecker {
    *     absent
    */
   public IsolationChecker withInitialValues(Map<?, ?> byKey, Optional<?> otherwise) {
-    if (type != ObjectType.REGISTER) {
+    if (type != KeyDataType.REGISTER) {
       throw new IllegalStateException("only registers have initial values; lists start empty");
     }
     InitialValues values = new InitialValues(Map.copyOf(byKey), otherwise);
@@ -172,7 +172,7 @@ public final class IsolationChecker implements HistoryChecker {
 
   /** Where lists need no search, both checks have the same dependencies, and so these cycles. */
   private boolean hasInferredCycle(HistoryReport report) {
-    return type == ObjectType.LIST
+    return type == KeyDataType.LIST
         && AnomalyType.G2_ITEM.isForbiddenBy(report.model())
         && EnumSet.range(AnomalyType.G0, AnomalyType.G2_ITEM).stream()
             .anyMatch(cycle -> report.anomalyTypes().contains(cycle.key));
@@ -180,7 +180,7 @@ public final class IsolationChecker implements HistoryChecker {
 
   private String missedByElle(HistoryReport violation) {
     boolean mayBeInitial =
-        type == ObjectType.REGISTER
+        type == KeyDataType.REGISTER
             && initialValues.equals(InitialValues.NONE)
             && violation.anomalyTypes().contains(AnomalyType.GARBAGE_READ.key);
     return "Elle does not report this violation; --jepsen-compatible gives its verdict."
@@ -196,7 +196,7 @@ public final class IsolationChecker implements HistoryChecker {
 
   private HistoryReport analyze(List<Operation> history, ConsistencyModel level, boolean search) {
     long steps = maxSteps.orElse(BASE_STEPS + STEPS_PER_TRANSACTION * history.size());
-    return new Analysis(
+    return new IsolationAnalysis(
             new IndexedHistory(type, initialValues, history, decoder), level, search, steps)
         .run(assumptions);
   }

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 final class KeyHistory {
   final int id;
   final Object name;
-  final Version initial;
+  final KeyVersion initial;
 
   /** All other versions, by the value that was written or read. */
-  final Map<Object, Version> versions = new LinkedHashMap<>();
+  final Map<Object, KeyVersion> versions = new LinkedHashMap<>();
 
   /** One access for each transaction that used the key, in the order of invocation. */
   final List<Access> accesses = new ArrayList<>();
@@ -21,14 +21,14 @@ final class KeyHistory {
   KeyHistory(int id, Object name, int initialVersionId) {
     this.id = id;
     this.name = name;
-    initial = new Version(initialVersionId, this, null);
+    initial = new KeyVersion(initialVersionId, this, null);
   }
 
   /** What one transaction did with one key. Reads count only if it returned a result. */
   static final class Access {
     final int transaction;
     final List<MicroOp> steps = new ArrayList<>(1);
-    @Nullable Version finalWrite;
+    @Nullable KeyVersion finalWrite;
 
     Access(int transaction) {
       this.transaction = transaction;

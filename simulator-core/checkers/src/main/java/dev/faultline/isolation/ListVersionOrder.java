@@ -2,7 +2,7 @@ package dev.faultline.isolation;
 
 import dev.faultline.graph.Digraph;
 import dev.faultline.isolation.KeyHistory.Access;
-import dev.faultline.isolation.Version.Evidence;
+import dev.faultline.isolation.KeyVersion.Evidence;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,14 +14,17 @@ import java.util.Set;
 /** Infers the version order of a list from its longest read, of which all others are prefixes. */
 final class ListVersionOrder {
   private final IndexedHistory history;
-  private final Anomalies anomalies;
-  private final ReadChecks readChecks;
+  private final AnomalyCollector anomalies;
+  private final ReadAnomalyChecker readChecks;
   private final boolean exhaustive;
 
   private record Observation(int reader, List<?> elements) {}
 
   ListVersionOrder(
-      IndexedHistory history, Anomalies anomalies, ReadChecks readChecks, boolean exhaustive) {
+      IndexedHistory history,
+      AnomalyCollector anomalies,
+      ReadAnomalyChecker readChecks,
+      boolean exhaustive) {
     this.history = history;
     this.anomalies = anomalies;
     this.readChecks = readChecks;
@@ -31,15 +34,15 @@ final class ListVersionOrder {
   void infer(KeyHistory key) {
     List<Observation> reads = observations(key);
     Observation longest = longest(reads);
-    Set<Version> order = checkElements(key, longest);
+    Set<KeyVersion> order = checkElements(key, longest);
     reads.forEach(read -> checkPrefix(key, read, longest));
     checkDirtyUpdates(order, longest.reader);
-    Version last = key.initial;
-    for (Version version : order) {
+    KeyVersion last = key.initial;
+    for (KeyVersion version : order) {
       last.addSuccessor(version, Evidence.OBSERVED);
       last = version;
     }
-    for (Version version : key.versions.values()) {
+    for (KeyVersion version : key.versions.values()) {
       if (!order.contains(version)) {
         last.addSuccessor(version, Evidence.NEVER_READ);
       }
@@ -74,16 +77,20 @@ final class ListVersionOrder {
   }
 
   /** Checks each element of a list, and returns the distinct versions in order. */
-  private Set<Version> checkElements(KeyHistory key, Observation read) {
-    Set<Version> distinct = new LinkedHashSet<>();
+  private Set<KeyVersion> checkElements(KeyHistory key, Observation read) {
+    Set<KeyVersion> distinct = new LinkedHashSet<>();
     for (Object element : read.elements) {
-      Version version = history.version(key, element);
+      KeyVersion version = history.version(key, element);
       if (distinct.add(version)) {
         readChecks.checkWriter(version, read.reader);
       } else {
         anomalies.add(
             AnomalyType.DUPLICATE_ELEMENTS,
-            () -> "T1 found " + StepText.value(element) + " more than once in " + StepText.key(key),
+            () ->
+                "T1 found "
+                    + MicroOperationFormatter.value(element)
+                    + " more than once in "
+                    + MicroOperationFormatter.key(key),
             read.reader);
       }
     }
@@ -100,15 +107,15 @@ final class ListVersionOrder {
             AnomalyType.INCOMPATIBLE_ORDER,
             () ->
                 "T1 found "
-                    + StepText.value(one)
+                    + MicroOperationFormatter.value(one)
                     + " as element "
                     + position
                     + " of "
-                    + StepText.key(key)
+                    + MicroOperationFormatter.key(key)
                     + (read.reader == longest.reader
                         ? ", but its other read found "
                         : ", but T2 found ")
-                    + StepText.value(other),
+                    + MicroOperationFormatter.value(other),
             read.reader,
             longest.reader);
         checkElements(key, read);
@@ -117,20 +124,20 @@ final class ListVersionOrder {
     }
   }
 
-  private void checkDirtyUpdates(Set<Version> order, int reader) {
-    Version aborted = null;
-    for (Version version : order) {
+  private void checkDirtyUpdates(Set<KeyVersion> order, int reader) {
+    KeyVersion aborted = null;
+    for (KeyVersion version : order) {
       if (aborted == null && history.isAborted(version.writer)) {
         aborted = version;
       } else if (aborted != null && history.isOk(version.writer)) {
-        Version dirty = aborted;
+        KeyVersion dirty = aborted;
         anomalies.add(
             AnomalyType.DIRTY_UPDATE,
             () ->
                 "T2 committed its "
-                    + StepText.write(ObjectType.LIST, version)
+                    + MicroOperationFormatter.write(KeyDataType.LIST, version)
                     + " on top of T1's append of "
-                    + StepText.value(dirty.value)
+                    + MicroOperationFormatter.value(dirty.value)
                     + ", but T1 aborted",
             dirty.writer,
             version.writer,
@@ -153,17 +160,17 @@ final class ListVersionOrder {
         || !read.values().equals(longest.elements.subList(0, read.values().size()))) {
       return;
     }
-    Version next = history.version(key, longest.elements.get(read.values().size()));
+    KeyVersion next = history.version(key, longest.elements.get(read.values().size()));
     if (next.writer != access.transaction && history.isCommitted(next.writer)) {
       anomalies.add(
           AnomalyType.LOST_UPDATE,
           () ->
               "T1 read "
-                  + StepText.key(key)
+                  + MicroOperationFormatter.key(key)
                   + " = "
-                  + StepText.state(ObjectType.LIST, read.values())
+                  + MicroOperationFormatter.state(KeyDataType.LIST, read.values())
                   + " and then appended to it, but T2's append of "
-                  + StepText.value(next.value)
+                  + MicroOperationFormatter.value(next.value)
                   + " came in between",
           access.transaction,
           next.writer,
@@ -172,11 +179,11 @@ final class ListVersionOrder {
   }
 
   /** Checks that a transaction's own appends are in its order, which no dependency expresses. */
-  private void checkProgramOrder(KeyHistory key, Set<Version> order, int reader) {
-    Map<Version, Integer> positions = new HashMap<>();
+  private void checkProgramOrder(KeyHistory key, Set<KeyVersion> order, int reader) {
+    Map<KeyVersion, Integer> positions = new HashMap<>();
     order.forEach(version -> positions.put(version, positions.size()));
-    for (Version version : key.versions.values()) {
-      Version next = version.overwrittenBy;
+    for (KeyVersion version : key.versions.values()) {
+      KeyVersion next = version.overwrittenBy;
       if (next != null
           && positions.getOrDefault(next, order.size())
               < positions.getOrDefault(version, order.size())) {
@@ -184,9 +191,9 @@ final class ListVersionOrder {
             AnomalyType.INCOMPATIBLE_ORDER,
             () ->
                 "T1's "
-                    + StepText.write(ObjectType.LIST, next)
+                    + MicroOperationFormatter.write(KeyDataType.LIST, next)
                     + " was read without its earlier append of "
-                    + StepText.value(version.value)
+                    + MicroOperationFormatter.value(version.value)
                     + " before it",
             version.writer,
             reader);

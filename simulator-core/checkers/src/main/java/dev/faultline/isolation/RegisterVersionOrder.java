@@ -6,7 +6,7 @@ import dev.faultline.graph.Digraph;
 import dev.faultline.graph.ShortestPaths;
 import dev.faultline.graph.StrongComponents;
 import dev.faultline.isolation.KeyHistory.Access;
-import dev.faultline.isolation.Version.Evidence;
+import dev.faultline.isolation.KeyVersion.Evidence;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -32,13 +32,13 @@ final class RegisterVersionOrder {
   private static final int STEPS_PER_PAIR = 20;
 
   private final IndexedHistory history;
-  private final Anomalies anomalies;
+  private final AnomalyCollector anomalies;
   private long stepsLeft;
 
   /** Two versions whose order is shown by two transactions, or by one. */
-  private record Pair(Version earlier, Version later, int first, int second) {}
+  private record Pair(KeyVersion earlier, KeyVersion later, int first, int second) {}
 
-  RegisterVersionOrder(IndexedHistory history, Anomalies anomalies, long maxSteps) {
+  RegisterVersionOrder(IndexedHistory history, AnomalyCollector anomalies, long maxSteps) {
     this.history = history;
     this.anomalies = anomalies;
     stepsLeft = maxSteps;
@@ -82,7 +82,7 @@ final class RegisterVersionOrder {
   private List<Pair> readsBeforeWrites(KeyHistory key) {
     List<Pair> pairs = new ArrayList<>();
     for (Access access : key.accesses) {
-      Version read = read(key, access);
+      KeyVersion read = read(key, access);
       if (access.finalWrite != null && !read.isInitial() && read != access.finalWrite) {
         pairs.add(new Pair(read, access.finalWrite, access.transaction, access.transaction));
       }
@@ -145,9 +145,9 @@ final class RegisterVersionOrder {
 
   /** Orders the last version of one access before the first version of a later one. */
   private void addPair(KeyHistory key, Access first, Access second, List<Pair> pairs) {
-    Version earlier = first.finalWrite != null ? first.finalWrite : read(key, first);
-    Version read = read(key, second);
-    Version later = read.isInitial() && second.finalWrite != null ? second.finalWrite : read;
+    KeyVersion earlier = first.finalWrite != null ? first.finalWrite : read(key, first);
+    KeyVersion read = read(key, second);
+    KeyVersion later = read.isInitial() && second.finalWrite != null ? second.finalWrite : read;
     if (earlier != later && !earlier.isInitial()) {
       pairs.add(new Pair(earlier, later, first.transaction, second.transaction));
     }
@@ -184,19 +184,19 @@ final class RegisterVersionOrder {
             "With the assumption "
                 + assumption.key()
                 + ", the versions of "
-                + StepText.key(first.later.key)
+                + MicroOperationFormatter.key(first.later.key)
                 + " have the order "
                 + start
                 + order,
         cycle.stream().flatMapToInt(pair -> IntStream.of(pair.first, pair.second)).toArray());
   }
 
-  private String text(Version version) {
-    return StepText.value(history.valueOf(version));
+  private String text(KeyVersion version) {
+    return MicroOperationFormatter.value(history.valueOf(version));
   }
 
   /** Returns the version of an external read, or else the initial one. */
-  private Version read(KeyHistory key, Access access) {
+  private KeyVersion read(KeyHistory key, Access access) {
     MicroOp.Read read = access.externalRead();
     return read == null ? key.initial : history.versionRead(key, read);
   }

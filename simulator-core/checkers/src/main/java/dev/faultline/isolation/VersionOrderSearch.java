@@ -21,30 +21,30 @@ import org.jspecify.annotations.Nullable;
  * Searches for a total version order that leaves the dependency graph without a forbidden cycle.
  * The problem is NP-complete (Papadimitriou, JACM 1979), but recorded histories are mostly easy.
  *
- * <p>The search executes a {@link Schedule}. Where a write overwrites a version too early, it
- * decides the order of the two, repairs the schedule and resumes at the first change. If neither
- * order is possible, it reverses the latest decision that is to blame and keeps the unrelated ones
- * (Ginsberg, "Dynamic Backtracking", JAIR 1993).
+ * <p>The search executes a {@link TransactionSchedule}. Where a write overwrites a version too
+ * early, it decides the order of the two, repairs the schedule and resumes at the first change. If
+ * neither order is possible, it reverses the latest decision that is to blame and keeps the
+ * unrelated ones (Ginsberg, "Dynamic Backtracking", JAIR 1993).
  */
 final class VersionOrderSearch {
   private static final long MAX_EDGES = 2_000_000;
   private static final long MAX_EDGES_PER_TRANSACTION = 10;
 
-  private final Schedule schedule;
+  private final TransactionSchedule schedule;
   private final long maxEdges;
-  private final List<List<Version>> writes;
-  private final Map<Pair, WriteOrdering> orderings = new HashMap<>();
+  private final List<List<KeyVersion>> writes;
+  private final Map<Pair, VersionOrderConstraint> orderings = new HashMap<>();
 
   /** The version of each key at the current position, by key id. */
-  private final Version[] current;
+  private final KeyVersion[] current;
 
   private final Deque<Undo> undoLog = new ArrayDeque<>();
   private int position;
   private long steps;
 
-  private record Pair(Version earlier, Version later) {}
+  private record Pair(KeyVersion earlier, KeyVersion later) {}
 
-  private record Undo(int position, Version overwritten) {}
+  private record Undo(int position, KeyVersion overwritten) {}
 
   sealed interface Result {}
 
@@ -53,15 +53,15 @@ final class VersionOrderSearch {
   record LimitReached(String limit) implements Result {}
 
   /** No version order exists: the orderings close a cycle, and none of them can be reversed. */
-  record Impossible(List<WriteOrdering> orderings) implements Result {}
+  record Impossible(List<VersionOrderConstraint> orderings) implements Result {}
 
-  VersionOrderSearch(IndexedHistory history, Schedule schedule) {
+  VersionOrderSearch(IndexedHistory history, TransactionSchedule schedule) {
     this.schedule = schedule;
     maxEdges = MAX_EDGES + MAX_EDGES_PER_TRANSACTION * history.size();
-    current = history.keys().stream().map(key -> key.initial).toArray(Version[]::new);
+    current = history.keys().stream().map(key -> key.initial).toArray(KeyVersion[]::new);
     writes =
-        Stream.<List<Version>>generate(() -> new ArrayList<>(0)).limit(history.size()).toList();
-    for (Version version : history.versions()) {
+        Stream.<List<KeyVersion>>generate(() -> new ArrayList<>(0)).limit(history.size()).toList();
+    for (KeyVersion version : history.versions()) {
       if (version.overwrittenBy == null && history.isCommitted(version.writer)) {
         writes.get(version.writer).add(version);
       }
@@ -69,7 +69,7 @@ final class VersionOrderSearch {
   }
 
   Result run(long maxSteps) {
-    for (WriteOrdering broken = execute(); broken != null; broken = execute()) {
+    for (VersionOrderConstraint broken = execute(); broken != null; broken = execute()) {
       if (steps + schedule.steps() > maxSteps) {
         return new LimitReached(maxSteps + " steps");
       }
@@ -85,16 +85,16 @@ final class VersionOrderSearch {
   }
 
   /** Executes the schedule up to the first write that comes too early, or to its end. */
-  private @Nullable WriteOrdering execute() {
+  private @Nullable VersionOrderConstraint execute() {
     while (!undoLog.isEmpty() && undoLog.getLast().position >= position) {
-      Version overwritten = undoLog.removeLast().overwritten;
+      KeyVersion overwritten = undoLog.removeLast().overwritten;
       current[overwritten.key.id] = overwritten;
     }
     for (; position < schedule.length(); position++) {
       int committer = schedule.committerAt(position);
-      for (Version version :
-          committer == Digraph.NONE ? List.<Version>of() : writes.get(committer)) {
-        Version previous = current[version.key.id];
+      for (KeyVersion version :
+          committer == Digraph.NONE ? List.<KeyVersion>of() : writes.get(committer)) {
+        KeyVersion previous = current[version.key.id];
         steps += 1L + previous.readers.size();
         if (!previous.isInitial() && !schedule.respects(previous, version)) {
           return ordering(previous, version);
@@ -107,12 +107,12 @@ final class VersionOrderSearch {
   }
 
   /** Assumes an ordering or its opposite. */
-  private Optional<Impossible> resolve(WriteOrdering ordering) {
-    Optional<List<WriteOrdering>> againstOpposite = schedule.conflict(opposite(ordering));
+  private Optional<Impossible> resolve(VersionOrderConstraint ordering) {
+    Optional<List<VersionOrderConstraint>> againstOpposite = schedule.conflict(opposite(ordering));
     if (againstOpposite.isPresent()) {
       return derive(ordering, decisions(againstOpposite.get()));
     }
-    Optional<List<WriteOrdering>> against = schedule.conflict(ordering);
+    Optional<List<VersionOrderConstraint>> against = schedule.conflict(ordering);
     if (against.isPresent()) {
       assume(opposite(ordering), decisions(against.get()));
     } else {
@@ -123,8 +123,9 @@ final class VersionOrderSearch {
   }
 
   /** Assumes an ordering that follows from some decisions, and backtracks if it closes a cycle. */
-  private Optional<Impossible> derive(WriteOrdering consequence, Set<WriteOrdering> decisions) {
-    WriteOrdering ordering = consequence;
+  private Optional<Impossible> derive(
+      VersionOrderConstraint consequence, Set<VersionOrderConstraint> decisions) {
+    VersionOrderConstraint ordering = consequence;
     for (var cycle = schedule.conflict(ordering);
         cycle.isPresent();
         cycle = schedule.conflict(ordering)) {
@@ -133,7 +134,7 @@ final class VersionOrderSearch {
         return Optional.of(
             new Impossible(Stream.concat(Stream.of(ordering), cycle.get().stream()).toList()));
       }
-      WriteOrdering culprit =
+      VersionOrderConstraint culprit =
           Collections.max(decisions, Comparator.comparingLong(decision -> decision.sequence));
       retract(culprit);
       decisions.remove(culprit);
@@ -143,14 +144,14 @@ final class VersionOrderSearch {
     return Optional.empty();
   }
 
-  private void assume(WriteOrdering ordering, Set<WriteOrdering> decisions) {
+  private void assume(VersionOrderConstraint ordering, Set<VersionOrderConstraint> decisions) {
     position = Math.min(position, schedule.accommodate(ordering));
     ordering.decisions = decisions.isEmpty() ? Set.of() : decisions;
     decisions.forEach(decision -> decision.consequences.add(ordering));
   }
 
-  private static void retract(WriteOrdering decision) {
-    for (WriteOrdering consequence : decision.consequences) {
+  private static void retract(VersionOrderConstraint decision) {
+    for (VersionOrderConstraint consequence : decision.consequences) {
       if (consequence.decisions != null && consequence.decisions.contains(decision)) {
         consequence.decisions = null;
       }
@@ -158,21 +159,21 @@ final class VersionOrderSearch {
     decision.consequences.clear();
   }
 
-  private Set<WriteOrdering> decisions(List<WriteOrdering> assumed) {
-    Set<WriteOrdering> all = new LinkedHashSet<>();
-    for (WriteOrdering ordering : assumed) {
+  private Set<VersionOrderConstraint> decisions(List<VersionOrderConstraint> assumed) {
+    Set<VersionOrderConstraint> all = new LinkedHashSet<>();
+    for (VersionOrderConstraint ordering : assumed) {
       all.addAll(requireNonNull(ordering.decisions));
       steps += all.size();
     }
     return all;
   }
 
-  private WriteOrdering opposite(WriteOrdering ordering) {
+  private VersionOrderConstraint opposite(VersionOrderConstraint ordering) {
     return ordering(ordering.later, ordering.earlier);
   }
 
-  private WriteOrdering ordering(Version earlier, Version later) {
+  private VersionOrderConstraint ordering(KeyVersion earlier, KeyVersion later) {
     return orderings.computeIfAbsent(
-        new Pair(earlier, later), pair -> new WriteOrdering(earlier, later));
+        new Pair(earlier, later), pair -> new VersionOrderConstraint(earlier, later));
   }
 }

@@ -34,7 +34,7 @@ public record ConvergenceValidation(HistoryChecker checker) implements Validatio
     HistoryChecker settled =
         switch (checker) {
           case ConsistencyChecker own -> own.withFinalReadsFrom(from);
-          case CompositeChecker composite -> composite.withFinalReadsFrom(from);
+          case MultiPartOperationChecker composite -> composite.withFinalReadsFrom(from);
           default -> checker;
         };
     return new ConsistencyValidation(settled, ConsistencyModel.EVENTUAL).judge(history, end);

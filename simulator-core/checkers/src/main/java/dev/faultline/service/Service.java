@@ -120,7 +120,7 @@ public interface Service {
         return kind;
       }
     }
-    throw OperationText.unknownKind(this, name);
+    throw OperationStringCodec.unknownKind(this, name);
   }
 
   /**
@@ -160,7 +160,7 @@ public interface Service {
    *     the message says what was expected
    */
   default Record operation(String kind, Map<String, String> fields) {
-    return OperationText.operation(kind(kind), fields);
+    return OperationStringCodec.operation(kind(kind), fields);
   }
 
   /**
@@ -172,7 +172,8 @@ public interface Service {
     SequencedMap<String, String> texts = new LinkedHashMap<>();
     kind(operation)
         .values(operation)
-        .forEach((name, value) -> OperationText.of(value).ifPresent(text -> texts.put(name, text)));
+        .forEach((name, value) ->
+            OperationStringCodec.of(value).ifPresent(text -> texts.put(name, text)));
     return Collections.unmodifiableSequencedMap(texts);
   }
 
@@ -243,7 +244,7 @@ public interface Service {
 
     /** Returns a one-sentence description for users. */
     public String about() {
-      return OperationText.about(type);
+      return OperationStringCodec.about(type);
     }
 
     /** Returns the fields of its operations, in order. */
@@ -274,7 +275,7 @@ public interface Service {
     private static Field of(RecordComponent component) {
       return new Field(
           RecordShape.key(component),
-          OperationText.about(component),
+          OperationStringCodec.about(component),
           component.getType(),
           component.isAnnotationPresent(Key.class));
     }

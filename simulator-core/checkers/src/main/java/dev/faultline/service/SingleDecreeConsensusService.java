@@ -33,7 +33,7 @@ final class SingleDecreeConsensusService implements Service {
 
   @Override
   public Optional<Model<?, ?, ?>> model() {
-    return Optional.of(new DecisionModel());
+    return Optional.of(new SingleDecreeConsensusModel());
   }
 
   @Override

@@ -28,6 +28,8 @@ class BestFirstSearchTest {
     }
     story.got("c1", "k", lastRead, 5_000, 5_001);
     SubHistory<?, ?, ?> part = new SubHistory<>(new KvModel(), story.list(), List.of());
-    return new BestFirstSearch(part.number(true, words), new SearchBudget(1_000_000, words)).run();
+    return new BestFirstSearch(
+            part.number(true, words), new LinearizationSearchBudget(1_000_000, words))
+        .run();
   }
 }

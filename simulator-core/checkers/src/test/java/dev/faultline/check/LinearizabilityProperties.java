@@ -89,7 +89,8 @@ class LinearizabilityProperties {
   /** Runs the best-first search alone, which short histories otherwise do not need. */
   private static Verdict bestFirst(Model<?, ?, ?> model, List<Operation> history) {
     List<HistoryPartitionChecker> checks = new Linearizability<>(model).checks(history);
-    checks.forEach(check -> check.checkBestFirst(new SearchBudget(1_000_000, 1_000_000)));
+    checks.forEach(
+        check -> check.checkBestFirst(new LinearizationSearchBudget(1_000_000, 1_000_000)));
     return checks.stream().anyMatch(check -> check.verdict() == Verdict.VIOLATION)
         ? Verdict.VIOLATION
         : Linearizability.verdict(checks);

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides the models by trying every order and every set of writes. For the session guarantees it
- * shares the checker's {@link Assumptions}; {@link ReplicatedStore} does not.
+ * shares the checker's {@link ReplicaAssumptions}; {@link ReplicatedStore} does not.
  */
 final class BruteForce {
   /** An access of the operation with this index. */

@@ -49,7 +49,7 @@ class ConsistencyCheckerTest {
     for (ConsistencyModel model : CHECKER.models()) {
       HistoryReport report = CHECKER.check(KvHistories.parse(history), model);
       if (model.implies(broken)) {
-        boolean assumed = report.warnings().contains(Assumptions.warning(broken));
+        boolean assumed = report.warnings().contains(ReplicaAssumptions.warning(broken));
         assertThat(report.ruledOut()).containsExactly(assumed && model != broken ? CAUSAL : broken);
         assertThat(report.anomalyTypes()).containsExactly(type);
         assertThat(report.findings().getFirst().witnesses()).hasSize(witnesses);
@@ -168,20 +168,22 @@ class ConsistencyCheckerTest {
 
   @Test
   void bothSearchesAgreeOnHistoriesTooLongForBruteForce() {
-    Specification specification = Specification.of(new KvModel());
+    ModelAdapter specification = ModelAdapter.of(new KvModel());
     int passes = 0;
     for (int seed = 0; seed < 300; seed++) {
       List<Operation> history = KvHistories.laggingReads(seed, 40, 5, 3, 14, false);
       boolean interleaves =
           new InterleavingSearch(
                   specification,
-                  new Sessions(specification, history),
-                  new Budget("test", Long.MAX_VALUE))
+                  new HistoryBySession(specification, history),
+                  new ConsistencySearchBudget("test", Long.MAX_VALUE))
               .run()
               .isPass();
-      Decision scheduled =
-          new SequentialCheck(
-                  ReadsFrom.certain(new AccessHistory(specification, history)), history, 1_000_000)
+      ConsistencyVerdict scheduled =
+          new SequentialConsistencyCheck(
+                  ReadsFromRelation.certain(new ReadWriteHistory(specification, history)),
+                  history,
+                  1_000_000)
               .decide();
       assertThat(scheduled.isPass()).as("seed %d", seed).isEqualTo(interleaves);
       passes += interleaves ? 1 : 0;

@@ -45,7 +45,7 @@ class ReplicatedStoreTest {
     for (List<Operation> history : histories(model, clock)) {
       HistoryReport report = CHECKER.check(history, model);
       if (report.verdict() == VIOLATION) {
-        assertThat(report.warnings()).contains(Assumptions.warning(model));
+        assertThat(report.warnings()).contains(ReplicaAssumptions.warning(model));
       }
       assertThat(CHECKER.check(history, CAUSAL).ruledOut()).doesNotContain(model);
     }

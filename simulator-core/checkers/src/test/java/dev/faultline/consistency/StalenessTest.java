@@ -40,24 +40,24 @@ class StalenessTest {
                 time,
                 time + random.nextInt(12)));
       }
-      List<Lag> lags = new ArrayList<>();
+      List<ReadStaleness> lags = new ArrayList<>();
       for (long time = 20; time < 220; time++) {
         int value = random.nextInt(20);
         lags.add(lagByDefinition(writes, add(new Access.Read("x", value), time, time + 2), value));
       }
-      List<Lag> stale = lags.stream().filter(Lag::isStale).toList();
+      List<ReadStaleness> stale = lags.stream().filter(ReadStaleness::isStale).toList();
       assertThat(Staleness.measure(new StoreModel(), history))
           .contains(
               new Staleness(
                   lags.size(),
                   stale.size(),
                   0,
-                  quantiles(stale.stream().mapToLong(Lag::ageNanos)),
-                  quantiles(stale.stream().mapToLong(Lag::versions))));
+                  quantiles(stale.stream().mapToLong(ReadStaleness::ageNanos)),
+                  quantiles(stale.stream().mapToLong(ReadStaleness::versions))));
     }
   }
 
-  private static Lag lagByDefinition(List<Operation> writes, Operation read, int value) {
+  private static ReadStaleness lagByDefinition(List<Operation> writes, Operation read, int value) {
     long written =
         writes.stream()
             .filter(write ->
@@ -71,7 +71,7 @@ class StalenessTest {
             .filter(write -> written < write.invoked() && write.completed() < read.invoked())
             .mapToLong(write -> read.invoked() - write.completed())
             .toArray();
-    return new Lag(ages.length, LongStream.of(ages).max().orElse(0));
+    return new ReadStaleness(ages.length, LongStream.of(ages).max().orElse(0));
   }
 
   private static Quantiles quantiles(LongStream values) {

@@ -42,7 +42,7 @@ class HintsProperties {
       @ForAll("states") Optional<String> state,
       @ForAll("proposals") DecisionOperation operation,
       @ForAll("decisions") DecisionResult result) {
-    agrees(new DecisionModel(), state, operation, result);
+    agrees(new SingleDecreeConsensusModel(), state, operation, result);
   }
 
   private static <O, R> void agrees(
@@ -120,7 +120,7 @@ class HintsProperties {
       @ForAll("decisionHistories") List<Seen<DecisionOperation, DecisionResult>> history,
       @ForAll("states") Optional<String> one,
       @ForAll("states") Optional<String> other) {
-    DecisionModel model = new DecisionModel();
+    SingleDecreeConsensusModel model = new SingleDecreeConsensusModel();
     assertAlike(model, history, model.indistinct(history), one, other);
   }
 

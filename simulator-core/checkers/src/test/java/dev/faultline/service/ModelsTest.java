@@ -117,7 +117,7 @@ class ModelsTest {
   @Test
   @DisplayName("the first value proposed for a key is decided, and told to all")
   void decision() {
-    DecisionModel decision = new DecisionModel();
+    SingleDecreeConsensusModel decision = new SingleDecreeConsensusModel();
     DecisionOperation proposal = new DecisionOperation.Propose("k", "b");
     DecisionResult itself = new DecisionResult.Decided("b");
     DecisionResult another = new DecisionResult.Decided("a");

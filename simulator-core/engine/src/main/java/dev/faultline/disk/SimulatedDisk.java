@@ -5,11 +5,11 @@ import dev.faultline.engine.Event;
 import dev.faultline.engine.Receiver;
 import dev.faultline.engine.Slowdown;
 import dev.faultline.random.Choices;
-import dev.faultline.random.Corruption;
 import dev.faultline.random.Decision;
-import dev.faultline.random.Draws;
 import dev.faultline.random.KeyedRandom;
 import dev.faultline.random.Ordinals;
+import dev.faultline.random.RandomValues;
+import dev.faultline.random.RecordCorruptor;
 import dev.faultline.random.Sampler;
 import dev.faultline.values.Share;
 import java.util.ArrayDeque;
@@ -47,7 +47,7 @@ public final class SimulatedDisk implements Disk, Receiver {
   private final Ordinals ordinals;
   private final DiskSettings settings;
   private Sampler syncTime;
-  private final Map<String, DiskStore<?>> stores = new TreeMap<>();
+  private final Map<String, NamedDiskRegion<?>> stores = new TreeMap<>();
   private final Map<String, Volume> volumes = new TreeMap<>();
   private final Deque<UnsyncedWrite> unsyncedWrites = new ArrayDeque<>();
 
@@ -98,7 +98,7 @@ public final class SimulatedDisk implements Disk, Receiver {
   @Override
   @SuppressWarnings("unchecked")
   public <T> Cell<T> cell(String name) {
-    DiskStore<?> store = stores.computeIfAbsent(name, n -> new SimulatedDiskCell<>(n, this));
+    NamedDiskRegion<?> store = stores.computeIfAbsent(name, n -> new SimulatedDiskCell<>(n, this));
     if (store instanceof SimulatedDiskCell<?> cell) {
       return (Cell<T>) cell;
     }
@@ -108,8 +108,9 @@ public final class SimulatedDisk implements Disk, Receiver {
   @Override
   @SuppressWarnings("unchecked")
   public <R> Journal<R> journal(String name) {
-    DiskStore<?> store = stores.computeIfAbsent(name, n -> new JournalStore<>(n, this));
-    if (store instanceof JournalStore<?> journal) {
+    NamedDiskRegion<?> store =
+        stores.computeIfAbsent(name, n -> new SimulatedDiskJournal<>(n, this));
+    if (store instanceof SimulatedDiskJournal<?> journal) {
       return (Journal<R>) journal;
     }
     throw new IllegalArgumentException("'" + name + "' is a cell on this disk, not a journal");
@@ -350,7 +351,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     unsyncedWrites.clear();
     requested = 0;
     int survivors = persistRandomly(lost, settings.holes());
-    stores.values().forEach(DiskStore::reopen);
+    stores.values().forEach(NamedDiskRegion::reopen);
     return lost.size() - survivors;
   }
 
@@ -370,7 +371,7 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   /** Erases the disk; the node must be down. */
   public void wipe() {
-    stores.values().forEach(DiskStore::wipe);
+    stores.values().forEach(NamedDiskRegion::wipe);
     volumes.clear();
   }
 
@@ -386,9 +387,9 @@ public final class SimulatedDisk implements Disk, Receiver {
       return 0;
     }
     int survivors = 0;
-    for (DiskStore<?> store : stores.values()) {
+    for (NamedDiskRegion<?> store : stores.values()) {
       List<UnsyncedWrite> own = writes.stream().filter(write -> write.store() == store).toList();
-      if (holes && store instanceof JournalStore<?>) {
+      if (holes && store instanceof SimulatedDiskJournal<?>) {
         survivors += persistRandomSubset(store, own);
       } else if (!own.isEmpty()) {
         survivors += persistRandomPrefix(store, own);
@@ -397,8 +398,9 @@ public final class SimulatedDisk implements Disk, Receiver {
     return survivors;
   }
 
-  private int persistRandomPrefix(DiskStore<?> store, List<UnsyncedWrite> writes) {
-    int survivors = Draws.below(draw(Decision.CRASHED_WRITE, store.key()), writes.size() + 1);
+  private int persistRandomPrefix(NamedDiskRegion<?> store, List<UnsyncedWrite> writes) {
+    int survivors =
+        RandomValues.below(draw(Decision.CRASHED_WRITE, store.key()), writes.size() + 1);
     for (UnsyncedWrite write : writes.subList(0, survivors)) {
       store.persist(write);
     }
@@ -408,12 +410,12 @@ public final class SimulatedDisk implements Disk, Receiver {
     return survivors;
   }
 
-  private int persistRandomSubset(DiskStore<?> store, List<UnsyncedWrite> writes) {
+  private int persistRandomSubset(NamedDiskRegion<?> store, List<UnsyncedWrite> writes) {
     int survivors = 0;
     for (UnsyncedWrite write : writes) {
       if (tears(store)) {
         tear(write);
-      } else if (Draws.chance(draw(Decision.CRASHED_WRITE, store.key()), 0.5)) {
+      } else if (RandomValues.chance(draw(Decision.CRASHED_WRITE, store.key()), 0.5)) {
         store.persist(write);
         survivors++;
       }
@@ -421,8 +423,9 @@ public final class SimulatedDisk implements Disk, Receiver {
     return survivors;
   }
 
-  private boolean tears(DiskStore<?> store) {
-    return Draws.chance(draw(Decision.CRASHED_WRITE, store.key() ^ 1), settings.damage().value());
+  private boolean tears(NamedDiskRegion<?> store) {
+    return RandomValues.chance(
+        draw(Decision.CRASHED_WRITE, store.key() ^ 1), settings.damage().value());
   }
 
   private void tear(UnsyncedWrite write) {
@@ -433,10 +436,11 @@ public final class SimulatedDisk implements Disk, Receiver {
   }
 
   /** Draws the corrupted copy of a value that reads return; null if they detect the damage. */
-  @Nullable Object garbage(DiskStore<?> store, Object value) {
+  @Nullable Object garbage(NamedDiskRegion<?> store, Object value) {
     return settings.checksums()
         ? null
-        : Corruption.alter(value, draw(Decision.DISK_CORRUPTION, store.key() ^ 2)).orElse(null);
+        : RecordCorruptor.alter(value, draw(Decision.DISK_CORRUPTION, store.key() ^ 2))
+            .orElse(null);
   }
 
   private RandomGenerator generator(Decision decision) {
@@ -452,7 +456,7 @@ public final class SimulatedDisk implements Disk, Receiver {
   /** Damages each durable value with this probability, and returns whether any was damaged. */
   public boolean rot(Share share) {
     boolean damagedAny = false;
-    for (DiskStore<?> store : stores.values()) {
+    for (NamedDiskRegion<?> store : stores.values()) {
       damagedAny |= store.rot(share);
     }
     for (Volume volume : volumes.values()) {
@@ -464,10 +468,10 @@ public final class SimulatedDisk implements Disk, Receiver {
   }
 
   /** Draws whether bit rot damages the value at a position. */
-  boolean rots(DiskStore<?> store, long position, Share share) {
+  boolean rots(NamedDiskRegion<?> store, long position, Share share) {
     long who = host.id().key() ^ store.key();
     long bits = choices.bits(Decision.DISK_CORRUPTION, who, engine.now(), position + 1_000_000);
-    return Draws.chance(bits, share.value());
+    return RandomValues.chance(bits, share.value());
   }
 
   /** Returns the slowdown that multiplies the duration of new syncs. */

@@ -3,7 +3,7 @@ package dev.faultline.disk;
 import dev.faultline.values.Share;
 
 /** The implementation of {@link Cell}: the value that the node sees, and the durable value. */
-final class SimulatedDiskCell<T> extends DiskStore<T> implements Cell<T> {
+final class SimulatedDiskCell<T> extends NamedDiskRegion<T> implements Cell<T> {
 
   private Stored<T> visible = new Stored.Empty<>();
   private Stored<T> durable = new Stored.Empty<>();

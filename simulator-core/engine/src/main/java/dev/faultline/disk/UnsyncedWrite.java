@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param fits whether the disk had room; if not, the sync that covers the write fails
  */
 record UnsyncedWrite(
-    DiskStore<?> store, Kind kind, long position, @Nullable Object value, boolean fits) {
+    NamedDiskRegion<?> store, Kind kind, long position, @Nullable Object value, boolean fits) {
   enum Kind {
     SET,
     APPEND,

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It sorts pairs of longs instead of objects: the time, and a rank that packs the sequence
  * number with the entry's slot. A long queue offers each pair to a {@link TimingWheel} sized for
- * the load, and the {@link BufferedHeap} takes the rest. The first entry is the earlier of their
- * two heads, so where a pair is stored affects only speed, never order.
+ * the load, and the {@link BufferedEventHeap} takes the rest. The first entry is the earlier of
+ * their two heads, so where a pair is stored affects only speed, never order.
  */
 final class EventQueue {
   private static final int SLOT_BITS = 24;
@@ -27,7 +27,7 @@ final class EventQueue {
   /** The minimum number of events over which the load is measured to size the timing wheel. */
   private static final int SAMPLE = 4096;
 
-  private final BufferedHeap heap = new BufferedHeap();
+  private final BufferedEventHeap heap = new BufferedEventHeap();
   private @Nullable TimingWheel wheel;
   private int size;
   private long firstTime = Long.MAX_VALUE;

@@ -46,7 +46,7 @@ public sealed interface Effect {
 
   /** Returns every node that this effect names, in its target or elsewhere. */
   default List<NodeId> named() {
-    return NodeReferences.of(this);
+    return FaultNodeNameCollector.of(this);
   }
 
   /** Returns the key in the scenario language: {@code crash}. */

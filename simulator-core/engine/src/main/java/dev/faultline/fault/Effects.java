@@ -6,7 +6,7 @@ import dev.faultline.network.Noise;
 import dev.faultline.node.Machine;
 import dev.faultline.node.NodeActivity;
 import dev.faultline.node.SimulatedContainer;
-import dev.faultline.order.Operator;
+import dev.faultline.order.ClusterOperator;
 import dev.faultline.order.Order;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
@@ -44,12 +44,12 @@ final class Effects {
   /** The active faults that keep each node down; it restarts when the last one ends. */
   private final Map<NodeId, List<Hold>> heldDown = new TreeMap<>();
 
-  private final ClockEffects clocks;
+  private final ClockFaultApplier clocks;
 
   /** Callbacks that end the crashes and pauses which {@link #keepOutside} prolonged. */
   private final List<Runnable> prolonged = new ArrayList<>();
 
-  private @Nullable Traitors traitors;
+  private @Nullable ByzantineFaultInjector traitors;
 
   Effects(Cluster cluster, Network network, Engine engine) {
     this.engine = engine;
@@ -57,7 +57,7 @@ final class Effects {
     this.cluster = cluster;
     this.network = network;
     this.filters = new PartitionFilters(cluster);
-    this.clocks = new ClockEffects(this, cluster);
+    this.clocks = new ClockFaultApplier(this, cluster);
   }
 
   /** A fault that keeps nodes down. */
@@ -150,7 +150,7 @@ final class Effects {
   /** Like the other {@code each}, and counts the machines' activity while the fault lasts. */
   Undo each(
       List<NodeId> nodes,
-      ActivityCounter counter,
+      FaultedNodeActivityCounter counter,
       Consumer<Machine<?>> begin,
       ObjLongConsumer<Machine<?>> end) {
     Consumer<Machine<?>> count = counter::add;
@@ -161,23 +161,24 @@ final class Effects {
     };
   }
 
-  SlowdownEffects slowdowns() {
-    return new SlowdownEffects(this, cluster);
+  SlowdownFaultApplier slowdowns() {
+    return new SlowdownFaultApplier(this, cluster);
   }
 
-  DiskEffects disks() {
-    return new DiskEffects(this, cluster);
+  DiskFaultApplier disks() {
+    return new DiskFaultApplier(this, cluster);
   }
 
-  ClockEffects clocks() {
+  ClockFaultApplier clocks() {
     return clocks;
   }
 
   /** Pauses machines. In a container it is the process that hangs, so a restart ends the pause. */
   Undo pause(List<NodeId> nodes) {
     List<LongConsumer> resumptions = new ArrayList<>();
-    ActivityCounter delayed =
-        new ActivityCounter(NodeActivity.QUEUED_HANDLER, NodeActivity.WORK, NodeActivity.TRANSFER);
+    FaultedNodeActivityCounter delayed =
+        new FaultedNodeActivityCounter(
+            NodeActivity.QUEUED_HANDLER, NodeActivity.WORK, NodeActivity.TRANSFER);
     for (Machine<?> machine : cluster.machines(nodes)) {
       delayed.add(machine);
       SimulatedContainer<?> container = machine.container();
@@ -202,7 +203,7 @@ final class Effects {
     if (!nodes.stream().allMatch(cluster.containers()::covers)) {
       return undo(cause -> {}, () -> "it hit no pod");
     }
-    ActivityCounter failed = new ActivityCounter(NodeActivity.INJECTED_ERROR);
+    FaultedNodeActivityCounter failed = new FaultedNodeActivityCounter(NodeActivity.INJECTED_ERROR);
     return each(
             nodes,
             failed,
@@ -211,12 +212,12 @@ final class Effects {
         .idleIf(failed::isZero, () -> "it failed no request; raise share, for or workload.rate");
   }
 
-  void supportTraitors(Traitors supported) {
+  void supportTraitors(ByzantineFaultInjector supported) {
     traitors = supported;
   }
 
   /** Returns the traitors, or throws {@link IllegalArgumentException} if the system has none. */
-  Traitors traitors() {
+  ByzantineFaultInjector traitors() {
     if (traitors == null) {
       throw new IllegalArgumentException("the system supports no traitors");
     }
@@ -224,7 +225,7 @@ final class Effects {
   }
 
   /** Issues a command to the operator; {@code begin} returns the action that reverts it. */
-  Undo operate(String kind, Function<Operator, Runnable> begin) {
+  Undo operate(String kind, Function<ClusterOperator, Runnable> begin) {
     return new OperatorCommand(engine, cluster.operator(), kind, begin);
   }
 
@@ -233,7 +234,9 @@ final class Effects {
     TrackedLinkFilter links = new TrackedLinkFilter(filters.links(cut, nodes));
     network.cut(links);
     return undo(
-        cause -> network.mend(links), links::skipped, FaultNotes.advice(cut, nodes, cluster));
+        cause -> network.mend(links),
+        links::skipped,
+        FaultSideEffectDescriber.advice(cut, nodes, cluster));
   }
 
   Undo clog(List<NodeId> from, List<NodeId> to) {

@@ -35,7 +35,7 @@ public final class FaultInjector {
   private final Recorder recorder;
   private final Network network;
   private final Effects effects;
-  private final TargetResolver targets;
+  private final FaultTargetResolver targets;
   private final TriggerRegistry triggers = new TriggerRegistry();
   private final long end;
   private final List<FaultRecord> active = new ArrayList<>();
@@ -44,7 +44,7 @@ public final class FaultInjector {
   private final UnusedFaultTracker unusedFaults = new UnusedFaultTracker();
   private final LeaderTracker leaders = new LeaderTracker();
   private final FaultTimes times = new FaultTimes();
-  private GroupTraffic traffic = (groups, from) -> Optional.empty();
+  private ContainerGroupTraffic traffic = (groups, from) -> Optional.empty();
 
   /** A fault that targets the leader, and is waiting until there is a leader. */
   private record AwaitingLeader(FaultAction action, long until, Runnable whenOver) {}
@@ -95,17 +95,17 @@ public final class FaultInjector {
     this.recorder = recorder;
     this.network = network;
     this.effects = new Effects(cluster, network, engine);
-    this.targets = new TargetResolver(cluster, choices);
+    this.targets = new FaultTargetResolver(cluster, choices);
     this.end = end;
   }
 
   /** Enables {@link Effect.Traitor}; call before any fault is scheduled. */
-  public void supportTraitors(Traitors traitors) {
+  public void supportTraitors(ByzantineFaultInjector traitors) {
     effects.supportTraitors(traitors);
   }
 
   /** Makes faults on container groups that no request reaches count as having no effect. */
-  public void watchTraffic(GroupTraffic observed) {
+  public void watchTraffic(ContainerGroupTraffic observed) {
     traffic = observed;
   }
 
@@ -153,7 +153,7 @@ public final class FaultInjector {
   /** Checks that the effect's nodes and groups exist, and that the system supports the effect. */
   void requireKnown(Effect effect) {
     effect.named().forEach(cluster::requireKnown);
-    NodeReferences.group(effect).ifPresent(cluster::group);
+    FaultNodeNameCollector.group(effect).ifPresent(cluster::group);
     if (effect instanceof Effect.Order) {
       cluster.administrator();
     }
@@ -275,11 +275,11 @@ public final class FaultInjector {
     long now = engine.now();
     long until = Math.min(end, now + durationNanos(action));
     long event = begin(EventKind.FAULT, nodes.isEmpty() ? null : nodes.get(0), effect, 0);
-    FaultExtent extent =
-        new FaultExtent(
+    FaultLabelDetails extent =
+        new FaultLabelDetails(
             FaultLabels.domains(effect, nodes, network.sites()),
-            FaultNotes.connected(effect, nodes, cluster),
-            FaultNotes.of(effect, nodes, cluster));
+            FaultSideEffectDescriber.connected(effect, nodes, cluster),
+            FaultSideEffectDescriber.of(effect, nodes, cluster));
     FaultSpan span =
         new FaultSpan(
             action.id(),

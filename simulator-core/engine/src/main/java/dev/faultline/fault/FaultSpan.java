@@ -97,7 +97,7 @@ public record FaultSpan(
 
   /** Returns the data behind the label. It follows from the label, so equality ignores it. */
   @API(status = API.Status.INTERNAL)
-  public FaultExtent extent() {
-    return Extensions.in(nodes).get(FaultExtent.class).orElse(FaultExtent.NONE);
+  public FaultLabelDetails extent() {
+    return Extensions.in(nodes).get(FaultLabelDetails.class).orElse(FaultLabelDetails.NONE);
   }
 }

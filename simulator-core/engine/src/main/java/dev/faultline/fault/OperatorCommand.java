@@ -2,12 +2,14 @@ package dev.faultline.fault;
 
 import dev.faultline.engine.Engine;
 import dev.faultline.node.Machine;
-import dev.faultline.order.Operator;
+import dev.faultline.order.ClusterOperator;
 import dev.faultline.trace.TypeName;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** A command to the {@link Operator} node. Its start and its end are handlers of that node. */
+/**
+ * A command to the {@link ClusterOperator} node. Its start and its end are handlers of that node.
+ */
 final class OperatorCommand implements Effects.Undo {
 
   private final Engine engine;
@@ -17,14 +19,14 @@ final class OperatorCommand implements Effects.Undo {
 
   /** Issues a command; {@code begin} returns the action that reverts it. */
   OperatorCommand(
-      Engine engine, Machine<?> operator, String kind, Function<Operator, Runnable> begin) {
+      Engine engine, Machine<?> operator, String kind, Function<ClusterOperator, Runnable> begin) {
     this.engine = engine;
     this.operator = operator;
     this.kind = kind;
     handle(
         kind,
         operator.currentEvent(),
-        () -> revert = begin.apply((Operator) Objects.requireNonNull(operator.program())));
+        () -> revert = begin.apply((ClusterOperator) Objects.requireNonNull(operator.program())));
   }
 
   @Override

@@ -2,8 +2,8 @@ package dev.faultline.fault;
 
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.NamedFact;
-import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.PerClassCache;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -17,8 +17,8 @@ final class TriggerRegistry {
   /** Subscriptions by the simple name of a fact's class; iteration order has no effect. */
   private final Map<String, List<Subscription>> facts = new HashMap<>();
 
-  private final ClassTable<List<Subscription>> byClass =
-      new ClassTable<>(type -> ofFact(type.getSimpleName()));
+  private final PerClassCache<List<Subscription>> byClass =
+      new PerClassCache<>(type -> ofFact(type.getSimpleName()));
   private final Map<Anchor.DiskPoint, List<Subscription>> disks =
       new EnumMap<>(Anchor.DiskPoint.class);
 

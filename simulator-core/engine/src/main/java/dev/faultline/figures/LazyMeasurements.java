@@ -41,11 +41,13 @@ public final class LazyMeasurements {
 
   private LazyMeasurements(List<MetricCollector> collectors, long end) {
     this.parts = collectors.stream().map(collector -> new Part(collector, end)).toList();
-    Optional<LostWritesMeter> losses =
-        collectors.stream().flatMap(each -> LostWritesMeter.in(each).stream()).findFirst();
-    this.lostWrites = losses.map(LostWritesMeter::lostWrites);
-    this.duplicateWrites = losses.flatMap(LostWritesMeter::duplicateWrites);
-    this.writeNoun = losses.map(LostWritesMeter::writeNoun);
+    Optional<LostWritesMetricCollector> losses =
+        collectors.stream()
+            .flatMap(each -> LostWritesMetricCollector.in(each).stream())
+            .findFirst();
+    this.lostWrites = losses.map(LostWritesMetricCollector::lostWrites);
+    this.duplicateWrites = losses.flatMap(LostWritesMetricCollector::duplicateWrites);
+    this.writeNoun = losses.map(LostWritesMetricCollector::writeNoun);
   }
 
   /** Returns the figure that counts lost acknowledged writes, if the system has one. */

@@ -18,7 +18,7 @@ public final class Measurements {
   private final List<String> notes;
   private final List<Metric> inapplicable;
   private final List<Problem> problems;
-  private final List<Section> sections;
+  private final List<MetricReportSection> sections;
 
   /**
    * Creates the measurements of one collector.
@@ -36,7 +36,7 @@ public final class Measurements {
       List<String> notes,
       List<Metric> inapplicable,
       List<Problem> problems,
-      List<Section> sections) {
+      List<MetricReportSection> sections) {
     this.values = List.copyOf(values);
     this.panels = List.copyOf(panels);
     this.notes = List.copyOf(notes);
@@ -74,8 +74,8 @@ public final class Measurements {
 
   /** Returns a copy with one more section. */
   @API(status = API.Status.INTERNAL)
-  public Measurements withSection(Section section) {
-    List<Section> all = Stream.concat(sections.stream(), Stream.of(section)).toList();
+  public Measurements withSection(MetricReportSection section) {
+    List<MetricReportSection> all = Stream.concat(sections.stream(), Stream.of(section)).toList();
     return new Measurements(values, panels, notes, inapplicable, problems, all);
   }
 
@@ -111,12 +111,12 @@ public final class Measurements {
   }
 
   @API(status = API.Status.INTERNAL)
-  public List<Section> sections() {
+  public List<MetricReportSection> sections() {
     return sections;
   }
 
   @API(status = API.Status.INTERNAL)
-  public List<Section> sectionsAt(Section.Position position) {
+  public List<MetricReportSection> sectionsAt(MetricReportSection.Position position) {
     return sections.stream().filter(section -> section.position() == position).toList();
   }
 
@@ -128,7 +128,7 @@ public final class Measurements {
 
   /** Returns the charts of the sections, either for a run or for a comparison. */
   @API(status = API.Status.INTERNAL)
-  public List<Section.Chart> charts(boolean areOfComparison) {
+  public List<MetricReportSection.Chart> charts(boolean areOfComparison) {
     return sections.stream()
         .flatMap(section -> section.charts().stream())
         .filter(chart -> chart.isOfComparison() == areOfComparison)
@@ -137,14 +137,17 @@ public final class Measurements {
 
   /** Returns the system's word for a term. */
   @API(status = API.Status.INTERNAL)
-  public String word(Section.Term term) {
+  public String word(MetricReportSection.Term term) {
     return sections.stream()
         .flatMap(section -> Stream.ofNullable(section.terms().get(term)))
         .findFirst()
         .orElse(term.usual);
   }
 
-  /** Returns the {@linkplain Section#details details} of this type, if a section has them. */
+  /**
+   * Returns the {@linkplain MetricReportSection#details details} of this type, if a section has
+   * them.
+   */
   @API(status = API.Status.INTERNAL)
   public <T> Optional<T> details(Class<T> type) {
     return sections.stream()

@@ -3,7 +3,7 @@ package dev.faultline.figures;
 import java.util.Optional;
 
 /**
- * The released spellings of a metric that a {@link Section} shows.
+ * The released spellings of a metric that a {@link MetricReportSection} shows.
  *
  * @param namespace the key of its gate, which begins the name of its check: {@code log}
  * @param column its heading in {@code sweep.csv}; sweeps store only the metrics that have one

@@ -19,25 +19,25 @@ final class MaxMinAllocator {
   /** Rates that differ only by rounding count as equal. */
   private static final double TOLERANCE = 1 + 1e-9;
 
-  private final List<Resource> resources = new ArrayList<>();
-  private final List<TransferFlow> flows = new ArrayList<>();
-  private final List<Resource> bottlenecks = new ArrayList<>();
-  private final List<Resource> possiblyOverloaded = new ArrayList<>();
-  private final PriorityQueue<Resource> byFairShare = new PriorityQueue<>();
+  private final List<SharedBandwidth> resources = new ArrayList<>();
+  private final List<BulkTransferFlow> flows = new ArrayList<>();
+  private final List<SharedBandwidth> bottlenecks = new ArrayList<>();
+  private final List<SharedBandwidth> possiblyOverloaded = new ArrayList<>();
+  private final PriorityQueue<SharedBandwidth> byFairShare = new PriorityQueue<>();
 
   /** Batches the changes of one instant. */
-  private final Deadline reallocation;
+  private final FlowDeadline reallocation;
 
   MaxMinAllocator(Engine engine) {
-    this.reallocation = new Deadline(engine, event -> reallocate());
+    this.reallocation = new FlowDeadline(engine, event -> reallocate());
   }
 
   /** Sets the resources that a flow uses; without any, its rate is zero. */
-  void assign(TransferFlow flow, Resource[] used) {
+  void assign(BulkTransferFlow flow, SharedBandwidth[] used) {
     if (Arrays.equals(flow.resources, used)) {
       return;
     }
-    for (Resource resource : flow.resources) {
+    for (SharedBandwidth resource : flow.resources) {
       resource.remove(flow);
       if (resource.isBottleneck()) {
         changed(resource);
@@ -47,19 +47,19 @@ final class MaxMinAllocator {
     flow.bottleneck = null;
     flow.share = 0;
     flow.setRate(0);
-    for (Resource resource : used) {
+    for (SharedBandwidth resource : used) {
       resource.flows.add(flow);
       changed(resource);
     }
   }
 
   /** Handles a new capacity, which may be too low for flows whose bottleneck is elsewhere. */
-  void capacityChanged(Resource resource) {
+  void capacityChanged(SharedBandwidth resource) {
     resource.flows.forEach(flow -> flow.bottleneck = null);
     changed(resource);
   }
 
-  private void changed(Resource resource) {
+  private void changed(SharedBandwidth resource) {
     affect(resource);
     reallocation.setAfter(0);
   }
@@ -73,23 +73,23 @@ final class MaxMinAllocator {
       }
       filled = flows.size();
       fill();
-      for (Resource bottleneck : bottlenecks) {
+      for (SharedBandwidth bottleneck : bottlenecks) {
         affectFlowsAboveFairShare(bottleneck);
       }
       affectOverloadedResources();
     } while (flows.size() > filled || resources.size() > expanded);
-    for (Resource resource : resources) {
+    for (SharedBandwidth resource : resources) {
       resource.applyFairShare();
       resource.isAffected = false;
     }
-    for (TransferFlow flow : flows) {
+    for (BulkTransferFlow flow : flows) {
       flow.isAffected = false;
     }
     resources.clear();
     flows.clear();
   }
 
-  private void affect(Resource resource) {
+  private void affect(SharedBandwidth resource) {
     if (!resource.isAffected) {
       resource.isAffected = true;
       resource.order = resources.size();
@@ -97,10 +97,10 @@ final class MaxMinAllocator {
     }
   }
 
-  private void affect(TransferFlow flow) {
+  private void affect(BulkTransferFlow flow) {
     flow.isAffected = true;
     flows.add(flow);
-    for (Resource resource : flow.resources) {
+    for (SharedBandwidth resource : flow.resources) {
       if (resource.isBottleneck()) {
         affect(resource);
       }
@@ -108,7 +108,7 @@ final class MaxMinAllocator {
   }
 
   private void affectOverloadedResources() {
-    for (Resource resource : possiblyOverloaded) {
+    for (SharedBandwidth resource : possiblyOverloaded) {
       if (isOverloaded(resource)) {
         affect(resource);
       }
@@ -116,23 +116,23 @@ final class MaxMinAllocator {
     possiblyOverloaded.clear();
   }
 
-  private static boolean isOverloaded(Resource resource) {
+  private static boolean isOverloaded(SharedBandwidth resource) {
     return resource.load > resource.capacity * TOLERANCE;
   }
 
-  private void affectFlowsLimitedBy(Resource resource) {
-    for (TransferFlow flow : resource.flows) {
+  private void affectFlowsLimitedBy(SharedBandwidth resource) {
+    for (BulkTransferFlow flow : resource.flows) {
       if (!flow.isAffected && (flow.bottleneck == null || flow.bottleneck == resource)) {
         affect(flow);
       }
     }
   }
 
-  private void affectFlowsAboveFairShare(Resource bottleneck) {
+  private void affectFlowsAboveFairShare(SharedBandwidth bottleneck) {
     if (bottleneck.highestUnaffectedRate <= bottleneck.fairShare * TOLERANCE) {
       return;
     }
-    for (TransferFlow flow : bottleneck.flows) {
+    for (BulkTransferFlow flow : bottleneck.flows) {
       if (!flow.isAffected && flow.rate() > bottleneck.fairShare * TOLERANCE) {
         affect(flow);
       }
@@ -143,11 +143,11 @@ final class MaxMinAllocator {
   private void fill() {
     bottlenecks.clear();
     byFairShare.clear();
-    for (Resource resource : resources) {
+    for (SharedBandwidth resource : resources) {
       enqueue(resource);
     }
     for (int unallocated = flows.size(); unallocated > 0; ) {
-      Resource next = byFairShare.remove();
+      SharedBandwidth next = byFairShare.remove();
       if (next.unallocatedFlows == 0) {
         continue;
       }
@@ -161,11 +161,11 @@ final class MaxMinAllocator {
     }
   }
 
-  private void enqueue(Resource resource) {
+  private void enqueue(SharedBandwidth resource) {
     resource.unallocatedFlows = 0;
     resource.highestUnaffectedRate = 0;
     resource.unallocatedCapacity = resource.capacity;
-    for (TransferFlow flow : resource.flows) {
+    for (BulkTransferFlow flow : resource.flows) {
       if (flow.isAffected) {
         flow.bottleneck = null;
         resource.unallocatedFlows++;
@@ -181,10 +181,10 @@ final class MaxMinAllocator {
   }
 
   /** Allocates the fair share to the unallocated flows of a resource, and returns their number. */
-  private int saturate(Resource bottleneck) {
+  private int saturate(SharedBandwidth bottleneck) {
     int allocated = 0;
     bottlenecks.add(bottleneck);
-    for (TransferFlow flow : bottleneck.flows) {
+    for (BulkTransferFlow flow : bottleneck.flows) {
       if (flow.bottleneck == null) {
         allocate(flow, bottleneck);
         allocated++;
@@ -193,11 +193,11 @@ final class MaxMinAllocator {
     return allocated;
   }
 
-  private void allocate(TransferFlow flow, Resource bottleneck) {
+  private void allocate(BulkTransferFlow flow, SharedBandwidth bottleneck) {
     double increase = bottleneck.fairShare - flow.share;
     flow.bottleneck = bottleneck;
     flow.share = bottleneck.fairShare;
-    for (Resource resource : flow.resources) {
+    for (SharedBandwidth resource : flow.resources) {
       resource.load += increase;
       if (resource.isAffected) {
         resource.unallocatedFlows--;

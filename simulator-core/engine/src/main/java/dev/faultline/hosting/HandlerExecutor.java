@@ -82,13 +82,13 @@ final class HandlerExecutor extends AbstractExecutorService implements Scheduled
   /** Always throws, because this method can only block. */
   @Override
   public <T extends @Nullable Object> T invokeAny(Collection<? extends Callable<T>> tasks) {
-    throw BlockingGuard.blockingError();
+    throw BlockingCallGuard.blockingError();
   }
 
   @Override
   public <T extends @Nullable Object> T invokeAny(
       Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit) {
-    throw BlockingGuard.blockingError();
+    throw BlockingCallGuard.blockingError();
   }
 
   // Scheduled tasks.

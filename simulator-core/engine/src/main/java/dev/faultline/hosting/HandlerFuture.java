@@ -46,20 +46,20 @@ final class HandlerFuture<T extends @Nullable Object> extends CompletableFuture<
 
   @Override
   public T get() throws InterruptedException, ExecutionException {
-    BlockingGuard.requireDone(this);
+    BlockingCallGuard.requireDone(this);
     return super.get();
   }
 
   @Override
   public T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
-    BlockingGuard.requireDone(this);
+    BlockingCallGuard.requireDone(this);
     return super.get(timeout, unit);
   }
 
   @Override
   public T join() {
-    BlockingGuard.requireDone(this);
+    BlockingCallGuard.requireDone(this);
     return super.join();
   }
 }

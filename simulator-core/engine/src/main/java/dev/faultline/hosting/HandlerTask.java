@@ -65,14 +65,14 @@ final class HandlerTask<T extends @Nullable Object> extends FutureTask<T>
 
   @Override
   public T get() throws InterruptedException, ExecutionException {
-    BlockingGuard.requireDone(this);
+    BlockingCallGuard.requireDone(this);
     return super.get();
   }
 
   @Override
   public T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
-    BlockingGuard.requireDone(this);
+    BlockingCallGuard.requireDone(this);
     return super.get(timeout, unit);
   }
 }

@@ -4,16 +4,16 @@ import dev.faultline.engine.Engine;
 import dev.faultline.engine.Event;
 import dev.faultline.engine.Receiver;
 import dev.faultline.random.Choices;
-import dev.faultline.random.Corruption;
 import dev.faultline.random.Decision;
-import dev.faultline.random.Draws;
 import dev.faultline.random.Ordinals;
+import dev.faultline.random.RandomValues;
+import dev.faultline.random.RecordCorruptor;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -45,7 +45,7 @@ public final class Network implements Receiver {
   private final Choices choices;
   private final Ordinals ordinals;
   private final NetworkSettings settings;
-  private final NodeTable<Endpoint> directory = new NodeTable<>();
+  private final NodeIdMap<Endpoint> directory = new NodeIdMap<>();
   private final BurstLossState bursts;
   private final BlockedLinks blocked;
   private final List<Noise> noises = new ArrayList<>();
@@ -60,12 +60,12 @@ public final class Network implements Receiver {
   private final List<Placement.Site> sites;
   private final @Nullable Route uniform;
   private final boolean anyFifo;
-  private final ConnectionResets resets;
+  private final ConnectionResetSender resets;
   private final @Nullable TcpConnections tcp;
-  private final @Nullable MessageDelays delays;
+  private final @Nullable MessageDelaySampler delays;
 
   /** Null until the first container is connected. */
-  private @Nullable ContainerPeers containerPeers;
+  private @Nullable ContainerConnectionTracker containerPeers;
 
   private boolean isUnobstructed;
   private long sent;
@@ -122,11 +122,11 @@ public final class Network implements Receiver {
     this.anyFifo =
         settings.link().fifo()
             || settings.classes().stream().anyMatch(each -> each.settings().fifo());
-    this.resets = new ConnectionResets(this, engine);
+    this.resets = new ConnectionResetSender(this, engine);
     this.delays =
         settings.delays().isEmpty()
             ? null
-            : new MessageDelays(settings.delays(), choices, ordinals);
+            : new MessageDelaySampler(settings.delays(), choices, ordinals);
     this.tcp = settings.tcp().map(given -> new TcpConnections(this, engine, given)).orElse(null);
     obstructionsChanged();
   }
@@ -135,7 +135,8 @@ public final class Network implements Receiver {
     directory.add(endpoint.id(), endpoint);
     resets.add(endpoint);
     if (endpoint.host() != null) {
-      containerPeers = Objects.requireNonNullElseGet(containerPeers, ContainerPeers::new);
+      containerPeers =
+          Objects.requireNonNullElseGet(containerPeers, ContainerConnectionTracker::new);
       containerPeers.add(endpoint);
     }
     if (uniform == null) {
@@ -223,7 +224,7 @@ public final class Network implements Receiver {
     return tcp != null || blocked.isOpen(from, to);
   }
 
-  ConnectionResets resets() {
+  ConnectionResetSender resets() {
     return resets;
   }
 
@@ -503,7 +504,7 @@ public final class Network implements Receiver {
   }
 
   private boolean drawChance(double share, Decision decision, long who, long now, int ordinal) {
-    return share > 0 && Draws.chance(choices.bits(decision, who, now, ordinal), share);
+    return share > 0 && RandomValues.chance(choices.bits(decision, who, now, ordinal), share);
   }
 
   /** Delays an arrival on a FIFO link so it overtakes no message between the same incarnations. */
@@ -612,13 +613,13 @@ public final class Network implements Receiver {
   private boolean corruptOrDrop(Event event, Endpoint to) {
     Object message = event.subject;
     Optional<Object> altered = Optional.empty();
-    if (message instanceof Corruptible frame) {
+    if (message instanceof CorruptibleMessage frame) {
       altered = Optional.of(frame.corrupted());
     } else if (!settings.checksums() && message != null) {
       long who = Hash.combine(event.originKey, to.key()) ^ Decision.CORRUPTION.key();
       long now = engine.now();
       long bits = choices.bits(Decision.CORRUPTION, who, now, ordinals.next(who, now));
-      altered = Corruption.alter(message, bits);
+      altered = RecordCorruptor.alter(message, bits);
     }
     if (altered.isEmpty()) {
       undelivered(event, "corrupt");

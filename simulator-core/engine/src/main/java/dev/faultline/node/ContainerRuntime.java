@@ -18,12 +18,12 @@ public interface ContainerRuntime<M> {
    * @param cores the cores that its containers share; the same in every incarnation
    */
   static <M> ContainerRuntime<M> of(Context<M> host, int cores) {
-    return Incarnation.of(host).machine().containers(cores);
+    return NodeIncarnationContext.of(host).machine().containers(cores);
   }
 
   /** Returns whether a context belongs to the incarnation that started with the run. */
   static boolean isFirstIncarnation(Context<?> context) {
-    return Incarnation.of(context).machine().incarnation() == 1;
+    return NodeIncarnationContext.of(context).machine().incarnation() == 1;
   }
 
   /**
@@ -38,6 +38,6 @@ public interface ContainerRuntime<M> {
    * Returns the virtual time, for measurements only: a real program has just its drifting clock.
    */
   static long virtualNanos(Context<?> context) {
-    return Incarnation.of(context).machine().virtualNanos();
+    return NodeIncarnationContext.of(context).machine().virtualNanos();
   }
 }

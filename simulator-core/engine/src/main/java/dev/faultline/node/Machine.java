@@ -18,7 +18,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.HandlerStarted;
 import dev.faultline.trace.KernelSignalNames;
-import dev.faultline.trace.LogTape;
+import dev.faultline.trace.NodeLogListener;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TypeName;
@@ -61,7 +61,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   /** Created lazily, like inbox and meter, so that thousands of machines fit in the CPU cache. */
   private @Nullable SimulatedDisk disk;
 
-  private @Nullable Inbox inbox;
+  private @Nullable MachineWorkQueue inbox;
 
   private @Nullable LoadMeter meter;
 
@@ -71,19 +71,19 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   /** The container that this machine is, if it runs on a host. */
   private @Nullable SimulatedContainer<M> container;
 
-  private @Nullable Incarnation<M> current;
+  private @Nullable NodeIncarnationContext<M> current;
   private @Nullable Node<M> node;
   private long incarnations;
   private long startedAt;
   private int crashes;
   private boolean startsAtResume;
   private boolean isRefusing;
-  private @Nullable ProcessExit stopping;
+  private @Nullable GracefulShutdown stopping;
   private boolean isFree;
   private int pauses;
 
   /** Null until a fault asks for a count. */
-  private @Nullable ActivityCounts activity;
+  private @Nullable NodeActivityCounts activity;
 
   /**
    * Creates the machine of one node.
@@ -142,7 +142,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     isRefusing = false;
     startedAt = world.engine().now();
     clock.startLife(world.choices().bits(Decision.CLOCK, id.key(), incarnations, 2) >>> 16);
-    Incarnation<M> started = new Incarnation<>(this, world);
+    NodeIncarnationContext<M> started = new NodeIncarnationContext<>(this, world);
     current = started;
     updateIsFree();
     world.changed(this);
@@ -179,7 +179,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     if (running == null || stopping != null) {
       return;
     }
-    ProcessExit exit = new ProcessExit(this, world.engine(), graceNanos);
+    GracefulShutdown exit = new GracefulShutdown(this, world.engine(), graceNanos);
     stopping = exit;
     long cause = world.recorder().current();
     Receiver signal =
@@ -211,7 +211,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     if (containers != null) {
       containers.hostEnded(how);
     }
-    Incarnation<M> ended = current;
+    NodeIncarnationContext<M> ended = current;
     Node<M> program = node;
     if (ended == null) {
       return;
@@ -230,7 +230,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     if (tape != null) {
       tape.stopped(recorder.events(), world.engine().now(), id, unhandled, lostWrites);
     }
-    if (tape instanceof LogTape logs) {
+    if (tape instanceof NodeLogListener logs) {
       logs.terminated(recorder.events(), world.engine().now(), id, how.inWords(lostWrites));
     }
     world.hooks().stopped(id);
@@ -278,7 +278,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   /** Writes the disk's initial content before the first start; it is durable without a sync. */
   public void format(Consumer<Disk> formatter) {
-    formatter.accept(new InitialContentDisk(this::disk));
+    formatter.accept(new PreloadedDisk(this::disk));
     if (disk != null) {
       disk.settle();
     }
@@ -336,7 +336,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
       handleMessage(event);
     } else {
       traceIfHeld(event.number);
-      inbox().offer(event, Inbox.Work.MESSAGE);
+      inbox().offer(event, MachineWorkQueue.Work.MESSAGE);
     }
   }
 
@@ -355,13 +355,13 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   @Override
   @SuppressWarnings("unchecked") // The node sent that message.
   public void refused(Event event, Addresses ends, Object message) {
-    MachineConnections.refused(
+    ConnectionFailureNotifier.refused(
         this, event, ends, each -> each.refused(ends.receiver(), (M) message));
   }
 
   @Override
   public void disconnected(Event event, NodeId peer) {
-    MachineConnections.disconnected(this, event, peer, each -> each.disconnected(peer));
+    ConnectionFailureNotifier.disconnected(this, event, peer, each -> each.disconnected(peer));
   }
 
   /** Traces a message that waits, beyond its own service time, for a paused, slow or busy node. */
@@ -397,7 +397,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
       run(kind, type, content, event.cause, action);
     } else {
       event.subject = new Call(kind, type, content, action);
-      inbox().offer(event, Inbox.Work.CALL);
+      inbox().offer(event, MachineWorkQueue.Work.CALL);
     }
   }
 
@@ -413,7 +413,8 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     Event event = world.engine().detached(NO_OP);
     event.subject = callback;
     event.cause = cause;
-    Inbox.Work work = durable ? Inbox.Work.SYNC : Inbox.Work.SYNC_FAILED;
+    MachineWorkQueue.Work work =
+        durable ? MachineWorkQueue.Work.SYNC : MachineWorkQueue.Work.SYNC_FAILED;
     if (isFree) {
       handle(event, work);
       world.engine().release(event);
@@ -426,12 +427,12 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     if (isFree) {
       handleTimer(timer, event);
     } else {
-      inbox().offer(event, Inbox.Work.TIMER);
+      inbox().offer(event, MachineWorkQueue.Work.TIMER);
     }
   }
 
   /** Runs the handler for an entry of the inbox. */
-  void handle(Event event, Inbox.Work work) {
+  void handle(Event event, MachineWorkQueue.Work work) {
     Object subject = event.subject;
     if (node == null || subject == null) {
       return;
@@ -634,7 +635,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   /** Returns the count of an activity, including that of containers. The first call starts it. */
   public long activity(NodeActivity kind) {
     if (activity == null) {
-      activity = new ActivityCounts();
+      activity = new NodeActivityCounts();
     }
     return activity.get(kind);
   }
@@ -808,14 +809,14 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return meter;
   }
 
-  private Inbox inbox() {
+  private MachineWorkQueue inbox() {
     if (inbox == null) {
-      inbox = new Inbox(this, speed, world);
+      inbox = new MachineWorkQueue(this, speed, world);
     }
     return inbox;
   }
 
-  boolean isAlive(Incarnation<M> which) {
+  boolean isAlive(NodeIncarnationContext<M> which) {
     return current == which;
   }
 

@@ -25,7 +25,7 @@ public interface MultiSessionNode<M> extends Node<M> {
 
   /** Returns the context of an additional session, given the context of the hosting program. */
   static <M> Context<M> context(Context<M> host, NodeId session) {
-    if (host instanceof Incarnation<M> incarnation
+    if (host instanceof NodeIncarnationContext<M> incarnation
         && session.machine().equals(incarnation.self())) {
       return new SessionContext<>(incarnation, session);
     }

@@ -16,7 +16,7 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
   /** The cap on a timer's delay: nine years, longer than any run and far from any overflow. */
   private static final long MAX_DELAY = 1L << 58;
 
-  private final Incarnation<?> incarnation;
+  private final NodeIncarnationContext<?> incarnation;
   private final Machine<?> machine;
   private final World world;
   private final TypeName type;
@@ -33,7 +33,11 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
   private @Nullable Event fired;
 
   NodeTimer(
-      Incarnation<?> incarnation, Machine<?> machine, World world, String name, Runnable action) {
+      NodeIncarnationContext<?> incarnation,
+      Machine<?> machine,
+      World world,
+      String name,
+      Runnable action) {
     this.incarnation = incarnation;
     this.machine = machine;
     this.world = world;

@@ -61,8 +61,8 @@ final class ProcessingSpeed {
   }
 
   /** Draws how long an inbox entry keeps the machine busy before its handler runs. */
-  long serviceNanos(Inbox.Work work, World world, long nodeKey) {
-    if (work != Inbox.Work.MESSAGE) {
+  long serviceNanos(MachineWorkQueue.Work work, World world, long nodeKey) {
+    if (work != MachineWorkQueue.Work.MESSAGE) {
       return delayPerHandler;
     }
     if (serviceTime == null) {

@@ -8,10 +8,10 @@ import java.util.function.Function;
 
 /** The context of an additional client session: that of its machine, under another address. */
 final class SessionContext<M> extends EmbeddedProtocolContext<M, M> {
-  private final Incarnation<M> incarnation;
+  private final NodeIncarnationContext<M> incarnation;
   private final NodeId session;
 
-  SessionContext(Incarnation<M> incarnation, NodeId session) {
+  SessionContext(NodeIncarnationContext<M> incarnation, NodeId session) {
     super(incarnation, Function.identity());
     this.incarnation = incarnation;
     this.session = session;

@@ -8,6 +8,6 @@ public final class VirtualTime {
 
   /** Returns a source of the nanoseconds since the start of the run, given a node's own context. */
   public static LongSupplier of(Context<?> context) {
-    return Incarnation.of(context).world().engine()::now;
+    return NodeIncarnationContext.of(context).world().engine()::now;
   }
 }

@@ -3,16 +3,16 @@ package dev.faultline.node;
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.engine.Engine;
-import dev.faultline.flow.Flows;
+import dev.faultline.flow.FlowScheduler;
 import dev.faultline.network.Network;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Ordinals;
 import dev.faultline.trace.Recorder;
-import dev.faultline.trace.TypeNames;
+import dev.faultline.trace.TypeNameCache;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
-import dev.faultline.work.CpuMeter;
 import dev.faultline.work.CpuUsage;
+import dev.faultline.work.CpuUsageAccumulator;
 import dev.faultline.work.Period;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,15 +30,15 @@ public final class World {
   private final DiskSettings disk;
   private final ClockSettings clock;
   private final Hooks hooks;
-  private final RunningHandler handler;
-  private final TypeNames names = new TypeNames();
+  private final CurrentHandlerState handler;
+  private final TypeNameCache names = new TypeNameCache();
   private final ThreadGuard thread;
 
   /** The CPU meter of each container group; never iterated. */
-  private final Map<NodeId, CpuMeter> cpuMeters = new TreeMap<>();
+  private final Map<NodeId, CpuUsageAccumulator> cpuMeters = new TreeMap<>();
 
   /** Null in a run without transfers and computations. */
-  private @Nullable Flows flows;
+  private @Nullable FlowScheduler flows;
 
   /** Null in a run without traitors. */
   private @Nullable SendInterceptor interceptor;
@@ -97,7 +97,7 @@ public final class World {
     this.clock = clock;
     this.hooks = hooks;
     this.thread = thread;
-    this.handler = new RunningHandler(choices);
+    this.handler = new CurrentHandlerState(choices);
   }
 
   /**
@@ -173,8 +173,8 @@ public final class World {
   }
 
   /** Returns the meter for the CPU time of a container group. */
-  CpuMeter cpuMeter(NodeId group) {
-    return cpuMeters.computeIfAbsent(group, first -> new CpuMeter(measured));
+  CpuUsageAccumulator cpuMeter(NodeId group) {
+    return cpuMeters.computeIfAbsent(group, first -> new CpuUsageAccumulator(measured));
   }
 
   /** Passes on the CPU usage of each container group, for a run that ended at the given time. */
@@ -182,9 +182,9 @@ public final class World {
     cpuMeters.forEach((group, meter) -> action.accept(group, meter.usage(end)));
   }
 
-  Flows flows() {
+  FlowScheduler flows() {
     if (flows == null) {
-      flows = new Flows(engine, network);
+      flows = new FlowScheduler(engine, network);
     }
     return flows;
   }
@@ -214,11 +214,11 @@ public final class World {
     return handler.secondaryRandom();
   }
 
-  RunningHandler handler() {
+  CurrentHandlerState handler() {
     return handler;
   }
 
-  TypeNames names() {
+  TypeNameCache names() {
     return names;
   }
 }

@@ -24,7 +24,9 @@ public record Chance(
     salts = salts.stream().sorted(Comparator.comparing(Salt::from)).toList();
   }
 
-  /** A fork of a run: changes all random draws from a given time on; see {@link SaltedChoices}. */
+  /**
+   * A fork of a run: changes all random draws from a given time on; see {@link ForkedRandomSource}.
+   */
   public record Salt(
       @About("The time from which the random draws change.") Duration from,
       @About("Any integer; selects the new random draws.") long salt) {}
@@ -47,12 +49,12 @@ public record Chance(
    *     bounds assume unbiased draws
    */
   public Choices choices(long seed, Duration end) {
-    Choices source = new KeyedChoices(seed);
+    Choices source = new KeyedRandomSource(seed);
     for (Salt salt : salts) {
-      source = new SaltedChoices(source, salt.from().toNanos(), salt.salt());
+      source = new ForkedRandomSource(source, salt.from().toNanos(), salt.salt());
     }
     return priorities.isPresent()
-        ? new PctPriorityChoices(source, priorities.get(), end.toNanos())
+        ? new PctRandomSource(source, priorities.get(), end.toNanos())
         : source;
   }
 }

@@ -4,7 +4,8 @@ import org.apiguardian.api.API;
 
 /**
  * The only source of randomness. Every random decision of a run is one call to {@link #bits}. By
- * default {@link KeyedChoices} derives the result from the seed; a search strategy may override it.
+ * default {@link KeyedRandomSource} derives the result from the seed; a search strategy may
+ * override it.
  */
 @API(status = API.Status.STABLE)
 public interface Choices {

@@ -39,7 +39,7 @@ final class FastMath {
 
   /** Maps 64 random bits, read as a quantile, to a sample of the exponential distribution. */
   static long exponential(double mean, long bits) {
-    double quantile = Draws.unit(bits);
+    double quantile = RandomValues.unit(bits);
     double estimate = -estimateLog(1 - quantile) * mean;
     return truncatesExactly(estimate, (estimate + mean) * TOLERANCE)
         ? (long) estimate

@@ -63,7 +63,7 @@ public final class KeyedRandom implements RandomGenerator {
 
   @Override
   public double nextDouble() {
-    return Draws.unit(nextLong());
+    return RandomValues.unit(nextLong());
   }
 
   @Override

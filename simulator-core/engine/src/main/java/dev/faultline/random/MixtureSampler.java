@@ -23,7 +23,7 @@ final class MixtureSampler implements Sampler {
 
   @Override
   public long sample(long bits) {
-    double tail = 1 - Draws.unit(bits);
+    double tail = 1 - RandomValues.unit(bits);
     Interval interval = all;
     while (!interval.isNarrow) {
       Halves halves = interval.halves();
@@ -60,7 +60,7 @@ final class MixtureSampler implements Sampler {
         // The geometric mean finds the order of magnitude in a few steps.
         long mean = (long) StrictMath.sqrt((double) (low + 1) * (double) high);
         long middle = Math.clamp(mean, low + 1, high - 1);
-        double above = Survival.of(mixture, middle);
+        double above = SurvivalFunctions.of(mixture, middle);
         halves =
             new Halves(
                 new Interval(low, aboveLow, middle, above),

@@ -50,22 +50,22 @@ public interface Sampler {
     double below = NormalQuantile.cumulative(-mean / sigma);
     double belowOne = Math.nextDown(1.0);
     return bits -> {
-      double quantile = Math.min(below + (1 - below) * Draws.openUnit(bits), belowOne);
+      double quantile = Math.min(below + (1 - below) * RandomValues.openUnit(bits), belowOne);
       return FastMath.clamp(mean + sigma * NormalQuantile.at(quantile));
     };
   }
 
   private static Sampler lognormal(double median, double p99) {
     double sigma = StrictMath.log(p99 / median) / NormalQuantile.OF_99_PERCENT;
-    return bits -> FastMath.exp(median, sigma * NormalQuantile.at(Draws.openUnit(bits)));
+    return bits -> FastMath.exp(median, sigma * NormalQuantile.at(RandomValues.openUnit(bits)));
   }
 
   private static Sampler pareto(double least, double shape) {
-    return bits -> FastMath.exp(least, -StrictMath.log1p(-Draws.unit(bits)) / shape);
+    return bits -> FastMath.exp(least, -StrictMath.log1p(-RandomValues.unit(bits)) / shape);
   }
 
   private static Sampler empirical(List<Duration> values) {
     long[] nanos = values.stream().mapToLong(Duration::toNanos).toArray();
-    return bits -> nanos[Draws.below(bits, nanos.length)];
+    return bits -> nanos[RandomValues.below(bits, nanos.length)];
   }
 }

@@ -39,7 +39,7 @@ public class SeededRandom {
 
   /** Returns a number in [0, 1). */
   public double unit() {
-    return Draws.unit(Hash.mix(key));
+    return RandomValues.unit(Hash.mix(key));
   }
 
   /** Returns true with the given probability. */
@@ -49,7 +49,7 @@ public class SeededRandom {
 
   /** Returns a uniformly distributed integer; both bounds are inclusive. */
   public int whole(int least, int most) {
-    return least + Draws.below(Hash.mix(key), most - least + 1);
+    return least + RandomValues.below(Hash.mix(key), most - least + 1);
   }
 
   /** Returns a log-uniformly distributed number; both bounds must be positive. */
@@ -73,6 +73,6 @@ public class SeededRandom {
       int earlier = occurrences.merge(value, 1, Integer::sum) - 1;
       keys.add(Hash.combine(Hash.of(String.valueOf(value)), earlier));
     }
-    return values.get(keys.indexOf(Draws.pick(key, keys, Long::longValue)));
+    return values.get(keys.indexOf(RandomValues.pick(key, keys, Long::longValue)));
   }
 }

@@ -1,8 +1,8 @@
 package dev.faultline.trace;
 
-import dev.faultline.values.ClassTable;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.PerClassCache;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -31,10 +31,10 @@ public final class Recorder {
   private final long maxEventsPerInstant;
   private final FactListener listener;
   private final @Nullable Tape configuredTape;
-  private final ClassTable<RecordHasher> hashers = new ClassTable<>(RecordHasher::of);
+  private final PerClassCache<RecordHasher> hashers = new PerClassCache<>(RecordHasher::of);
 
   /** Caches how each class of message or fact is handled. */
-  private final ClassTable<Handling> handling = new ClassTable<>(this::findHandling);
+  private final PerClassCache<Handling> handling = new PerClassCache<>(this::findHandling);
 
   private List<Class<?>> watched = List.of();
   private boolean watching;

@@ -43,7 +43,7 @@ public record Drift(long partsPerBillion) {
               throw new IllegalArgumentException("expected " + EXPECTED + ", got '" + text + "'");
         };
     String number = trimmed.substring(0, trimmed.length() - unit.length()).strip();
-    BigDecimal value = NumberText.parse(number, EXPECTED, text).movePointRight(digits);
+    BigDecimal value = NumberParsing.parse(number, EXPECTED, text).movePointRight(digits);
     if (value.abs().compareTo(BigDecimal.valueOf(10_000_000_000L)) > 0) {
       throw new IllegalArgumentException("a drift must be between -90% and 800%, got " + trimmed);
     }

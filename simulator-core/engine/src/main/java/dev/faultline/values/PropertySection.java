@@ -13,7 +13,7 @@ public interface PropertySection {
   String FILE = "file";
 
   /** Describes the keys of other sections; {@link NotSimulated} lists the real system's others. */
-  default PropertyCatalog catalog() {
-    return new PropertyCatalog() {};
+  default UnsimulatedPropertyCatalog catalog() {
+    return new UnsimulatedPropertyCatalog() {};
   }
 }

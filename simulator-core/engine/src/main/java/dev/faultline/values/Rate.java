@@ -14,7 +14,7 @@ public record Rate(double perSecond) {
     if (!(perSecond > 0 && perSecond <= 1e9)) {
       throw new IllegalArgumentException(
           "a rate must be above 0/s and at most 1000000000/s, got "
-              + NumberText.plain(perSecond)
+              + NumberParsing.plain(perSecond)
               + "/s");
     }
   }
@@ -30,7 +30,7 @@ public record Rate(double perSecond) {
     if (slash < 0) {
       throw new IllegalArgumentException("expected " + expected + ", got '" + text + "'");
     }
-    BigDecimal count = NumberText.parse(text.substring(0, slash).strip(), expected, text);
+    BigDecimal count = NumberParsing.parse(text.substring(0, slash).strip(), expected, text);
     double seconds =
         switch (text.substring(slash + 1).strip()) {
           case "s" -> 1;
@@ -50,7 +50,7 @@ public record Rate(double perSecond) {
   /** Formats the rate per second, minute or hour, choosing a unit that parses back exactly. */
   @Override
   public String toString() {
-    String perSecondForm = NumberText.plain(perSecond) + "/s";
+    String perSecondForm = NumberParsing.plain(perSecond) + "/s";
     if (perSecond >= 1) {
       return perSecondForm;
     }
@@ -68,6 +68,6 @@ public record Rate(double perSecond) {
   }
 
   private static String rounded(double count) {
-    return NumberText.plain(Math.rint(count * 1e9) / 1e9);
+    return NumberParsing.plain(Math.rint(count * 1e9) / 1e9);
   }
 }

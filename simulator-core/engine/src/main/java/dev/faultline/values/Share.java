@@ -16,7 +16,7 @@ public record Share(double value) {
   public Share {
     if (!(value >= 0 && value <= 1)) {
       throw new IllegalArgumentException(
-          "a share must be between 0% and 100%, got " + NumberText.plain(value * 100) + "%");
+          "a share must be between 0% and 100%, got " + NumberParsing.plain(value * 100) + "%");
     }
   }
 
@@ -29,7 +29,7 @@ public record Share(double value) {
     String trimmed = text.strip();
     boolean percent = trimmed.endsWith("%");
     String number = percent ? trimmed.substring(0, trimmed.length() - 1).strip() : trimmed;
-    BigDecimal value = NumberText.parse(number, "a share such as 0.1% or 0.001", text);
+    BigDecimal value = NumberParsing.parse(number, "a share such as 0.1% or 0.001", text);
     return new Share((percent ? value.movePointLeft(2) : value).doubleValue());
   }
 

@@ -21,7 +21,7 @@ public final class ContainerCpu implements Receiver {
   private final Engine engine;
   private final HostCpu host;
   private final CpuLimits limits;
-  private final CpuMeter meter;
+  private final CpuUsageAccumulator meter;
   private final double quotaNanos;
   private final PriorityQueue<Job> jobs = new PriorityQueue<>();
 
@@ -52,7 +52,12 @@ public final class ContainerCpu implements Receiver {
 
   /** Creates the CPU of a container; {@code phase}, any number, offsets its quota periods. */
   public ContainerCpu(
-      WorkHost machine, Engine engine, HostCpu host, CpuLimits limits, CpuMeter meter, long phase) {
+      WorkHost machine,
+      Engine engine,
+      HostCpu host,
+      CpuLimits limits,
+      CpuUsageAccumulator meter,
+      long phase) {
     this.machine = machine;
     this.engine = engine;
     this.host = host;

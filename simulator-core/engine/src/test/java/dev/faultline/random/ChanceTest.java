@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ChanceTest {
   private static final Duration END = Duration.ofSeconds(10);
-  private static final Choices SEED = new KeyedChoices(1);
+  private static final Choices SEED = new KeyedRandomSource(1);
   private static final List<Long> LINKS =
       IntStream.range(0, 400).mapToObj(i -> Hash.of("link" + i)).toList();
 

@@ -23,7 +23,7 @@ class FastMathTest {
             bits()
                 .filter(bits ->
                     FastMath.exponential(mean, bits)
-                        != FastMath.clamp(-StrictMath.log1p(-Draws.unit(bits)) * mean)))
+                        != FastMath.clamp(-StrictMath.log1p(-RandomValues.unit(bits)) * mean)))
         .isEmpty();
   }
 
@@ -33,7 +33,7 @@ class FastMathTest {
   void power(double scale) {
     assertThat(
             bits()
-                .mapToDouble(bits -> StrictMath.tan(Math.PI * Draws.unit(bits)))
+                .mapToDouble(bits -> StrictMath.tan(Math.PI * RandomValues.unit(bits)))
                 .filter(x -> FastMath.exp(scale, x) != FastMath.clamp(scale * StrictMath.exp(x))))
         .isEmpty();
   }
@@ -47,7 +47,7 @@ class FastMathTest {
       long bits = (long) (-StrictMath.expm1(-nanos / scale) * 0x1p53) << 11;
       assertThat(FastMath.exp(scale, x)).isEqualTo((long) (scale * StrictMath.exp(x)));
       assertThat(FastMath.exponential(scale, bits))
-          .isEqualTo((long) (-StrictMath.log1p(-Draws.unit(bits)) * scale));
+          .isEqualTo((long) (-StrictMath.log1p(-RandomValues.unit(bits)) * scale));
     }
   }
 }

@@ -15,7 +15,8 @@ class ContainerCpuTest {
   private static final double NO_LIMIT = Double.POSITIVE_INFINITY;
 
   private final Engine engine = new Engine();
-  private final CpuMeter meter = new CpuMeter(new Period(0, 1000 * MILLI, MILLI));
+  private final CpuUsageAccumulator meter =
+      new CpuUsageAccumulator(new Period(0, 1000 * MILLI, MILLI));
   private final List<Long> finishedMillis = new ArrayList<>();
   private double slowness = 1;
   private boolean isPaused;

@@ -18,12 +18,13 @@ import java.util.Optional;
 
 /**
  * A gate that requires at least this share of the fault phase's operations to succeed. Those that
- * never started count as lost. A pass needs a {@linkplain SampleSize large enough sample}.
+ * never started count as lost. A pass needs a {@linkplain RequiredSampleSize large enough sample}.
  *
  * @param of only operations of the kind with this name count
  */
 @About("The minimum share of operations that must succeed.")
-public record AvailabilityThreshold(Share atLeast, Optional<String> of) implements WorstCaseGate {
+public record AvailabilityThreshold(Share atLeast, Optional<String> of)
+    implements WorstCaseThreshold {
   public AvailabilityThreshold(Share atLeast) {
     this(atLeast, Optional.empty());
   }
@@ -40,7 +41,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
 
   @Override
   public Optional<String> assumption(Ending ending) {
-    return ThresholdResults.unstarted(
+    return ThresholdResultBuilder.unstarted(
         ending, "as lost" + of.map(kind -> " if of kind " + kind).orElse(""));
   }
 
@@ -56,11 +57,11 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     Optional<Tally.Served> served =
         of.isEmpty() ? served(stats) : Optional.ofNullable(traffic.byKind().get(of.get()));
     if (served.isEmpty()) {
-      return ThresholdResults.undecided(
+      return ThresholdResultBuilder.undecided(
           "no operation"
               + ofKind()
               + " was scheduled"
-              + ThresholdResults.afterWarmUp(ending)
+              + ThresholdResultBuilder.afterWarmUp(ending)
               + (of.isEmpty() && stats.counts().total() > 0
                   ? " that counts for availability"
                   : ""));
@@ -124,7 +125,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
         served.due(),
         served.share(),
         1 - served.share(),
-        ThresholdResults.share(served.succeeded(), served.due())
+        ThresholdResultBuilder.share(served.succeeded(), served.due())
             + " of "
             + served.due()
             + " operations"
@@ -138,8 +139,8 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     return 1 - atLeast.value();
   }
 
-  private SampleSize sample() {
-    return SampleSize.tolerating(tolerated());
+  private RequiredSampleSize sample() {
+    return RequiredSampleSize.tolerating(tolerated());
   }
 
   private String expected() {
@@ -161,8 +162,8 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     return Availability.outagesAfter(ending.readings().period().from(), traffic.disruptions())
         .stream()
         .max(Comparator.comparingLong((Outage outage) -> outage.to() - outage.from()))
-        .map(
-            outage -> " (longest outage " + ThresholdResults.span(outage.from(), outage.to()) + ")")
+        .map(outage ->
+            " (longest outage " + ThresholdResultBuilder.span(outage.from(), outage.to()) + ")")
         .orElse("");
   }
 }

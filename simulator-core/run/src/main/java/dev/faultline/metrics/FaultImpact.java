@@ -38,7 +38,7 @@ public record FaultImpact(
 
   /** Returns the impact of each fault that had an effect, in order. */
   public static List<FaultImpact> of(Ending ending) {
-    return ImpactAnalysis.perFault(ImpactAnalysis.of(ending));
+    return FaultImpactAnalysis.perFault(FaultImpactAnalysis.of(ending));
   }
 
   /** Returns the share of operations that succeeded, in [0, 1]; empty if there were none. */
@@ -81,6 +81,6 @@ public record FaultImpact(
   }
 
   static String inWords(FaultSpan fault) {
-    return "the " + fault.kind() + " fault at " + ThresholdResults.time(fault.from());
+    return "the " + fault.kind() + " fault at " + ThresholdResultBuilder.time(fault.from());
   }
 }

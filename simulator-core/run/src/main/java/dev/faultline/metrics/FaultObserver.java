@@ -12,8 +12,8 @@ import dev.faultline.trace.Escalation;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.GroupElection;
 import dev.faultline.trace.Leadership;
-import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.PerClassCache;
 import dev.faultline.work.Period;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ public class FaultObserver implements FactObserver {
   private @Nullable DuplicateKeyCounter executed;
 
   /** The observers by fact class; testing each fact against several interfaces would be slow. */
-  private final ClassTable<FactObserver[]> routes = new ClassTable<>(this::route);
+  private final PerClassCache<FactObserver[]> routes = new PerClassCache<>(this::route);
 
   private final List<Symptoms.Suspicion> suspicions = new ArrayList<>();
 

@@ -70,22 +70,22 @@ public interface GateAlias {
   }
 
   /** Returns why a pass of this gate is inconclusive, if it is. */
-  default Optional<String> doubt(FigureThreshold gate, Ending ending) {
+  default Optional<String> doubt(MetricThreshold gate, Ending ending) {
     return Optional.empty();
   }
 
-  /** See {@link WorstCaseGate#assumption}. */
-  default Optional<String> assumption(FigureThreshold gate, Ending ending) {
+  /** See {@link WorstCaseThreshold#assumption}. */
+  default Optional<String> assumption(MetricThreshold gate, Ending ending) {
     return Optional.empty();
   }
 
   /** Returns the evaluations that a decided check reports, if they are not the value's sample. */
-  default OptionalLong evaluations(FigureThreshold gate, Ending ending) {
+  default OptionalLong evaluations(MetricThreshold gate, Ending ending) {
     return OptionalLong.empty();
   }
 
   /** Returns whether the gate bounds the clients' losses, as {@code availability} does. */
-  default boolean boundsLosses(FigureThreshold gate) {
+  default boolean boundsLosses(MetricThreshold gate) {
     return false;
   }
 }

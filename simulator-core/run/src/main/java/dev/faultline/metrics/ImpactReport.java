@@ -10,9 +10,9 @@ import org.apiguardian.api.API;
 public record ImpactReport(List<FaultImpact> faults, List<UnexplainedLoss> unexplained) {
   /** Computes the impact of each fault and the unattributed dips from one analysis of the run. */
   public static ImpactReport of(Ending ending) {
-    Optional<ImpactAnalysis> analysis = ImpactAnalysis.of(ending);
+    Optional<FaultImpactAnalysis> analysis = FaultImpactAnalysis.of(ending);
     return new ImpactReport(
-        ImpactAnalysis.perFault(analysis),
-        analysis.map(ImpactAnalysis::unexplained).orElse(List.of()));
+        FaultImpactAnalysis.perFault(analysis),
+        analysis.map(FaultImpactAnalysis::unexplained).orElse(List.of()));
   }
 }

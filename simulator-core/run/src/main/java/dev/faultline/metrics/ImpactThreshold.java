@@ -83,10 +83,10 @@ public sealed interface ImpactThreshold extends Validation {
     @Override
     public Judgement judge(Ending ending) {
       if (!measuresDips(ending)) {
-        return ThresholdResults.undecided(ThresholdResults.NO_RECOVERY_TIME);
+        return ThresholdResultBuilder.undecided(ThresholdResultBuilder.NO_RECOVERY_TIME);
       }
-      Optional<ImpactAnalysis> analysis = ImpactAnalysis.of(ending);
-      List<FaultImpact> impacts = ImpactAnalysis.perFault(analysis);
+      Optional<FaultImpactAnalysis> analysis = FaultImpactAnalysis.of(ending);
+      List<FaultImpact> impacts = FaultImpactAnalysis.perFault(analysis);
       Judgement measured = times(this, ending, impacts, FaultImpact::recover, "recovery");
       Judgement judgement =
           ifUnattributedLosses(ifDipsMasked(measured, impacts.stream()), analysis, ending);
@@ -96,7 +96,7 @@ public sealed interface ImpactThreshold extends Validation {
       return new LingeringDegradationFinder(threshold, impacts, ending)
           .caveat(impact -> true)
           .or(() -> sharedDip(analysis))
-          .map(ThresholdResults::undecided)
+          .map(ThresholdResultBuilder::undecided)
           .orElse(judgement);
     }
 
@@ -104,14 +104,14 @@ public sealed interface ImpactThreshold extends Validation {
      * Returns a reason for an undecided verdict if the limit is met only because a service dip
      * counts for the later of two overlapping faults.
      */
-    private Optional<String> sharedDip(Optional<ImpactAnalysis> analysis) {
+    private Optional<String> sharedDip(Optional<FaultImpactAnalysis> analysis) {
       return analysis.stream()
-          .flatMap(ImpactAnalysis::sharedDips)
+          .flatMap(FaultImpactAnalysis::sharedDips)
           .filter(shared -> !threshold.admits((double) (shared.to() - shared.fault().from())))
           .findFirst()
           .map(shared ->
               "the dip in "
-                  + ThresholdResults.span(shared.from(), shared.to())
+                  + ThresholdResultBuilder.span(shared.from(), shared.to())
                   + " is charged to a later fault, but may be due to "
                   + FaultImpact.inWords(shared.fault()));
     }
@@ -119,7 +119,7 @@ public sealed interface ImpactThreshold extends Validation {
 
   /** A gate on the number of operations that did not succeed because of the worst fault. */
   @About("A limit on the number of operations lost to the worst fault.")
-  record RequestsLost(Threshold threshold) implements ImpactThreshold, WorstCaseGate {
+  record RequestsLost(Threshold threshold) implements ImpactThreshold, WorstCaseThreshold {
     public RequestsLost {
       threshold.require(Threshold.Unit.NUMBER);
     }
@@ -136,8 +136,8 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Optional<String> assumption(Ending ending) {
-      return ImpactAnalysis.of(ending)
-          .map(ImpactAnalysis::unattributedLosses)
+      return FaultImpactAnalysis.of(ending)
+          .map(FaultImpactAnalysis::unattributedLosses)
           .filter(lost -> lost > 0)
           .map(lost ->
               NumberFormats.count(lost)
@@ -147,10 +147,10 @@ public sealed interface ImpactThreshold extends Validation {
     @Override
     public Judgement judge(Ending ending) {
       CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-      Optional<ImpactAnalysis> analysis = ImpactAnalysis.of(ending);
-      List<FaultImpact> impacts = ImpactAnalysis.perFault(analysis);
+      Optional<FaultImpactAnalysis> analysis = FaultImpactAnalysis.of(ending);
+      List<FaultImpact> impacts = FaultImpactAnalysis.perFault(analysis);
       Judgement judgement = downgradeIf(worst(impacts, ending), () -> carriedOver(impacts, 0));
-      long unattributed = analysis.map(ImpactAnalysis::unattributedLosses).orElse(0L);
+      long unattributed = analysis.map(FaultImpactAnalysis::unattributedLosses).orElse(0L);
       boolean holdsAnyway = carriedOver(impacts, unattributed).isEmpty();
       return downgradeIf(
           holdsAnyway
@@ -188,7 +188,7 @@ public sealed interface ImpactThreshold extends Validation {
           .filter(impact -> impact.share().isPresent())
           .max(Comparator.comparingLong(FaultImpact::lost))
           .map(worst -> count(this, ending, worst.lost(), "requests lost to " + worst.inWords()))
-          .orElse(ThresholdResults.undecided("no fault affected an operation"));
+          .orElse(ThresholdResultBuilder.undecided("no fault affected an operation"));
     }
   }
 
@@ -208,8 +208,8 @@ public sealed interface ImpactThreshold extends Validation {
     public Judgement judge(Ending ending) {
       Optional<Metric> own = ending.readings().figures().flatMap(LazyMeasurements::duplicateWrites);
       if (own.isPresent()) {
-        return FigureThreshold.judge(
-            name(), own.get().name(), List.of(FigureLimit.of(threshold)), ending);
+        return MetricThreshold.judge(
+            name(), own.get().name(), List.of(MetricLimit.of(threshold)), ending);
       }
       return downgradeIf(
           total(this, ending, Symptoms::executedTwice, "requests executed twice"),
@@ -245,8 +245,8 @@ public sealed interface ImpactThreshold extends Validation {
     public Judgement judge(Ending ending) {
       Optional<Metric> own = ending.readings().figures().flatMap(LazyMeasurements::lostWrites);
       if (own.isPresent()) {
-        return FigureThreshold.judge(
-            name(), own.get().name(), List.of(FigureLimit.of(threshold)), ending);
+        return MetricThreshold.judge(
+            name(), own.get().name(), List.of(MetricLimit.of(threshold)), ending);
       }
       return downgradeIf(
           total(this, ending, Symptoms::writesLost, "acknowledged writes lost"),
@@ -293,7 +293,7 @@ public sealed interface ImpactThreshold extends Validation {
     List<FaultImpact> impacts =
         all.stream().filter(impact -> !figure.apply(impact).equals(TimeTo.UNTOLD)).toList();
     if (impacts.isEmpty()) {
-      return ThresholdResults.undecided("no fault has a time of " + what);
+      return ThresholdResultBuilder.undecided("no fault has a time of " + what);
     }
     Threshold limit = check.threshold();
     Comparator<TimeTo> severity =
@@ -306,12 +306,12 @@ public sealed interface ImpactThreshold extends Validation {
         worst.inWords()
             + ": "
             + (time.stayedOut() ? "no " + what + " within " : what + " after ")
-            + ThresholdResults.time(time.nanos());
+            + ThresholdResultBuilder.time(time.nanos());
     if (time.stayedOut()
         && limit.admits((double) time.nanos()) != limit.admits(Double.POSITIVE_INFINITY)) {
-      return ThresholdResults.undecided(words + ", too short to decide");
+      return ThresholdResultBuilder.undecided(words + ", too short to decide");
     }
-    return ThresholdResults.judgement(
+    return ThresholdResultBuilder.judgement(
         check.name(),
         !misses(limit, time),
         impacts.size(),
@@ -336,12 +336,12 @@ public sealed interface ImpactThreshold extends Validation {
     return figure
         .apply(ending.readings().symptoms())
         .map(counts -> count(check, ending, counts.total(), what))
-        .orElse(ThresholdResults.undecided("the system does not report " + what));
+        .orElse(ThresholdResultBuilder.undecided("the system does not report " + what));
   }
 
   private static Judgement count(ImpactThreshold check, Ending ending, long count, String what) {
     Threshold limit = check.threshold();
-    return ThresholdResults.judgement(
+    return ThresholdResultBuilder.judgement(
         check.name(),
         limit.admits((double) count),
         1,

@@ -15,13 +15,15 @@ import java.util.Optional;
 /**
  * A gate on a latency quantile of the fault phase's operations. An unanswered operation counts with
  * the time that it waited, so that dropping slow requests does not help. The gate is undecided if
- * the verdict depends on the unanswered ones, or if {@linkplain SampleSize too few} succeeded.
+ * the verdict depends on the unanswered ones, or if {@linkplain RequiredSampleSize too few}
+ * succeeded.
  *
  * @param quantile the quantile to check
  * @param threshold the limit, a duration
  */
 @About("A limit on a latency quantile or on the mean latency.")
-public record LatencyThreshold(Quantile quantile, Threshold threshold) implements WorstCaseGate {
+public record LatencyThreshold(Quantile quantile, Threshold threshold)
+    implements WorstCaseThreshold {
   /** The latency statistics that can be gated: quantiles and the mean. */
   public enum Quantile {
     P50,
@@ -71,7 +73,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
 
   @Override
   public Optional<String> assumption(Ending ending) {
-    return ThresholdResults.unstarted(
+    return ThresholdResultBuilder.unstarted(
         ending, quantile == Quantile.MEAN ? "with the time waited" : "as missing the limit");
   }
 
@@ -91,8 +93,8 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
             PassVerdictDowngrader.downgradeIf(
                 judgement, () -> sample().shortfall(judgement.evaluations(), "operations", ending)))
         .orElseGet(() ->
-            ThresholdResults.undecided(
-                "no operation succeeded" + ThresholdResults.afterWarmUp(ending)));
+            ThresholdResultBuilder.undecided(
+                "no operation succeeded" + ThresholdResultBuilder.afterWarmUp(ending)));
   }
 
   /** Returns this limit in a form that can be evaluated on any time interval of a run. */
@@ -110,8 +112,10 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     return (100 - quantile.percent()) / 100.0;
   }
 
-  private SampleSize sample() {
-    return quantile == Quantile.MEAN ? SampleSize.ANY : SampleSize.tolerating(tolerated());
+  private RequiredSampleSize sample() {
+    return quantile == Quantile.MEAN
+        ? RequiredSampleSize.ANY
+        : RequiredSampleSize.tolerating(tolerated());
   }
 
   /** Evaluates the latency limit on a set of operations; empty if they say nothing about it. */
@@ -122,7 +126,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     ClassCounts counts = stats.counts();
     long succeeded = counts.of(OperationClass.SUCCEEDED);
     Optional<String> tooFew =
-        SampleSize.tooFewSuccesses(
+        RequiredSampleSize.tooFewSuccesses(
             succeeded,
             succeeded + counts.of(OperationClass.FAILED) + counts.of(OperationClass.REFUSED),
             "answered operations");
@@ -135,8 +139,8 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     boolean isLowerBound = unanswered > 0 && upperBound(stats) > (double) nanos;
     words +=
         isLowerBound
-            ? "at least " + ThresholdResults.time(nanos) + " (" + unanswered + " unanswered)"
-            : ThresholdResults.time(nanos);
+            ? "at least " + ThresholdResultBuilder.time(nanos) + " (" + unanswered + " unanswered)"
+            : ThresholdResultBuilder.time(nanos);
     boolean holds = threshold.admits((double) nanos);
     Verdict verdict = holds ? Verdict.PASS : Verdict.VIOLATION;
     if (isLowerBound && holds != threshold.admits(upperBound(stats))) {

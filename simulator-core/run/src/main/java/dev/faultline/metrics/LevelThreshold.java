@@ -63,7 +63,8 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
     return reported
         .map(curve -> judge(curve, ending))
         .orElseGet(() ->
-            ThresholdResults.undecided("no node reported " + level + others(ending.levels())));
+            ThresholdResultBuilder.undecided(
+                "no node reported " + level + others(ending.levels())));
   }
 
   /** Lists the gauges that nodes did report, in case the gate's gauge name is misspelt. */
@@ -80,7 +81,7 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
           case LASTS -> summary.longest();
           case MOST -> summary.greatest();
         };
-    return ThresholdResults.judgement(
+    return ThresholdResultBuilder.judgement(
         name(),
         threshold.admits(measured),
         curve.changes().size(),
@@ -97,8 +98,8 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
         ? level + " is never above 0 for any time"
         : level
             + " is above 0 for "
-            + ThresholdResults.time(summary.longest())
+            + ThresholdResultBuilder.time(summary.longest())
             + " from "
-            + ThresholdResults.time(summary.from());
+            + ThresholdResultBuilder.time(summary.from());
   }
 }

@@ -18,7 +18,7 @@ final class LingeringDegradationFinder {
 
   private final Threshold limit;
   private final List<FaultImpact> impacts;
-  private final ImpactPeriods periods;
+  private final FaultImpactPeriods periods;
   private final Ending ending;
   private final Disruptions found;
   private final CoordinatedOmission omitted;
@@ -30,7 +30,7 @@ final class LingeringDegradationFinder {
   LingeringDegradationFinder(Threshold limit, List<FaultImpact> impacts, Ending ending) {
     this.limit = limit;
     this.impacts = impacts;
-    this.periods = new ImpactPeriods(impacts, ending.duration());
+    this.periods = new FaultImpactPeriods(impacts, ending.duration());
     this.ending = ending;
     this.omitted = CoordinatedOmission.of(ending);
     this.found = omitted.found();
@@ -54,12 +54,12 @@ final class LingeringDegradationFinder {
   /** Returns the first reason why a pass is inconclusive for the selected faults. */
   Optional<String> caveat(Predicate<FaultImpact> which) {
     if (impacts.stream().anyMatch(which) && !found.measuresOutages()) {
-      return Optional.of(ThresholdResults.NO_RECOVERY_TIME);
+      return Optional.of(ThresholdResultBuilder.NO_RECOVERY_TIME);
     }
     if (impacts.stream().anyMatch(which) && !limit.admits((double) (found.outageThreshold() - 1))) {
       return Optional.of(
           "a stall of less than "
-              + ThresholdResults.time(found.outageThreshold())
+              + ThresholdResultBuilder.time(found.outageThreshold())
               + " cannot be distinguished from normal latency");
     }
     return impacts.stream()
@@ -85,15 +85,15 @@ final class LingeringDegradationFinder {
   }
 
   private Optional<String> lastingSlowdown(FaultImpact impact, long back, long until) {
-    if (periods.isSlow(found, impact, back, until, ImpactPeriods.byTime(omitted.loops()))) {
+    if (periods.isSlow(found, impact, back, until, FaultImpactPeriods.byTime(omitted.loops()))) {
       return Optional.of(
           "after the limit clients still spent more than a tenth of their time on slow answers, and "
               + CoordinatedOmission.WHY);
     }
-    return periods.isSlow(found, impact, back, until, ImpactPeriods.byCount(Bucket::slow))
+    return periods.isSlow(found, impact, back, until, FaultImpactPeriods.byCount(Bucket::slow))
         ? Optional.of(
             "after the limit more than a tenth of the successes still took "
-                + ThresholdResults.time(found.outageThreshold())
+                + ThresholdResultBuilder.time(found.outageThreshold())
                 + " or more from when they were due; workload.open: unlimited leaves out waits for busy clients")
         : Optional.empty();
   }
@@ -109,7 +109,7 @@ final class LingeringDegradationFinder {
         .filter(bucket ->
             bucket.slow() > ServiceDipFinder.STRAY && !limit.admits((double) bucket.slowest()))
         .findFirst()
-        .map(bucket -> "operations waited up to " + ThresholdResults.time(bucket.slowest()));
+        .map(bucket -> "operations waited up to " + ThresholdResultBuilder.time(bucket.slowest()));
   }
 
   /**
@@ -128,9 +128,9 @@ final class LingeringDegradationFinder {
         .findFirst()
         .map(bucket ->
             "an operation that was due after "
-                + ThresholdResults.time(bucket.from())
+                + ThresholdResultBuilder.time(bucket.from())
                 + " still took "
-                + ThresholdResults.time(bucket.slowest()));
+                + ThresholdResultBuilder.time(bucket.slowest()));
   }
 
   /**

@@ -30,14 +30,14 @@ public record MessagesPerOperation(Threshold threshold) implements Validation {
   public Judgement judge(Ending ending) {
     long operations = Traffic.of(ending).outcomes().ok();
     if (operations == 0) {
-      return ThresholdResults.undecided("no operation succeeded");
+      return ThresholdResultBuilder.undecided("no operation succeeded");
     }
     String measured =
-        ThresholdResults.decimal(ending.messages(), operations)
+        ThresholdResultBuilder.decimal(ending.messages(), operations)
             + " messages for each of "
             + operations
             + " operations";
-    return ThresholdResults.judgement(
+    return ThresholdResultBuilder.judgement(
         name(),
         threshold.admits((double) ending.messages() / operations),
         operations,

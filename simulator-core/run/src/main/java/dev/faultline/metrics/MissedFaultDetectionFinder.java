@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class MissedFaultDetectionFinder {
   private final long limit;
   private final List<FaultImpact> impacts;
-  private final ImpactPeriods periods;
+  private final FaultImpactPeriods periods;
   private final Disruptions found;
   private final Supplier<LingeringDegradationFinder> hiddenDegradation;
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
@@ -27,10 +27,10 @@ final class MissedFaultDetectionFinder {
   MissedFaultDetectionFinder(Threshold limit, List<FaultImpact> impacts, Ending ending) {
     this.limit = (long) limit.limit();
     this.impacts = impacts;
-    this.periods = new ImpactPeriods(impacts, ending.duration());
+    this.periods = new FaultImpactPeriods(impacts, ending.duration());
     this.found = Traffic.of(ending).disruptions();
     this.hiddenDegradation = () -> new LingeringDegradationFinder(limit, impacts, ending);
-    this.suspicions = ImpactAnalysis.suspicionsByTime(ending);
+    this.suspicions = FaultImpactAnalysis.suspicionsByTime(ending);
   }
 
   /** Returns whether responses stayed slow past the detection limit, as retries can hide losses. */
@@ -41,7 +41,7 @@ final class MissedFaultDetectionFinder {
         impact,
         impact.fault().from() + limit,
         impact.until(),
-        ImpactPeriods.byCount(
+        FaultImpactPeriods.byCount(
             bucket -> bucket.slowest() >= found.outageThreshold() ? bucket.slow() : 0));
   }
 
@@ -121,7 +121,7 @@ final class MissedFaultDetectionFinder {
                       + " of "
                       + impact.inWords()
                       + " was suspected only after "
-                      + ThresholdResults.time(each.time() - impact.fault().from())
+                      + ThresholdResultBuilder.time(each.time() - impact.fault().from())
                       + ", and service was not back within the limit");
         })
         .findFirst();

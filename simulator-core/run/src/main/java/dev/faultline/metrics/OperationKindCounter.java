@@ -3,15 +3,15 @@ package dev.faultline.metrics;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Tally;
-import dev.faultline.values.ClassTable;
+import dev.faultline.values.PerClassCache;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Counts the operations of each kind, such as get or put, and how many of them succeeded. */
 final class OperationKindCounter {
   private final SortedMap<String, Count> byName = new TreeMap<>();
-  private final ClassTable<Count> byClass =
-      new ClassTable<>(type -> byName.computeIfAbsent(type.getName(), name -> new Count()));
+  private final PerClassCache<Count> byClass =
+      new PerClassCache<>(type -> byName.computeIfAbsent(type.getName(), name -> new Count()));
 
   private static final class Count {
     private long due;

@@ -23,7 +23,7 @@ public final class OperationStatsAccumulator {
   private final ClassCounts classes = new ClassCounts();
   private final SortedMap<String, Long> answers = new TreeMap<>();
   private final OperationStats measured = OperationStats.empty();
-  private final DisruptionCounter disruptions;
+  private final OutageAndLossCounter disruptions;
   private long unknown;
   private long queued;
   private long clientBusy;
@@ -38,7 +38,7 @@ public final class OperationStatsAccumulator {
   public OperationStatsAccumulator(
       Period period, FaultTimes faults, long timeout, boolean closedLoop) {
     this.period = period;
-    this.disruptions = new DisruptionCounter(faults, period, timeout, closedLoop);
+    this.disruptions = new OutageAndLossCounter(faults, period, timeout, closedLoop);
   }
 
   /** Declares, before the first operation, that a long time without a success is no outage. */

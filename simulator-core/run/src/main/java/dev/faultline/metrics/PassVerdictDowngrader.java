@@ -21,7 +21,7 @@ final class PassVerdictDowngrader {
                 .onlyRefusals()
                 .map(span ->
                     "in "
-                        + ThresholdResults.span(span.from(), span.to())
+                        + ThresholdResultBuilder.span(span.from(), span.to())
                         + " operations were refused and none succeeded, so nothing was tested"));
   }
 
@@ -30,24 +30,24 @@ final class PassVerdictDowngrader {
    * periods, or if {@link #ifOnlyRefusals} applies.
    */
   static Judgement ifUnattributedLosses(
-      Judgement judgement, Optional<ImpactAnalysis> analysis, Ending ending) {
+      Judgement judgement, Optional<FaultImpactAnalysis> analysis, Ending ending) {
     return downgradeIf(
         ifOnlyRefusals(judgement, ending),
         () -> analysis.flatMap(PassVerdictDowngrader::unattributedLosses));
   }
 
-  private static Optional<String> unattributedLosses(ImpactAnalysis impacts) {
+  private static Optional<String> unattributedLosses(FaultImpactAnalysis impacts) {
     return impacts.unexplained().stream()
         .findFirst()
         .map(loss ->
             loss.lost()
                 + " operations were lost in "
-                + ThresholdResults.span(loss.from(), loss.to())
+                + ThresholdResultBuilder.span(loss.from(), loss.to())
                 + ", perhaps a late effect of a fault")
         .or(() -> lossesOutsidePeriods(impacts));
   }
 
-  private static Optional<String> lossesOutsidePeriods(ImpactAnalysis impacts) {
+  private static Optional<String> lossesOutsidePeriods(FaultImpactAnalysis impacts) {
     long lost = impacts.lossesOutsidePeriods();
     String why =
         impacts.hidesDips()
@@ -64,7 +64,7 @@ final class PassVerdictDowngrader {
         .filter(impact -> impact.mayHideDip() && judgement.verdict() != Verdict.VIOLATION)
         .findFirst()
         .map(impact ->
-            ThresholdResults.undecided(
+            ThresholdResultBuilder.undecided(
                 impact.inWords()
                     + ": its "
                     + impact.lost()
@@ -78,7 +78,8 @@ final class PassVerdictDowngrader {
         ? judgement
         : caveat
             .get()
-            .map(why -> ThresholdResults.undecided(judgement.why().orElseThrow() + ", but " + why))
+            .map(why ->
+                ThresholdResultBuilder.undecided(judgement.why().orElseThrow() + ", but " + why))
             .orElse(judgement);
   }
 }

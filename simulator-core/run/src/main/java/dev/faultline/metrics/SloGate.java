@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /**
  * An availability or latency limit that can be evaluated on any time interval of a run; {@link
- * ScopedThreshold} uses it.
+ * WindowedThreshold} uses it.
  *
  * @param expected the limit as text
  * @param tolerated the share of operations that may miss the limit
@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 record SloGate(
     String expected,
     double tolerated,
-    SampleSize sample,
+    RequiredSampleSize sample,
     Predicate<LedgerEntry> covers,
     BiFunction<OperationStats, Span, Optional<SloGateMeasurement>> reader) {
 

@@ -55,7 +55,7 @@ final class SloGateIntervalEvaluator {
   private Optional<SloGateMeasurement> read(Span span, Stream<LedgerEntry> entries) {
     OperationStats stats = OperationStats.empty();
     entries.filter(gate.covers()).forEach(stats::add);
-    String where = "in " + ThresholdResults.span(span.from(), span.to()) + ", ";
+    String where = "in " + ThresholdResultBuilder.span(span.from(), span.to()) + ", ";
     return gate.read(stats, span, omitted)
         .map(reading -> reading.withText(where + reading.words()));
   }

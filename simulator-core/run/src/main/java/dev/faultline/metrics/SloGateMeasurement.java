@@ -72,8 +72,8 @@ record SloGateMeasurement(
 
   Validation.Judgement judgement(String check, String expected, Ending ending) {
     return verdict == Verdict.UNDECIDED
-        ? ThresholdResults.undecided(words)
-        : ThresholdResults.judgement(
+        ? ThresholdResultBuilder.undecided(words)
+        : ThresholdResultBuilder.judgement(
             check, verdict == Verdict.PASS, operations, words, expected, ending);
   }
 }

@@ -4,9 +4,9 @@ import dev.faultline.consistency.Staleness;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
-import dev.faultline.figures.Section;
+import dev.faultline.figures.MetricReportSection;
 import dev.faultline.history.Operation;
-import dev.faultline.service.CompositeService;
+import dev.faultline.service.MultiPartOperationService;
 import dev.faultline.service.Service;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -22,7 +22,7 @@ public record StalenessCollector(
     implements MetricCollector {
   @Override
   public List<Metric> metrics() {
-    return measure(List.of()).isPresent() ? StalenessSection.METRICS : List.of();
+    return measure(List.of()).isPresent() ? StalenessReportSection.METRICS : List.of();
   }
 
   @Override
@@ -39,19 +39,19 @@ public record StalenessCollector(
             .toList();
     return measure(counted)
         .map(staleness ->
-            staleness.reads() > 0 ? StalenessSection.of(staleness, true) : withoutReads())
+            staleness.reads() > 0 ? StalenessReportSection.of(staleness, true) : withoutReads())
         .map(Measurements.NONE::withSection)
         .orElse(Measurements.NONE);
   }
 
-  private Section withoutReads() {
-    return StalenessSection.unmeasured(
+  private MetricReportSection withoutReads() {
+    return StalenessReportSection.unmeasured(
         "no read was measured" + (warmUpNanos > 0 ? " after the warm-up" : ""));
   }
 
   private Optional<Staleness> measure(List<Operation> operations) {
-    if (service instanceof CompositeService composite) {
-      CompositeService.Parts parts = composite.decompose(operations);
+    if (service instanceof MultiPartOperationService composite) {
+      MultiPartOperationService.Parts parts = composite.decompose(operations);
       return Staleness.measure(parts.model(), parts.history());
     }
     return service.model().flatMap(model -> Staleness.measure(model, operations));

@@ -9,13 +9,13 @@ import java.util.Optional;
 public record StalenessGate() implements GateAlias {
   /** Returns whether a check is this gate. */
   public static boolean is(Validation check) {
-    return check instanceof FigureThreshold gate
+    return check instanceof MetricThreshold gate
         && gate.alias().equals(Optional.of(new StalenessGate()));
   }
 
   @Override
   public String key() {
-    return StalenessSection.NAME;
+    return StalenessReportSection.NAME;
   }
 
   @Override

@@ -37,7 +37,7 @@ public final class NodeLog {
   }
 
   void add(long event, long time, String text, boolean isMark) {
-    Line line = new Line(event, time, node, PrintableText.of(shortened(text)), isMark);
+    Line line = new Line(event, time, node, OutputSanitizer.of(shortened(text)), isMark);
     if (event == lastTermination) {
       // The lines of a handler arrive after the termination that it caused.
       Line termination = lines.removeLast();

@@ -7,7 +7,7 @@ import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.LogLine;
 import dev.faultline.trace.LogMark;
-import dev.faultline.trace.LogTape;
+import dev.faultline.trace.NodeLogListener;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * An in-memory record of a run, for explanations, charts and exports. It is made by replaying the
  * seed, so runs that are never inspected pay nothing for it.
  */
-public class Recording implements LogTape {
+public class Recording implements NodeLogListener {
   /**
    * The maximum number of events kept, far more than users browse. When it is reached, the older
    * half is dropped, except for facts and for the starts and stops of nodes.
@@ -193,7 +193,7 @@ public class Recording implements LogTape {
     if (isSkipping()) {
       states.skip(node, view);
     } else {
-      LogTape.super.acted(event, node, view);
+      NodeLogListener.super.acted(event, node, view);
     }
   }
 

@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Names the module with the {@linkplain Families providers} that a {@link Protocol} needs for
+ * Names the module with the {@linkplain PluginLoader providers} that a {@link Protocol} needs for
  * campaigns. That module depends on the protocol's, so a build can have the protocol without it.
  */
 @Retention(RetentionPolicy.RUNTIME)

@@ -39,17 +39,17 @@ public interface ForwardingDeployment<M> extends Deployment<M>, ConsistencyGuara
 
   @Override
   default boolean isLinearizable(String service) {
-    return GuaranteedModels.of(delegate(), service).isLinearizable();
+    return GuaranteedConsistencyModels.of(delegate(), service).isLinearizable();
   }
 
   /** Returns the delegate's guarantees, unless {@link #isLinearizable} contradicts them. */
   @Override
   default List<ConsistencyModel> guarantees(String service) {
-    GuaranteedModels wrapped = GuaranteedModels.of(delegate(), service);
+    GuaranteedConsistencyModels wrapped = GuaranteedConsistencyModels.of(delegate(), service);
     boolean isLinearizable = isLinearizable(service);
     return isLinearizable == wrapped.isLinearizable()
         ? wrapped.declared()
-        : GuaranteedModels.linearizableIf(isLinearizable).declared();
+        : GuaranteedConsistencyModels.linearizableIf(isLinearizable).declared();
   }
 
   @Override

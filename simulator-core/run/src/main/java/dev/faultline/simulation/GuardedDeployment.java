@@ -15,7 +15,7 @@ import dev.faultline.order.Administrator;
 import dev.faultline.random.Distribution;
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceConfigurer;
-import dev.faultline.service.Services;
+import dev.faultline.service.ServiceRegistry;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
@@ -151,7 +151,7 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
 
   /** Returns a service that the system offers, which may be the user's own. */
   static Service service(String name, Deployment<?> deployment) {
-    return configured(Services.named(name, serviceLoaderOf(deployment)), deployment);
+    return configured(ServiceRegistry.named(name, serviceLoaderOf(deployment)), deployment);
   }
 
   /** Adapts a service to a system, if that is a {@link ServiceConfigurer}. */
@@ -226,7 +226,7 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
 
   @Override
   public boolean isLinearizable(String service) {
-    return GuaranteedModels.of(this, service).isLinearizable();
+    return GuaranteedConsistencyModels.of(this, service).isLinearizable();
   }
 
   @Override
@@ -238,7 +238,7 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
     }
     boolean isLinearizable =
         violations.call(system, "isLinearizable", () -> system.isLinearizable(service), true);
-    return GuaranteedModels.linearizableIf(isLinearizable).declared();
+    return GuaranteedConsistencyModels.linearizableIf(isLinearizable).declared();
   }
 
   @Override
@@ -342,7 +342,7 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
     return violations.call(
         system,
         "groups",
-        () -> ServerGroups.checked(system.groups(), servers),
+        () -> ServerGroupValidator.checked(system.groups(), servers),
         new LinkedHashMap<>());
   }
 

@@ -8,7 +8,7 @@ import dev.faultline.node.Node;
 import dev.faultline.node.OwnThread;
 import dev.faultline.node.ThreadGuard;
 import dev.faultline.service.Service;
-import dev.faultline.service.Services;
+import dev.faultline.service.ServiceRegistry;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import dev.faultline.workload.Client;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   private static final List<String> ALL_SERVICES =
-      Services.all().stream().map(Service::name).toList();
+      ServiceRegistry.all().stream().map(Service::name).toList();
 
   private final Protocol<C> protocol;
   private final Function<Class<?>, ThreadGuard> threads;

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param infrastructure the nodes beside the hosts, such as controllers, which {@link
  *     Deployment#node} also creates. They are in no failure domain, and only faults that name them
  *     stop them
- * @param operator one more such node, which implements {@link dev.faultline.order.Operator}
+ * @param operator one more such node, which implements {@link dev.faultline.order.ClusterOperator}
  * @param graph its services are the container groups
  * @param isMonitored whether a node evaluates alerting rules
  */

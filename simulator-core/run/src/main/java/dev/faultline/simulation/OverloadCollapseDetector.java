@@ -66,8 +66,8 @@ final class OverloadCollapseDetector {
     if (now < 2 || (now + 1) * interval <= faultPhaseSlots(simulation) || !onlyGrows(now)) {
       return Optional.empty();
     }
-    BacklogSample first = run.sample(now - 2);
-    BacklogSample last = run.sample(now);
+    QueueBacklogSample first = run.sample(now - 2);
+    QueueBacklogSample last = run.sample(now);
     // Operations scheduled in the earlier interval have had the later one to succeed.
     long middle = run.sample(now - 1).slot();
     GoodputSample window =
@@ -112,10 +112,10 @@ final class OverloadCollapseDetector {
    * arriving requests.
    */
   private boolean mayGainCapacity(int now) {
-    BacklogSample first = run.sample(now - 2);
-    BacklogSample last = run.sample(now);
-    BacklogSample usualFirst = baseline.faultFree().sample(now - 2);
-    BacklogSample usualLast = baseline.faultFree().sample(now);
+    QueueBacklogSample first = run.sample(now - 2);
+    QueueBacklogSample last = run.sample(now);
+    QueueBacklogSample usualFirst = baseline.faultFree().sample(now - 2);
+    QueueBacklogSample usualLast = baseline.faultFree().sample(now);
     return last.hasSpedUp(run.sample(0), run.sample(now / 2))
         || (last.servedLessThan(first, usualLast, usualFirst)
             && (double) last.arrivedSince(first) < usualLast.capacitySince(usualFirst));
@@ -123,7 +123,7 @@ final class OverloadCollapseDetector {
 
   /** Returns whether the backlog grew in both of the last two intervals, to a new maximum. */
   private boolean onlyGrows(int now) {
-    BacklogSample last = run.sample(now);
+    QueueBacklogSample last = run.sample(now);
     return last.hasGrownSince(run.sample(now - 2))
         && run.sample(now - 1).waiting() > run.sample(now - 2).waiting()
         && IntStream.range(0, now).allMatch(each -> run.sample(each).waiting() < last.waiting());

@@ -28,7 +28,7 @@ final class PostFaultLoad {
   private final long[] busyBefore;
 
   /** The backlog at the end of the fault phase, and after each interval since. */
-  private final List<BacklogSample> samples = new ArrayList<>();
+  private final List<QueueBacklogSample> samples = new ArrayList<>();
 
   private final long interval;
   private BooleanSupplier endCondition = () -> false;
@@ -45,7 +45,7 @@ final class PostFaultLoad {
     this.busyBefore =
         simulation.cluster().servers().stream().mapToLong(Machine::busyNanos).toArray();
     samples.add(
-        BacklogSample.of(faultPhaseEnd / Cohorts.SLOT_NANOS, simulation.cluster().servers()));
+        QueueBacklogSample.of(faultPhaseEnd / Cohorts.SLOT_NANOS, simulation.cluster().servers()));
     workload.goOn(clients);
   }
 
@@ -59,7 +59,7 @@ final class PostFaultLoad {
   }
 
   /** Returns the backlog sampled this many intervals after the fault phase. */
-  BacklogSample sample(int number) {
+  QueueBacklogSample sample(int number) {
     runUntil(samples.getFirst().slot() + number * interval);
     return samples.get(Math.min(number, samples.size() - 1));
   }
@@ -100,7 +100,7 @@ final class PostFaultLoad {
     while (!isOver() && samples.getLast().slot() + interval <= slot) {
       long next = samples.getLast().slot() + interval;
       simulation.runTo(next * Cohorts.SLOT_NANOS - 1);
-      samples.add(BacklogSample.of(next, simulation.cluster().servers()));
+      samples.add(QueueBacklogSample.of(next, simulation.cluster().servers()));
       ended = !simulation.isStopped() && endCondition.getAsBoolean();
     }
     if (!ended) {

@@ -4,7 +4,7 @@ import dev.faultline.check.Standstill;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessage;
-import dev.faultline.random.Draws;
+import dev.faultline.random.RandomValues;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -40,14 +40,14 @@ final class ProbeWriteRecoveryCheck {
   private static final int WAVE = 4;
 
   private final Simulation simulation;
-  private final RecoveryBounds bounds;
+  private final RecoveryTimeLimits bounds;
 
   /** The healed quorum under {@link Healing#CORE}; otherwise empty. */
   private final List<NodeId> core;
 
   ProbeWriteRecoveryCheck(Simulation simulation, List<NodeId> core) {
     this.simulation = simulation;
-    this.bounds = new RecoveryBounds(simulation);
+    this.bounds = new RecoveryTimeLimits(simulation);
     this.core = core;
   }
 
@@ -86,7 +86,11 @@ final class ProbeWriteRecoveryCheck {
   /** Returns whether this many simultaneous probes would themselves overload the system. */
   private boolean needsWaves(int clients) {
     long each =
-        simulation.settings().service().map(time -> time.sample(Draws.atQuantile(0.75))).orElse(0L);
+        simulation
+            .settings()
+            .service()
+            .map(time -> time.sample(RandomValues.atQuantile(0.75)))
+            .orElse(0L);
     return clients > MANY_CLIENTS || (clients > FEW_CLIENTS && each > CONGESTION_NANOS / clients);
   }
 

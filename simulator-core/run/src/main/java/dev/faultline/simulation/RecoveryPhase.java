@@ -23,7 +23,7 @@ final class RecoveryPhase {
 
   private final Simulation simulation;
   private final InvariantRunner invariantRunner;
-  private final RecoveryBounds bounds;
+  private final RecoveryTimeLimits bounds;
   private final List<CheckResult> checks = new ArrayList<>();
 
   private Optional<Validation.Judgement> convergence = Optional.empty();
@@ -31,7 +31,7 @@ final class RecoveryPhase {
   RecoveryPhase(Simulation simulation) {
     this.simulation = simulation;
     this.invariantRunner = simulation.judges();
-    this.bounds = new RecoveryBounds(simulation);
+    this.bounds = new RecoveryTimeLimits(simulation);
   }
 
   /** Heals the faults, runs the phase and returns the results of its checks. */

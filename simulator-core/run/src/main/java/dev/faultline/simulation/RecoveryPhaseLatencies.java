@@ -4,7 +4,7 @@ import dev.faultline.network.BurstLoss;
 import dev.faultline.network.Noise;
 import dev.faultline.node.Machine;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Draws;
+import dev.faultline.random.RandomValues;
 import dev.faultline.random.Sampler;
 import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** The one-way latency of the fault-free network, and the disk sync time, while clients probe. */
 record RecoveryPhaseLatencies(Distribution latency, Distribution sync) {
-  private static final long MEDIAN = Draws.atQuantile(0.5);
+  private static final long MEDIAN = RandomValues.atQuantile(0.5);
 
   /**
    * Returns the environment that the protocol declares. If the system's timeouts are too short for

@@ -5,7 +5,7 @@ import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultInjector;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.LazyMeasurements;
-import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerContext;
@@ -69,7 +69,8 @@ final class RunMetrics {
     this.system = system;
     this.gates = options.validations();
     this.figures =
-        Meters.of(system, settings.extensions(), period.from(), end, options.validations());
+        MetricCollectorLookup.of(
+            system, settings.extensions(), period.from(), end, options.validations());
     this.service = settings.workload().map(WorkloadSettings::service);
     this.closedLoops =
         settings
@@ -160,8 +161,8 @@ final class RunMetrics {
         servers.isEmpty() ? List.of() : groups(system, servers),
         severalOpen,
         figures
-            .flatMap(LostWritesMeter::in)
-            .flatMap(LostWritesMeter::lossTimes)
+            .flatMap(LostWritesMetricCollector::in)
+            .flatMap(LostWritesMetricCollector::lossTimes)
             .map(watch::symptoms)
             .orElseGet(watch::symptoms),
         kinds(),
@@ -182,7 +183,7 @@ final class RunMetrics {
   private Optional<MetricCollector> ofHistory(List<Operation> history) {
     return service
         .filter(name -> stats.isEmpty())
-        .flatMap(name -> Meters.ofHistory(system, name, history, period, gates));
+        .flatMap(name -> MetricCollectorLookup.ofHistory(system, name, history, period, gates));
   }
 
   private SortedMap<String, String> kinds() {

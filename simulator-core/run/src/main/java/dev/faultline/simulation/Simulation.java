@@ -432,7 +432,7 @@ public final class Simulation {
     return wiring.metrics;
   }
 
-  Gauges gauges() {
+  GaugeAggregator gauges() {
     return wiring.gauges;
   }
 

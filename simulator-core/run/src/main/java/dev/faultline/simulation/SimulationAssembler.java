@@ -1,27 +1,27 @@
 package dev.faultline.simulation;
 
 import dev.faultline.check.FactObserver;
+import dev.faultline.check.FactObservingValidation;
 import dev.faultline.check.InvariantRunner;
-import dev.faultline.check.ObservingValidation;
 import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.disk.Disk;
 import dev.faultline.engine.Engine;
+import dev.faultline.fault.ByzantineFaultInjector;
 import dev.faultline.fault.Cluster;
+import dev.faultline.fault.ContainerGroupTraffic;
 import dev.faultline.fault.FaultInjector;
-import dev.faultline.fault.GroupTraffic;
-import dev.faultline.fault.RuleExpander;
-import dev.faultline.fault.Traitors;
-import dev.faultline.figures.CombinedMeter;
+import dev.faultline.fault.RecurringFaultGenerator;
+import dev.faultline.figures.CompositeMetricCollector;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.Network;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.node.Context;
+import dev.faultline.node.ExternalResourceOwner;
 import dev.faultline.node.Machine;
 import dev.faultline.node.Node;
 import dev.faultline.node.NodeFailure;
-import dev.faultline.node.Releasable;
 import dev.faultline.node.SimulatedContainer;
 import dev.faultline.node.SimulatorFailure;
 import dev.faultline.node.World;
@@ -34,7 +34,7 @@ import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 import dev.faultline.trace.LogLine;
 import dev.faultline.trace.LogMark;
-import dev.faultline.trace.LogTape;
+import dev.faultline.trace.NodeLogListener;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulationAssembler {
   final Engine engine = new Engine();
   final Cluster cluster = new Cluster();
-  final Gauges gauges = new Gauges();
+  final GaugeAggregator gauges = new GaugeAggregator();
   final Recorder recorder;
   final Network network;
   final FaultInjector faults;
@@ -98,7 +98,7 @@ final class SimulationAssembler {
     this.onSetUpStep = onSetUpStep;
     this.invariantRunner =
         new InvariantRunner(options.invariants().orElseGet(deployment::invariants));
-    if (Meters.isMetered(deployment)) {
+    if (MetricCollectorLookup.isMetered(deployment)) {
       // Figures such as losses are only known once retries, consumers and repairs have finished.
       invariantRunner.detectQuiescenceWith(deployment::invariants);
     }
@@ -148,7 +148,7 @@ final class SimulationAssembler {
     Optional<Orchestration> orchestration = Orchestration.of(deployment);
     metrics
         .figures()
-        .flatMap(collector -> CombinedMeter.find(collector, GroupTraffic.class))
+        .flatMap(collector -> CompositeMetricCollector.find(collector, ContainerGroupTraffic.class))
         .ifPresent(faults::watchTraffic);
     this.figures = metrics.figures().orElse(null);
     contract.thread().setListener(new DeterminismViolations(world, invariantRunner));
@@ -165,11 +165,12 @@ final class SimulationAssembler {
       workload.probeLikeLoad();
     }
     requireKnown(settings.network().classes());
-    TraitorSupport.of(deployment)
-        .ifPresent(support -> faults.supportTraitors(new Traitors(world, support.forgeries())));
+    ByzantineFaultSupport.of(deployment)
+        .ifPresent(support ->
+            faults.supportTraitors(new ByzantineFaultInjector(world, support.forgeries())));
     faults.plan(settings.actions());
     if (!settings.replayed()) {
-      new RuleExpander(faults, engine, choices).plan(settings.rules());
+      new RecurringFaultGenerator(faults, engine, choices).plan(settings.rules());
     }
     if (workload != null && settings.recovery() != Healing.NONE) {
       GoodputRecoveryCheck.prepare(deployment, settings.semantics(), workload.ledger());
@@ -187,7 +188,7 @@ final class SimulationAssembler {
 
   void releaseNodes() {
     for (Machine<?> machine : cluster.all()) {
-      if (machine.program() instanceof Releasable node) {
+      if (machine.program() instanceof ExternalResourceOwner node) {
         node.release();
       }
     }
@@ -241,7 +242,8 @@ final class SimulationAssembler {
       int before = invariantRunner.violationCount();
       invariantRunner.on(fact, node, time, event);
       Tape tape = recorder.tape();
-      if (tape instanceof LogTape logs && (fact instanceof LogLine || fact instanceof LogMark)) {
+      if (tape instanceof NodeLogListener logs
+          && (fact instanceof LogLine || fact instanceof LogMark)) {
         logs.logged(event, time, node, fact);
       }
       // Traces and explanations have to show the step that violated an invariant.
@@ -263,7 +265,7 @@ final class SimulationAssembler {
         throw ours;
       }
       if (thrown instanceof NodeFailure failure) {
-        if (recorder.tape() instanceof LogTape logs) {
+        if (recorder.tape() instanceof NodeLogListener logs) {
           logs.failed(recorder.events(), engine.now(), node, failure.check());
         }
         ViolationMessage message =
@@ -325,7 +327,7 @@ final class SimulationAssembler {
       cluster.addServer(machine, member);
       onSetUpStep.run();
     }
-    ServerGroups.checked(system.groups(), settings.nodes())
+    ServerGroupValidator.checked(system.groups(), settings.nodes())
         .forEach((name, servers) ->
             cluster.addGroup(name, servers, servers.size() - system.budget(name).stopped()));
   }
@@ -444,7 +446,7 @@ final class SimulationAssembler {
   private static Stream<FactObserver> observersOf(Options options) {
     Stream<FactObserver> checks =
         options.validations().stream()
-            .filter(ObservingValidation.class::isInstance)
+            .filter(FactObservingValidation.class::isInstance)
             .map(FactObserver.class::cast);
     return Stream.concat(options.observers().stream(), checks);
   }

@@ -37,13 +37,13 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after)
 
   @Override
   public boolean isLinearizable(String service) {
-    return GuaranteedModels.of(this, service).isLinearizable();
+    return GuaranteedConsistencyModels.of(this, service).isLinearizable();
   }
 
   @Override
   public List<ConsistencyModel> guarantees(String service) {
-    return GuaranteedModels.of(before, service)
-        .intersect(GuaranteedModels.of(after, service))
+    return GuaranteedConsistencyModels.of(before, service)
+        .intersect(GuaranteedConsistencyModels.of(after, service))
         .declared();
   }
 

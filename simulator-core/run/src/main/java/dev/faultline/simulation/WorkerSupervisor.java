@@ -3,8 +3,8 @@ package dev.faultline.simulation;
 import java.time.Duration;
 
 /**
- * Detects hangs in the workers that run {@link ExternalProcesses}. A worker can be ended, so its
- * hang is an ordinary violation. Found through {@link java.util.ServiceLoader}.
+ * Detects hangs in the workers that run {@link ExternalProcessConfig}. A worker can be ended, so
+ * its hang is an ordinary violation. Found through {@link java.util.ServiceLoader}.
  */
 public interface WorkerSupervisor {
 

@@ -32,7 +32,7 @@ interface ArrivalSchedule {
       case Arrivals.Constant() -> roundRobin(client, clients, turn -> (long) (start + turn * gap));
       case Arrivals.Bursts(Duration on, Duration off) ->
           bursts(gap * clients, on.toNanos(), on.plus(off).toNanos());
-      case Arrivals.Curve curve -> new RateCurve(curve, load.rate(), clients);
+      case Arrivals.Curve curve -> new VaryingRateArrivals(curve, load.rate(), clients);
       case Arrivals.Times(List<Duration> times) when gap > 0 ->
           roundRobin(client, clients, repeated(times, gap));
       case Arrivals.Times(List<Duration> times) ->

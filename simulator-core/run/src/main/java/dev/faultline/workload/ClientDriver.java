@@ -36,7 +36,7 @@ final class ClientDriver {
   private final Machine<?> machine;
   private final int index;
   private final Capacity capacity;
-  private final ProcessIds processes;
+  private final LogicalProcessIdAllocator processes;
   private final LongFunction<Record> probes;
   private final Receiver onScheduled = this::scheduled;
   private final Deque<Scheduled> queue = new ArrayDeque<>();
@@ -146,7 +146,7 @@ final class ClientDriver {
     this.machine = machine;
     this.index = index;
     this.capacity = settings.open();
-    this.processes = new ProcessIds(index, settings.clients());
+    this.processes = new LogicalProcessIdAllocator(index, settings.clients());
     this.source = source;
     this.probes = probes;
     this.timeout = settings.timeout().toNanos();

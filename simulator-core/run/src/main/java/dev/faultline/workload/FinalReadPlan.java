@@ -4,7 +4,7 @@ import dev.faultline.consistency.Access;
 import dev.faultline.consistency.ReadWriteModel;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
-import dev.faultline.service.CompositeService;
+import dev.faultline.service.MultiPartOperationService;
 import dev.faultline.service.Service;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ final class FinalReadPlan {
   }
 
   private static Record readOf(Service service, Service.Kind read, Record write) {
-    return service instanceof CompositeService composite
+    return service instanceof MultiPartOperationService composite
         ? composite.readOf(write)
         : service.draw(read.name(), key(service, write), "none", "none");
   }

@@ -1,6 +1,6 @@
 package dev.faultline.workload;
 
-import dev.faultline.random.Draws;
+import dev.faultline.random.RandomValues;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -56,7 +56,7 @@ final class KeyPicker {
   }
 
   private int rank(long bits) {
-    double share = Draws.unit(bits);
+    double share = RandomValues.unit(bits);
     // This guess is right for uniform keys, and saves the binary search.
     int guess = Math.min((int) (share * names.length), names.length - 1);
     if (share < upTo[guess] && (guess == 0 || upTo[guess - 1] <= share)) {

@@ -1,7 +1,7 @@
 package dev.faultline.workload;
 
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Draws;
+import dev.faultline.random.RandomValues;
 import dev.faultline.random.Sampler;
 import dev.faultline.service.Service;
 import dev.faultline.values.Share;
@@ -57,7 +57,7 @@ final class OperationMix {
   }
 
   Service.Kind kind(long bits) {
-    double left = Draws.unit(bits);
+    double left = RandomValues.unit(bits);
     for (int i = 0; i < kinds.size() - 1; i++) {
       left -= shares.get(i).value();
       if (left < 0) {

@@ -3,9 +3,9 @@ package dev.faultline.workload;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
+import dev.faultline.node.ExternalResourceOwner;
 import dev.faultline.node.MultiSessionNode;
 import dev.faultline.node.Node;
-import dev.faultline.node.Releasable;
 import dev.faultline.node.Shutdown;
 import dev.faultline.node.Termination;
 import dev.faultline.trace.Level;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param <M> the protocol's messages
  */
 public final class SessionPool<M>
-    implements Client<M, Object, Object>, MultiSessionNode<M>, Releasable {
+    implements Client<M, Object, Object>, MultiSessionNode<M>, ExternalResourceOwner {
   /** The maximum number of sessions per client; further operations wait. */
   public static final int LIMIT = 1_000;
 
@@ -204,7 +204,7 @@ public final class SessionPool<M>
   @Override
   public void release() {
     for (Session<M> session : sessions) {
-      if (session.client instanceof Releasable client) {
+      if (session.client instanceof ExternalResourceOwner client) {
         client.release();
       }
     }

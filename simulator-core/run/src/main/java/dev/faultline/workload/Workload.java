@@ -89,7 +89,7 @@ public final class Workload {
       OperationSource source =
           operations.isPresent()
               ? new ExplicitOperationSource(listed.getOrDefault(client, List.of()))
-              : new GeneratedOperations(client, i, settings, mix, choices, 0);
+              : new RandomOperationSource(client, i, settings, mix, choices, 0);
       drivers.add(
           new ClientDriver(
               engine,
@@ -148,7 +148,7 @@ public final class Workload {
       ClientDriver driver = drivers.get(i);
       if (clients.contains(driver.client())) {
         driver.continueWith(
-            new GeneratedOperations(driver.client(), i, load, mix, choices, ledger.until()));
+            new RandomOperationSource(driver.client(), i, load, mix, choices, ledger.until()));
       }
     }
   }

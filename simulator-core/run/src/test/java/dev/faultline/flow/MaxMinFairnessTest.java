@@ -23,7 +23,7 @@ class MaxMinFairnessTest {
   private static final long BYTES = 100_000;
   private static final double ERROR = 1e-5;
 
-  private record Copy(Activity activity, List<String> resources) {}
+  private record Copy(FlowHandle activity, List<String> resources) {}
 
   @ParameterizedTest
   @ValueSource(ints = {5, 12, 18, 25, 1000})
@@ -68,8 +68,9 @@ class MaxMinFairnessTest {
         resources.add("rack " + path[i] % 2);
       }
     }
-    Transfer transfer =
-        Transfer.copy(n(path[0]), Arrays.stream(path).skip(1).mapToObj(Racks::n).toList(), BYTES);
+    BulkTransfer transfer =
+        BulkTransfer.copy(
+            n(path[0]), Arrays.stream(path).skip(1).mapToObj(Racks::n).toList(), BYTES);
     return new Copy(
         racks.hardware(n(path[0])).transfer(transfer, 1, () -> {}, peer -> {}), resources);
   }

@@ -49,7 +49,7 @@ final class Racks {
     return NodeId.of("n" + number);
   }
 
-  Hardware hardware(NodeId node) {
+  NodeHardwareModel hardware(NodeId node) {
     return NodeHardware.of(stage.context(node.name()).embed(Stage.Note::new));
   }
 

@@ -22,7 +22,7 @@ import dev.faultline.metrics.ImpactThreshold.RequestsLost;
 import dev.faultline.metrics.ImpactThreshold.TimeToDetect;
 import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
-import dev.faultline.service.Services;
+import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
@@ -79,7 +79,7 @@ class FaultImpactTest {
                 new PlannedOperation(
                     Duration.ofMillis(10L * i),
                     NodeId.of("c1"),
-                    Services.named("kv").draw(i % 2 == 0 ? "get" : "put", "k1", "v", "")))
+                    ServiceRegistry.named("kv").draw(i % 2 == 0 ? "get" : "put", "k1", "v", "")))
             .toList());
   }
 

@@ -189,7 +189,7 @@ class ThresholdsTest {
   void unknownLevel() {
     Validation validation = new LevelThreshold("indoubt", Measure.MOST, Threshold.parse("< 1"));
     assertThat(validation.judge(ending()))
-        .isEqualTo(ThresholdResults.undecided("no node reported indoubt"))
+        .isEqualTo(ThresholdResultBuilder.undecided("no node reported indoubt"))
         .extracting(Judgement::verdict)
         .isEqualTo(Verdict.UNDECIDED);
     assertThat(

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.KeyedChoices;
+import dev.faultline.random.KeyedRandomSource;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.TraceEntry;
@@ -27,7 +27,7 @@ class BurstLossStateTest {
       new BurstLoss(Duration.ofMillis(7), Duration.ofMillis(7), Share.ALL);
 
   private static BurstLossState bursts(long seed) {
-    return new BurstLossState(new KeyedChoices(seed));
+    return new BurstLossState(new KeyedRandomSource(seed));
   }
 
   @Test

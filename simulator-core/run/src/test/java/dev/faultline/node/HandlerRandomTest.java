@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
-import dev.faultline.random.KeyedChoices;
+import dev.faultline.random.KeyedRandomSource;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -56,13 +56,13 @@ class HandlerRandomTest {
   @Test
   @DisplayName("who shuffles twice in a handler gets two orders, and leaves its generator alone")
   void aside() {
-    RunningHandler handler = new RunningHandler(new KeyedChoices(1));
+    CurrentHandlerState handler = new CurrentHandlerState(new KeyedRandomSource(1));
     handler.begin(N1, N1.key(), 7, 5);
     long first = handler.secondaryRandom().nextLong();
     assertThat(handler.secondaryRandom().nextLong()).isNotEqualTo(first);
     long drawn = handler.random().nextLong();
 
-    RunningHandler again = new RunningHandler(new KeyedChoices(1));
+    CurrentHandlerState again = new CurrentHandlerState(new KeyedRandomSource(1));
     again.begin(N1, N1.key(), 7, 5);
     assertThat(again.random().nextLong()).isEqualTo(drawn);
     assertThat(again.secondaryRandom().nextLong()).isEqualTo(first);

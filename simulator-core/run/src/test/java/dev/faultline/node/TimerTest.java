@@ -15,7 +15,7 @@ import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.network.Network;
 import dev.faultline.network.NetworkSettings;
-import dev.faultline.random.KeyedChoices;
+import dev.faultline.random.KeyedRandomSource;
 import dev.faultline.random.Ordinals;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.Recorder;
@@ -226,7 +226,7 @@ class TimerTest {
       Recorder recorder =
           new Recorder(false, Long.MAX_VALUE, Long.MAX_VALUE, (f, n, t, e) -> {}, null);
       Ordinals ordinals = new Ordinals();
-      KeyedChoices choices = new KeyedChoices(1);
+      KeyedRandomSource choices = new KeyedRandomSource(1);
       World world =
           new World(
               engine,

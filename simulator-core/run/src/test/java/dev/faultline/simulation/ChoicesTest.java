@@ -20,7 +20,7 @@ import dev.faultline.network.NetworkSettings;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Decision;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.KeyedChoices;
+import dev.faultline.random.KeyedRandomSource;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Hash;
@@ -103,7 +103,7 @@ class ChoicesTest {
   @DisplayName("a recording of all choices sees every kind of decision, and no decision twice")
   void everyDecision() {
     Map<Key, Long> taken = new HashMap<>();
-    KeyedChoices chance = new KeyedChoices(1);
+    KeyedRandomSource chance = new KeyedRandomSource(1);
     Set<Decision> repeated = EnumSet.noneOf(Decision.class);
     Choices recording =
         (decision, who, when, ordinal) -> {
@@ -143,7 +143,7 @@ class ChoicesTest {
         LinkSettings.calm(
             new Distribution.Uniform(
                 new DurationRange(Duration.ofMillis(10), Duration.ofMillis(20))));
-    KeyedChoices chance = new KeyedChoices(1);
+    KeyedRandomSource chance = new KeyedRandomSource(1);
     Choices steering =
         (decision, who, when, ordinal) ->
             decision == Decision.DELAY && when == 0 && ordinal == 1
@@ -169,7 +169,7 @@ class ChoicesTest {
   @Test
   @DisplayName("the fixture with a database answers alike through any door that answers alike")
   void sameDoor() {
-    KeyedChoices chance = new KeyedChoices(7);
+    KeyedRandomSource chance = new KeyedRandomSource(7);
     Simulation wrapped =
         new Simulation(
             new SingleKv(),

@@ -26,8 +26,8 @@ import dev.faultline.history.Outcome;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.KeyedChoices;
-import dev.faultline.random.SaltedChoices;
+import dev.faultline.random.ForkedRandomSource;
+import dev.faultline.random.KeyedRandomSource;
 import dev.faultline.recording.Recording;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry;
@@ -319,7 +319,8 @@ class DeterminismTest {
     long moment = Duration.ofSeconds(2).toNanos();
     Simulation plain = simulation(Options.DEFAULT);
     Simulation salted =
-        simulation(Options.DEFAULT.choosing(new SaltedChoices(new KeyedChoices(5), moment, 1)));
+        simulation(
+            Options.DEFAULT.choosing(new ForkedRandomSource(new KeyedRandomSource(5), moment, 1)));
     plain.runUntil(Duration.ofNanos(moment - 1));
     salted.runUntil(Duration.ofNanos(moment - 1));
     assertThat(salted.fingerprint()).isEqualTo(plain.fingerprint());

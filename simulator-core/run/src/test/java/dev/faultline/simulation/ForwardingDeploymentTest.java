@@ -90,7 +90,7 @@ class ForwardingDeploymentTest {
   void aWrapperThatIsNotLinearizableWithdrawsTheGuaranteeOfItsDelegate() {
     Deployment<Object> system = new Weakening(guaranteeing(ConsistencyModel.LINEARIZABLE));
 
-    assertThat(GuaranteedModels.of(guarded(system), "kv").declared()).isEmpty();
+    assertThat(GuaranteedConsistencyModels.of(guarded(system), "kv").declared()).isEmpty();
   }
 
   @Test

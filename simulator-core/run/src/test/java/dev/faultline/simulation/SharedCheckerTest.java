@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.faultline.check.CheckResult;
+import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.InvariantRunner;
+import dev.faultline.check.MultiInvariantChecker;
 import dev.faultline.check.PropertyStatus;
 import dev.faultline.check.SameRule;
-import dev.faultline.check.SharedChecker;
-import dev.faultline.check.SharedInvariant;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.Violation;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class SharedCheckerTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  private static class WorkFinishes implements SharedInvariant, SharedChecker {
+  private static class WorkFinishes implements CheckerBackedInvariant, MultiInvariantChecker {
     private boolean finished;
 
     @Override
@@ -75,7 +75,7 @@ class SharedCheckerTest {
     }
 
     @Override
-    public SharedChecker checker() {
+    public MultiInvariantChecker checker() {
       return this;
     }
 

@@ -13,7 +13,7 @@ import dev.faultline.fixtures.Stage;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
-import dev.faultline.service.Services;
+import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -37,7 +37,7 @@ class CutOffTest {
   private final List<Long> serviceTimes = new ArrayList<>();
 
   private void due(long at, long takes) {
-    Record put = Services.named("kv").draw("put", "k1", "v", "");
+    Record put = ServiceRegistry.named("kv").draw("put", "k1", "v", "");
     runs.operations(List.of(new PlannedOperation(Duration.ofMillis(at), NodeId.of("c1"), put)));
     serviceTimes.add(takes);
   }

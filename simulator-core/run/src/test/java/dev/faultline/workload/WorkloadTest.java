@@ -15,7 +15,7 @@ import dev.faultline.node.Context;
 import dev.faultline.random.KeyedRandom;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.Service;
-import dev.faultline.service.Services;
+import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NodeId;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 /** What clients are asked to do, when, and what becomes of it. */
 class WorkloadTest {
   private static final long MILLI = 1_000_000;
-  private static final Service KV = Services.named("kv");
+  private static final Service KV = ServiceRegistry.named("kv");
 
   private final Stage stage = new Stage();
 

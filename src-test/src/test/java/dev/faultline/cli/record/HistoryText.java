@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Writes {@code history.jsonl} without the other files of a run, which take far longer. It is in
- * this package because {@link HistoryFile} is not public.
+ * this package because {@link HistoryFileWriter} is not public.
  */
 public final class HistoryText {
   private HistoryText() {}
@@ -19,7 +19,7 @@ public final class HistoryText {
   public static List<String> lines(CompletedRun run, Protocols protocols, Path folder) {
     Path file = folder.resolve(RunFolder.HISTORY);
     try {
-      HistoryFile.write(file, run.result(), protocols.service(run.scenario()).orElseThrow());
+      HistoryFileWriter.write(file, run.result(), protocols.service(run.scenario()).orElseThrow());
       return Files.readAllLines(file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -2,8 +2,8 @@ package dev.faultline.cli.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.family.programs.ProgramsGenerator;
-import dev.faultline.family.services.campaign.ServicesCampaigns;
+import dev.faultline.family.programs.ProgramCampaignPlugin;
+import dev.faultline.family.services.campaign.ServicesCampaignPlugin;
 import org.junit.jupiter.api.Test;
 
 class FamilyModulesDigestTest {
@@ -13,6 +13,7 @@ class FamilyModulesDigestTest {
   void coversTheModulesThatGenerateAFamilysScenarios() {
     assertThat(CodeDigest.modules())
         .contains(
-            CodeDigest.home(ServicesCampaigns.class), CodeDigest.home(ProgramsGenerator.class));
+            CodeDigest.home(ServicesCampaignPlugin.class),
+            CodeDigest.home(ProgramCampaignPlugin.class));
   }
 }

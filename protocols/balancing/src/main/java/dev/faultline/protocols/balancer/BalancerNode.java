@@ -20,9 +20,9 @@ public final class BalancerNode
     implements Node<BalancerMessage>, ConnectionListener<BalancerMessage> {
   private final Context<BalancerMessage> context;
   private final BalancerRules rules;
-  private final AttemptDispatcher dispatcher;
+  private final RequestAttemptDispatcher dispatcher;
   private final RetryingCaller<Demand> caller;
-  private final CancellableCalls<RetryingCaller<Demand>.Exchange> open;
+  private final CancellableCallTracker<RetryingCaller<Demand>.Exchange> open;
   private final HealthEndpoint endpoint;
   private final DuplicateFilter duplicates = new DuplicateFilter();
   private int requests;
@@ -32,9 +32,9 @@ public final class BalancerNode
     this.rules = route.rules();
     this.endpoint = route.endpoint(context.embed(Health::new));
     CallSettings calls = route.config().balancerCalls();
-    this.dispatcher = new AttemptDispatcher(context, route, calls);
+    this.dispatcher = new RequestAttemptDispatcher(context, route, calls);
     this.caller = new RetryingCaller<>(context, dispatcher.sender(), calls);
-    this.open = new CancellableCalls<>(route.config());
+    this.open = new CancellableCallTracker<>(route.config());
   }
 
   @Override

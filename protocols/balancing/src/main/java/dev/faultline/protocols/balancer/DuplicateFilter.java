@@ -2,7 +2,7 @@ package dev.faultline.protocols.balancer;
 
 import dev.faultline.protocols.balancer.BalancerMessage.Call;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +14,7 @@ public final class DuplicateFilter {
   private static final int SLIDE_EVERY = 1024;
 
   /** The latest window of each sender. */
-  private final NodeTable<Window> windows = new NodeTable<>();
+  private final NodeIdMap<Window> windows = new NodeIdMap<>();
 
   boolean isFirstCopy(NodeId from, Call call) {
     return isFirstCopy(from, call.session(), call.sequence());

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RetryingCaller<R> {
   private final Context<?> context;
-  private final AttemptSender<R> sender;
+  private final RequestAttemptSender<R> sender;
   private final @Nullable RetryPolicy retries;
   private final @Nullable HedgingPolicy hedging;
   private final @Nullable RetryBudget budget;
@@ -31,7 +31,7 @@ public final class RetryingCaller<R> {
   /** The number of requests that are backing off or have a retry in flight. */
   private int retrying;
 
-  public RetryingCaller(Context<?> context, AttemptSender<R> sender, CallSettings settings) {
+  public RetryingCaller(Context<?> context, RequestAttemptSender<R> sender, CallSettings settings) {
     this.context = context;
     this.sender = sender;
     this.retries = settings.retries().orElse(null);

@@ -2,12 +2,12 @@ package dev.faultline.protocols.balancer;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.health.Cluster;
+import dev.faultline.protocols.balancer.health.DeterministicSubsetting;
 import dev.faultline.protocols.balancer.health.HealthEndpoint;
 import dev.faultline.protocols.balancer.health.HealthMessage;
 import dev.faultline.protocols.balancer.health.HealthSettings;
 import dev.faultline.protocols.balancer.health.HostSet;
 import dev.faultline.protocols.balancer.health.RoutingSettings;
-import dev.faultline.protocols.balancer.health.Subsets;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
@@ -70,7 +70,7 @@ public record Route(
 
   /** Returns the hosts that a caller uses under {@code routing.subset}. */
   List<NodeId> hostsOf(NodeId node) {
-    return Subsets.of(node, hosts, routing());
+    return DeterministicSubsetting.of(node, hosts, routing());
   }
 
   HostSet hostSet(Context<HealthMessage> context, List<Host> known) {

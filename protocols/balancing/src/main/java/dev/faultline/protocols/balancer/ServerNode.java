@@ -32,7 +32,7 @@ public final class ServerNode implements Node<BalancerMessage> {
   private final double errorShare;
   private final DuplicateFilter duplicates = new DuplicateFilter();
   private final RequestStats stats;
-  private final CancellableCalls<Job> open;
+  private final CancellableCallTracker<Job> open;
   private final @Nullable Cache cache;
   private final @Nullable Sampler attemptWork;
   private final Workers<Job> workers;
@@ -52,7 +52,7 @@ public final class ServerNode implements Node<BalancerMessage> {
     this.startedNanos = context.nanoTime();
     this.speed = config.speeds().getOrDefault(context.self(), 1.0);
     this.errorShare = config.errors().getOrDefault(context.self(), Share.NONE).value();
-    this.open = new CancellableCalls<>(config);
+    this.open = new CancellableCallTracker<>(config);
     this.cache = config.cache().map(Cache::new).orElse(null);
     this.attemptWork = config.attemptWork().map(Distribution::sampler).orElse(null);
     this.stats = new RequestStats(context, context.self());

@@ -3,7 +3,8 @@ package dev.faultline.protocols.balancer;
 import dev.faultline.values.NodeId;
 
 /**
- * Puts the attempts of an {@link AttemptSender} on the wire, in the messages of some protocol.
+ * Puts the attempts of an {@link RequestAttemptSender} on the wire, in the messages of some
+ * protocol.
  *
  * @param <R> a request
  */

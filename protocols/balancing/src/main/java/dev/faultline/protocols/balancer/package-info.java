@@ -1,7 +1,8 @@
 /**
  * Load balancing: servers process requests, and a policy in a balancer or client picks the server
- * for each. {@code RetryingCaller} retries or hedges a request, {@code AttemptDispatcher} sends
- * each attempt, and {@code HostPicker} offers the policy the hosts that health and routing allow.
+ * for each. {@code RetryingCaller} retries or hedges a request, {@code RequestAttemptDispatcher}
+ * sends each attempt, and {@code HostPicker} offers the policy the hosts that health and routing
+ * allow.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

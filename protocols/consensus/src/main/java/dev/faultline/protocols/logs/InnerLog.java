@@ -2,19 +2,19 @@ package dev.faultline.protocols.logs;
 
 import dev.faultline.disk.Disk;
 import dev.faultline.disk.NamedDisk;
-import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.logs.LogMessage.OfMultiPaxos;
 import dev.faultline.protocols.logs.LogMessage.OfRaft;
+import dev.faultline.protocols.multipaxos.MultiPaxosClientCodec;
 import dev.faultline.protocols.multipaxos.MultiPaxosConfig;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage;
-import dev.faultline.protocols.multipaxos.MultiPaxosWire;
-import dev.faultline.protocols.multipaxos.system.MultiPaxosLossMeter;
+import dev.faultline.protocols.multipaxos.system.MultiPaxosLostWritesCollector;
 import dev.faultline.protocols.multipaxos.system.MultiPaxosProtocol;
+import dev.faultline.protocols.raft.RaftClientCodec;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.raft.RaftMessage;
-import dev.faultline.protocols.raft.RaftWire;
-import dev.faultline.protocols.raft.system.RaftLossMeter;
+import dev.faultline.protocols.raft.system.RaftLostWritesCollector;
 import dev.faultline.protocols.raft.system.RaftProtocol;
 import dev.faultline.protocols.replicated.LeaderProgram;
 import dev.faultline.protocols.replicated.LogClient;
@@ -57,7 +57,7 @@ public final class InnerLog {
       Function<M, LogMessage> wrap,
       Requests<M> requests,
       Wire<M> wire,
-      Function<List<NodeId>, LostWritesMeter> lossMeter) {
+      Function<List<NodeId>, LostWritesMetricCollector> lossMeter) {
     LogServer<LogMessage> server(
         Context<LogMessage> context, StateMachine<?, ?> machine, LeaderProgram program) {
       return new Server<>(system.server(context.embed(NAME, wrap), machine, program), messages);
@@ -130,8 +130,8 @@ public final class InnerLog {
         RaftMessage.class,
         OfRaft::new,
         RaftMessage.ClientRequest::new,
-        new RaftWire(config),
-        RaftLossMeter::new);
+        new RaftClientCodec(config),
+        RaftLostWritesCollector::new);
   }
 
   private static Binding<MultiPaxosMessage> multiPaxos(
@@ -141,8 +141,8 @@ public final class InnerLog {
         MultiPaxosMessage.class,
         OfMultiPaxos::new,
         MultiPaxosMessage.ClientRequest::new,
-        new MultiPaxosWire(config),
-        MultiPaxosLossMeter::new);
+        new MultiPaxosClientCodec(config),
+        MultiPaxosLostWritesCollector::new);
   }
 
   /**
@@ -157,7 +157,7 @@ public final class InnerLog {
    *
    * @param otherStores the nodes of the system that acknowledge writes of their own
    */
-  public LostWritesMeter lostWritesMeter(List<NodeId> otherStores) {
+  public LostWritesMetricCollector lostWritesMeter(List<NodeId> otherStores) {
     return binding.lossMeter().apply(otherStores);
   }
 

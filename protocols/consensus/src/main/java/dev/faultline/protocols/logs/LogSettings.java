@@ -2,7 +2,7 @@ package dev.faultline.protocols.logs;
 
 import dev.faultline.protocols.multipaxos.MultiPaxosConfig;
 import dev.faultline.protocols.raft.RaftConfig;
-import dev.faultline.protocols.replicated.ElectionUpgrade;
+import dev.faultline.protocols.replicated.ElectionUpgradeValidator;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import java.time.Duration;
@@ -48,7 +48,7 @@ public record LogSettings(DurationRange electionTimeout, int snapshotEvery, Dura
    * @throws IllegalArgumentException if they cannot
    */
   public void checkUpgrade(LogSettings upgraded) {
-    ElectionUpgrade.check(raft().elections(), upgraded.raft().elections());
+    ElectionUpgradeValidator.check(raft().elections(), upgraded.raft().elections());
   }
 
   Duration heartbeat() {

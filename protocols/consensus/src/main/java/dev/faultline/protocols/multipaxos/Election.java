@@ -9,7 +9,7 @@ import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Canvass;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Encouraged;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Learned;
 import dev.faultline.protocols.quorum.Phase;
-import dev.faultline.protocols.replicated.LeaderSightings;
+import dev.faultline.protocols.replicated.LeaderContactTracker;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -31,8 +31,8 @@ final class Election {
   private final Storage storage;
   private final ServerState state;
   private final Configurations configurations;
-  private final PhaseOne phaseOne;
-  private final LeaderSightings<Ballot> sightings;
+  private final PreparePhase phaseOne;
+  private final LeaderContactTracker<Ballot> sightings;
   private final Runnable onOwnPromise;
   private final Timer timer;
   private @Nullable PreVoteRound preVoteRound;
@@ -46,7 +46,7 @@ final class Election {
       Storage storage,
       ServerState state,
       Configurations configurations,
-      PhaseOne phaseOne,
+      PreparePhase phaseOne,
       Runnable onOwnPromise) {
     this.context = context;
     this.rules = rules;
@@ -57,7 +57,8 @@ final class Election {
     this.state = state;
     this.configurations = configurations;
     this.phaseOne = phaseOne;
-    this.sightings = new LeaderSightings<>(context, rules.leases(), config.elections().leases());
+    this.sightings =
+        new LeaderContactTracker<>(context, rules.leases(), config.elections().leases());
     this.onOwnPromise = onOwnPromise;
     this.timer = context.timer("election timeout", this::onElectionTimeout);
   }

@@ -28,7 +28,7 @@ final class Leader {
   private final Storage storage;
   private final ServerState state;
   private final Configurations configurations;
-  private final PhaseOne phaseOne;
+  private final PreparePhase phaseOne;
   private final Acceptor acceptor;
   private final Learner learner;
   private final Replication replication;
@@ -50,7 +50,7 @@ final class Leader {
       Storage storage,
       ServerState state,
       Configurations configurations,
-      PhaseOne phaseOne,
+      PreparePhase phaseOne,
       Acceptor acceptor,
       Learner learner,
       Replication replication,

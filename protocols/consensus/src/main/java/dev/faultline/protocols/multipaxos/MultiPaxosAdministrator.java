@@ -5,7 +5,7 @@ import dev.faultline.node.Timer;
 import dev.faultline.order.Administrator;
 import dev.faultline.order.Order;
 import dev.faultline.order.OrderOutcome;
-import dev.faultline.protocols.consensus.common.LeaderSearch;
+import dev.faultline.protocols.consensus.common.LeaderDiscovery;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Ask;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.AskElsewhere;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Carried;
@@ -27,7 +27,7 @@ public final class MultiPaxosAdministrator implements Administrator<MultiPaxosMe
   private final Duration timeout;
   private final Timer retry;
 
-  private final LeaderSearch leader;
+  private final LeaderDiscovery leader;
   private long number;
   private @Nullable Ask pending;
   private Consumer<OrderOutcome> done = outcome -> {};
@@ -35,7 +35,7 @@ public final class MultiPaxosAdministrator implements Administrator<MultiPaxosMe
   public MultiPaxosAdministrator(
       Context<MultiPaxosMessage> context, List<NodeId> initialMembers, MultiPaxosConfig config) {
     this.context = context;
-    this.leader = new LeaderSearch(initialMembers);
+    this.leader = new LeaderDiscovery(initialMembers);
     this.timeout = config.clientRetry();
     this.retry = context.timer("retry", this::retry);
   }

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.multipaxos;
 
 import dev.faultline.protocols.client.Waits;
-import dev.faultline.protocols.consensus.common.SettingHelp;
+import dev.faultline.protocols.consensus.common.ConsensusSettingHelpTexts;
 import dev.faultline.protocols.quorum.Quorum;
 import dev.faultline.protocols.replicated.ElectionSettings;
 import dev.faultline.protocols.replicated.Lease;
@@ -44,9 +44,9 @@ public record MultiPaxosConfig(
             "How long a server waits without hearing from a leader before it starts an"
                 + " election; randomized each time.")
         DurationRange electionTimeout,
-    @About(SettingHelp.HEARTBEAT) Duration heartbeat,
+    @About(ConsensusSettingHelpTexts.HEARTBEAT) Duration heartbeat,
     @About("The maximum number of slots in one message; at least 1.") int entriesPerAppend,
-    @About(SettingHelp.CLIENT_RETRY) Duration clientRetry,
+    @About(ConsensusSettingHelpTexts.CLIENT_RETRY) Duration clientRetry,
     @About(
             "Whether a server runs a pre-vote round, to check that a quorum would promise, before it starts an election.")
         boolean preVote,
@@ -59,15 +59,15 @@ public record MultiPaxosConfig(
             "The number of slots that a server executes between snapshots, each of which"
                 + " compacts the log; 0 for no snapshots.")
         int snapshotEvery,
-    @About(SettingHelp.SNAPSHOT_CHUNK) int snapshotChunk,
+    @About(ConsensusSettingHelpTexts.SNAPSHOT_CHUNK) int snapshotChunk,
     @About(
             "The maximum number of slots that are proposed but not yet chosen, and the delay in slots before a new configuration takes effect; at least 1.")
         int window,
     @About("The quorum system.") Quorum quorum,
-    @About(SettingHelp.SESSIONS) int sessions,
-    @About(SettingHelp.READS) ReadMode reads,
-    @About(SettingHelp.CLOCK_ERROR) Drift clockError,
-    @About(SettingHelp.FOLLOWER_READS) boolean followerReads) {
+    @About(ConsensusSettingHelpTexts.SESSIONS) int sessions,
+    @About(ConsensusSettingHelpTexts.READS) ReadMode reads,
+    @About(ConsensusSettingHelpTexts.CLOCK_ERROR) Drift clockError,
+    @About(ConsensusSettingHelpTexts.FOLLOWER_READS) boolean followerReads) {
 
   /** The defaults: majority quorums, and Raft's timeouts so that the two can be compared. */
   public static final MultiPaxosConfig DEFAULT =

@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A Multi-Paxos server: proposer, acceptor and learner in one. This class tracks the role and
- * dispatches each message to a component, such as {@link Election}, {@link PhaseOne}, {@link
+ * dispatches each message to a component, such as {@link Election}, {@link PreparePhase}, {@link
  * Leader}, {@link Acceptor} or {@link Learner}. All components share one {@link MultiPaxosRules}.
  */
 public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
@@ -66,7 +66,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   private final ChosenValueApplier applier;
   private final Acceptor acceptor;
   private final Learner learner;
-  private final PhaseOne phaseOne;
+  private final PreparePhase phaseOne;
   private final Election election;
   private final Leader leader;
   private final SessionRateLimiter sessionLimiter;
@@ -113,7 +113,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
             context,
             machine,
             sessionLimiter,
-            MultiPaxosWire::message,
+            MultiPaxosClientCodec::message,
             () -> state.hint(context.random()),
             Acknowledged::new);
     applier =
@@ -121,7 +121,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
             context, storage, configurations, machine, state, responder, config.snapshotEvery());
     acceptor = new Acceptor(context, rules, storage, config.entriesPerAppend());
     learner = new Learner(context, rules, storage, applier, config);
-    phaseOne = new PhaseOne(context, rules, storage, state, configurations, learner);
+    phaseOne = new PreparePhase(context, rules, storage, state, configurations, learner);
     election =
         new Election(
             context, rules, config, storage, state, configurations, phaseOne, this::leadIfPromised);

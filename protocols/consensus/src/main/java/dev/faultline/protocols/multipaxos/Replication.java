@@ -34,7 +34,7 @@ final class Replication implements LeaderReads.Leadership {
   private final Storage storage;
   private final ServerState state;
   private final Configurations configurations;
-  private final PhaseOne phaseOne;
+  private final PreparePhase phaseOne;
   private final Duration interval;
   private final int slotsPerMessage;
   private final int pipeline;
@@ -51,7 +51,7 @@ final class Replication implements LeaderReads.Leadership {
       Storage storage,
       ServerState state,
       Configurations configurations,
-      PhaseOne phaseOne,
+      PreparePhase phaseOne,
       MultiPaxosConfig config,
       Runnable stepDown) {
     this.context = context;

@@ -12,7 +12,7 @@ import dev.faultline.protocols.raft.RaftMessage.RequestPreVote;
 import dev.faultline.protocols.raft.RaftMessage.RequestVote;
 import dev.faultline.protocols.raft.RaftMessage.Superseded;
 import dev.faultline.protocols.raft.RaftMessage.Vote;
-import dev.faultline.protocols.replicated.LeaderSightings;
+import dev.faultline.protocols.replicated.LeaderContactTracker;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -33,7 +33,7 @@ final class Election {
   private final boolean stickyLeader;
   private final Storage storage;
   private final ServerState state;
-  private final LeaderSightings<Long> sightings;
+  private final LeaderContactTracker<Long> sightings;
   private final Runnable onElected;
   private final Timer timer;
   private final List<NodeId> votes = new ArrayList<>();
@@ -54,7 +54,8 @@ final class Election {
     this.stickyLeader = config.elections().heedsLeader();
     this.storage = storage;
     this.state = state;
-    this.sightings = new LeaderSightings<>(context, rules.leases(), config.elections().leases());
+    this.sightings =
+        new LeaderContactTracker<>(context, rules.leases(), config.elections().leases());
     this.onElected = onElected;
     this.timer = context.timer("election timeout", this::onElectionTimeout);
   }

@@ -2,7 +2,7 @@ package dev.faultline.protocols.raft;
 
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +16,7 @@ final class ProgressTracker {
   private final ClusterMembership cluster;
   private final RaftRules rules;
   private final int pipeline;
-  private final NodeTable<Progress> byName = new NodeTable<>();
+  private final NodeIdMap<Progress> byName = new NodeIdMap<>();
   private Progress[] all = {};
 
   /** A joint configuration has two voter sets, and any other has one. */

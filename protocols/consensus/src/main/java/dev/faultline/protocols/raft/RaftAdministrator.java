@@ -5,7 +5,7 @@ import dev.faultline.node.Timer;
 import dev.faultline.order.Administrator;
 import dev.faultline.order.Order;
 import dev.faultline.order.OrderOutcome;
-import dev.faultline.protocols.consensus.common.LeaderSearch;
+import dev.faultline.protocols.consensus.common.LeaderDiscovery;
 import dev.faultline.protocols.raft.RaftMessage.AskDisk;
 import dev.faultline.protocols.raft.RaftMessage.AskElsewhere;
 import dev.faultline.protocols.raft.RaftMessage.AskMembers;
@@ -38,7 +38,7 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
   private final Duration timeout;
   private final Timer retry;
 
-  private final LeaderSearch leader;
+  private final LeaderDiscovery leader;
 
   /**
    * The position of the round-robin search for the leader. Redirects do not move it, because stale
@@ -72,7 +72,7 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
   public RaftAdministrator(
       Context<RaftMessage> context, List<NodeId> initialMembers, RaftConfig config) {
     this.context = context;
-    this.leader = new LeaderSearch(initialMembers);
+    this.leader = new LeaderDiscovery(initialMembers);
     this.roundRobin = leader.target();
     this.timeout = config.clientRetry();
     this.retry = context.timer("retry", this::retry);

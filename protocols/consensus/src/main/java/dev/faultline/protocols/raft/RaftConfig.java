@@ -1,7 +1,7 @@
 package dev.faultline.protocols.raft;
 
 import dev.faultline.protocols.client.Waits;
-import dev.faultline.protocols.consensus.common.SettingHelp;
+import dev.faultline.protocols.consensus.common.ConsensusSettingHelpTexts;
 import dev.faultline.protocols.replicated.ElectionSettings;
 import dev.faultline.protocols.replicated.Lease;
 import dev.faultline.protocols.replicated.ReadMode;
@@ -45,9 +45,9 @@ public record RaftConfig(
             "How long a follower waits for a leader, or a candidate for votes, before it"
                 + " starts an election; randomized each time.")
         DurationRange electionTimeout,
-    @About(SettingHelp.HEARTBEAT) Duration heartbeat,
+    @About(ConsensusSettingHelpTexts.HEARTBEAT) Duration heartbeat,
     @About("The maximum number of log entries in one message; at least 1.") int entriesPerAppend,
-    @About(SettingHelp.CLIENT_RETRY) Duration clientRetry,
+    @About(ConsensusSettingHelpTexts.CLIENT_RETRY) Duration clientRetry,
     @About(
             "Whether a server runs a pre-vote round, to check that it could win, before it starts an election.")
         boolean preVote,
@@ -60,11 +60,11 @@ public record RaftConfig(
             "The number of entries that a server applies between snapshots, each of which"
                 + " compacts the log; 0 for no snapshots.")
         int snapshotEvery,
-    @About(SettingHelp.SNAPSHOT_CHUNK) int snapshotChunk,
-    @About(SettingHelp.SESSIONS) int sessions,
-    @About(SettingHelp.READS) ReadMode reads,
-    @About(SettingHelp.CLOCK_ERROR) Drift clockError,
-    @About(SettingHelp.FOLLOWER_READS) boolean followerReads) {
+    @About(ConsensusSettingHelpTexts.SNAPSHOT_CHUNK) int snapshotChunk,
+    @About(ConsensusSettingHelpTexts.SESSIONS) int sessions,
+    @About(ConsensusSettingHelpTexts.READS) ReadMode reads,
+    @About(ConsensusSettingHelpTexts.CLOCK_ERROR) Drift clockError,
+    @About(ConsensusSettingHelpTexts.FOLLOWER_READS) boolean followerReads) {
 
   /**
    * The defaults: the paper's timeouts (section 9.3), and a heartbeat of a third of the minimum.

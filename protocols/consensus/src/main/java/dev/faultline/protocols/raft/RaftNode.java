@@ -111,7 +111,12 @@ public final class RaftNode implements LogServer<RaftMessage> {
         new SessionRateLimiter(context, config.sessions(), config.clientRetry(), machine);
     ClientResponder<RaftMessage> responder =
         new ClientResponder<>(
-            context, machine, sessionLimiter, RaftWire::message, state::hint, Acknowledged::new);
+            context,
+            machine,
+            sessionLimiter,
+            RaftClientCodec::message,
+            state::hint,
+            Acknowledged::new);
     reads = new RaftLeaderReads(context, rules, log, state, replication, responder);
     followerReads =
         new FollowerReads<>(

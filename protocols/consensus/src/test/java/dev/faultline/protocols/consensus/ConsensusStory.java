@@ -6,13 +6,13 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
-import dev.faultline.protocols.consensus.invariants.VotesBehindGroup;
+import dev.faultline.protocols.consensus.invariants.GroupVoteQuorumInvariant;
 import dev.faultline.protocols.paxos.PaxosRules;
 import dev.faultline.protocols.paxos.invariants.PaxosInvariants;
 import dev.faultline.protocols.quorum.Quorum;
 import dev.faultline.service.DecisionOperation.Propose;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.ArrayList;
@@ -22,7 +22,8 @@ import java.util.List;
  * The story of a system of groups: a client proposes one value at 100 ms, to n1. Nothing in it is
  * left to chance.
  */
-final class ConsensusStory extends Story<ConsensusStory> implements Deployment<ConsensusMessage> {
+final class ConsensusStory extends SteppedSimulationFixture<ConsensusStory>
+    implements Deployment<ConsensusMessage> {
   private static final long ASKED = 100;
   private static final NodeId PROPOSER = NodeId.of("n1");
 
@@ -65,7 +66,7 @@ final class ConsensusStory extends Story<ConsensusStory> implements Deployment<C
   @Override
   public List<Invariant> invariants() {
     List<Invariant> all = new ArrayList<>(PaxosInvariants.of("consensus", groups.quorums()));
-    all.add(new VotesBehindGroup("consensus", groups));
+    all.add(new GroupVoteQuorumInvariant("consensus", groups));
     return all;
   }
 }

@@ -15,8 +15,8 @@ import dev.faultline.protocols.multipaxos.MultiPaxosMessage.ReadSlot;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Result;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.service.KvResult.Found;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext.Sent;
-import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Reads at servers that do not lead, message by message; Raft's test has what both share. */
 class FollowerReadsTest {
   private final OneServer server =
-      new OneServer(Settings.with(MultiPaxosConfig.DEFAULT, "followerReads", true), 3);
+      new OneServer(ConfigOverrides.with(MultiPaxosConfig.DEFAULT, "followerReads", true), 3);
 
   /** n1 leads, and the server has accepted what it proposed in slot 1. */
   private void follow() {

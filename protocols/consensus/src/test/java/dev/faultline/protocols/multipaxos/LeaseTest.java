@@ -14,8 +14,8 @@ import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Result;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.StandNow;
 import dev.faultline.protocols.quorum.Quorum;
 import dev.faultline.protocols.replicated.ReadMode;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext.Sent;
-import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
  */
 class LeaseTest {
   private static final MultiPaxosConfig CONFIG =
-      Settings.with(Settings.with(MultiPaxosConfig.DEFAULT, "reads", ReadMode.LEASE), "window", 2L);
+      ConfigOverrides.with(
+          ConfigOverrides.with(MultiPaxosConfig.DEFAULT, "reads", ReadMode.LEASE), "window", 2L);
   private static final Ballot SECOND = new Ballot(2, NodeId.of("n2"));
   private static final Ballot THIRD = new Ballot(3, NodeId.of("n1"));
 
@@ -66,7 +67,7 @@ class LeaseTest {
   @DisplayName(
       "a quorum of phase 2 holds up every quorum of phase 1: four of five where two prepare")
   void flexible() {
-    server = new OneServer(Settings.with(CONFIG, "quorum", new Quorum.Flexible(2, 4)), 5);
+    server = new OneServer(ConfigOverrides.with(CONFIG, "quorum", new Quorum.Flexible(2, 4)), 5);
     server.lead();
     long round = server.beat();
     server.confirm("n1", round);

@@ -26,8 +26,8 @@ import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.service.KvOperation.Put;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext.Sent;
-import dev.faultline.testkit.Settings;
 import dev.faultline.trace.Membership;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -40,7 +40,7 @@ class MultiPaxosServerTest {
   private static final List<NodeId> NAMES =
       List.of(NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3"));
   private static final MultiPaxosConfig CONFIG =
-      Settings.with(MultiPaxosConfig.DEFAULT, "window", 2L);
+      ConfigOverrides.with(MultiPaxosConfig.DEFAULT, "window", 2L);
 
   private final OneServer server = new OneServer(CONFIG, 3);
 
@@ -253,7 +253,7 @@ class MultiPaxosServerTest {
   @Test
   @DisplayName("a server that promised to a candidate has not heard a leader")
   void promiseIsNoLeader() {
-    OneServer asksFirst = new OneServer(Settings.with(CONFIG, "preVote", true), 3);
+    OneServer asksFirst = new OneServer(ConfigOverrides.with(CONFIG, "preVote", true), 3);
     asksFirst.receive("n1", new Prepare(0, FIRST, 1, Ballot.NONE));
     asksFirst.receive("n2", new Prepare(0, new Ballot(2, NodeId.of("n2")), 1, Ballot.NONE));
     assertThat(asksFirst.takeSent()).extracting(Sent::to).containsExactly("n1", "n2");
@@ -263,7 +263,7 @@ class MultiPaxosServerTest {
   @DisplayName(
       "a session that is asked for again while it waits for a slot is opened, and counted, once")
   void sessionAskedForTwice() {
-    OneServer opens = new OneServer(Settings.with(CONFIG, "sessions", 3L), 3);
+    OneServer opens = new OneServer(ConfigOverrides.with(CONFIG, "sessions", 3L), 3);
     opens.lead();
     opens.receive("c1", new ClientRequest(SESSION, 1, new Put("k", "a")));
     opens.receive("c1", new ClientRequest(SESSION, 2, new Put("k", "b")));
@@ -296,7 +296,7 @@ class MultiPaxosServerTest {
   @DisplayName(
       "a leader heeds no candidate, and yet tells one of a lower ballot that it is too low")
   void refusesLowerBallot() {
-    OneServer heeded = new OneServer(Settings.with(CONFIG, "checkQuorum", true), 3);
+    OneServer heeded = new OneServer(ConfigOverrides.with(CONFIG, "checkQuorum", true), 3);
     heeded.lead();
     Ballot higher = new Ballot(OWN.round() + 1, NodeId.of("n1"));
     heeded.receive("n1", new Prepare(0, higher, 1, Ballot.NONE));

@@ -5,14 +5,14 @@ import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameLeader;
 import dev.faultline.protocols.multipaxos.system.MultiPaxosProtocol;
 import dev.faultline.service.KvOperation.Put;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import java.util.Optional;
 
 /**
  * The story of a Multi-Paxos system. The lengths of election timeouts are left to chance, so it
  * hands leadership over where it matters who leads.
  */
-final class MultiPaxosStory extends Story<MultiPaxosStory> {
+final class MultiPaxosStory extends SteppedSimulationFixture<MultiPaxosStory> {
   private final Optional<String> flaw;
 
   /**

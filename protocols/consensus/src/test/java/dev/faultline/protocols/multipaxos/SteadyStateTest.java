@@ -9,8 +9,8 @@ import dev.faultline.protocols.raft.system.RaftProtocol;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.service.KvOperation.Put;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Settings;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.ConfigOverrides;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.trace.TraceEntry.Reported;
@@ -43,8 +43,9 @@ class SteadyStateTest {
   @ValueSource(ints = {3, 5, 7})
   @DisplayName("Multi-Paxos: 2(n-1) messages, 2l + W")
   void multiPaxos(int servers) {
-    MultiPaxosConfig slow = Settings.with(MultiPaxosConfig.DEFAULT, "electionTimeout", TIMEOUT);
-    MultiPaxosConfig config = Settings.with(slow, "heartbeat", HEARTBEAT);
+    MultiPaxosConfig slow =
+        ConfigOverrides.with(MultiPaxosConfig.DEFAULT, "electionTimeout", TIMEOUT);
+    MultiPaxosConfig config = ConfigOverrides.with(slow, "heartbeat", HEARTBEAT);
     List<TraceEntry> trace =
         run(servers, nodes -> new MultiPaxosProtocol().deploy(config, nodes, Optional.empty()));
 
@@ -81,7 +82,7 @@ class SteadyStateTest {
   }
 
   /** The story of any system. */
-  private static final class Steady extends Story<Steady> {
+  private static final class Steady extends SteppedSimulationFixture<Steady> {
     private final Function<List<NodeId>, Deployment<?>> deployment;
 
     Steady(int servers, Function<List<NodeId>, Deployment<?>> deployment) {

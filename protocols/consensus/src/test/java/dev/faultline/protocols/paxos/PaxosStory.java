@@ -7,7 +7,7 @@ import dev.faultline.protocols.paxos.flawed.PaxosFlaw;
 import dev.faultline.protocols.paxos.invariants.PaxosInvariants;
 import dev.faultline.service.DecisionOperation.Propose;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.List;
@@ -16,7 +16,8 @@ import java.util.List;
  * The story of a Paxos system. Nothing in it but back-off is left to chance; c1 asks n1 only, c2
  * only n2.
  */
-final class PaxosStory extends Story<PaxosStory> implements Deployment<PaxosMessage> {
+final class PaxosStory extends SteppedSimulationFixture<PaxosStory>
+    implements Deployment<PaxosMessage> {
   private final PaxosConfig config;
   private final Roles roles;
   private PaxosRules rules = new PaxosRules();

@@ -7,9 +7,9 @@ import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.paxos.system.PaxosProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext;
 import dev.faultline.testkit.FakeDisk;
-import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,7 @@ class StorageTest {
 
   private static <C extends Record> long recordsAfterRestarts(
       Protocol<C> protocol, int compactEvery) {
-    C config = Settings.with(protocol.defaults(), "compactEvery", Optional.of(compactEvery));
+    C config = ConfigOverrides.with(protocol.defaults(), "compactEvery", Optional.of(compactEvery));
     return recordsAfterRestarts(
         protocol.deploy(config, List.of(NodeId.of("n1")), Optional.empty()));
   }

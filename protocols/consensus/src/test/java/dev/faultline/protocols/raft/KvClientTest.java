@@ -35,8 +35,8 @@ class KvClientTest {
       new KvClient<>(
           context,
           servers,
-          new RaftWire(RaftConfig.DEFAULT),
-          RaftWire.patience(RaftConfig.DEFAULT));
+          new RaftClientCodec(RaftConfig.DEFAULT),
+          RaftClientCodec.patience(RaftConfig.DEFAULT));
   private final List<Outcome<KvResult>> outcomes = new ArrayList<>();
   private final FakeTimer retry = context.timer("retry");
 
@@ -227,8 +227,8 @@ class KvClientTest {
         new KvClient<>(
             context,
             servers,
-            new RaftWire(RaftConfig.DEFAULT),
-            RaftWire.patience(RaftConfig.DEFAULT));
+            new RaftClientCodec(RaftConfig.DEFAULT),
+            RaftClientCodec.patience(RaftConfig.DEFAULT));
     next.start();
     next.invoke(new Put("k", "b"), outcomes::add);
 
@@ -254,7 +254,8 @@ class KvClientTest {
   private KvClient<RaftMessage> limited() {
     RaftConfig config = RaftConfig.DEFAULT.withSessions(1);
     KvClient<RaftMessage> limited =
-        new KvClient<>(context, servers, new RaftWire(config), RaftWire.patience(config));
+        new KvClient<>(
+            context, servers, new RaftClientCodec(config), RaftClientCodec.patience(config));
     limited.start();
     return limited;
   }

@@ -12,7 +12,7 @@ import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.KvClient;
 import dev.faultline.service.KvResult;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -31,7 +31,8 @@ import java.util.stream.IntStream;
  * election timeouts are fixed. Servers named in {@link #electionOrder} run for election after 100,
  * 200, … ms without a leader; the others wait for a minute.
  */
-final class RaftStory extends Story<RaftStory> implements Deployment<RaftMessage> {
+final class RaftStory extends SteppedSimulationFixture<RaftStory>
+    implements Deployment<RaftMessage> {
   private final List<NodeId> electionOrder = new ArrayList<>();
   private final Map<NodeId, List<Long>> firstLogs = new HashMap<>();
   private final Map<NodeId, Long> firstTerms = new HashMap<>();
@@ -167,7 +168,8 @@ final class RaftStory extends Story<RaftStory> implements Deployment<RaftMessage
   @Override
   public Client<RaftMessage, ?, ?> client(String service, Context<RaftMessage> context) {
     RaftConfig config = configuring.apply(RaftConfig.DEFAULT);
-    return new KvClient<>(context, servers(), new RaftWire(config), RaftWire.patience(config));
+    return new KvClient<>(
+        context, servers(), new RaftClientCodec(config), RaftClientCodec.patience(config));
   }
 
   @Override

@@ -33,8 +33,8 @@ class RegisterClientTest {
           new KvClient<>(
               context,
               List.of(NodeId.of("n1")),
-              new RaftWire(RaftConfig.DEFAULT),
-              RaftWire.patience(RaftConfig.DEFAULT)));
+              new RaftClientCodec(RaftConfig.DEFAULT),
+              RaftClientCodec.patience(RaftConfig.DEFAULT)));
 
   static Stream<Arguments> operations() {
     return Stream.of(

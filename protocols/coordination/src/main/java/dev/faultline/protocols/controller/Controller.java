@@ -37,7 +37,7 @@ final class Controller implements Node<ControllerMessage>, Contender.Listener {
     this.fleet = fleet;
     connection = ensemble.connect(context.embed(OfService::new));
     contender =
-        new Contender(context, connection, ensemble.rules(), FleetDataTreePaths.ELECTION, this);
+        new Contender(context, connection, ensemble.rules(), FleetZnodePaths.ELECTION, this);
     retryTimeout = ensemble.config().clientRetry();
     retry = context.timer("order again", () -> requireNonNull(term).sendCommands());
   }

@@ -1,13 +1,13 @@
 package dev.faultline.protocols.controller;
 
 import dev.faultline.check.FactCoverageGoal;
-import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.coordination.EnsembleConfig;
 import dev.faultline.protocols.coordination.invariants.CoordinationInvariants;
+import dev.faultline.protocols.coordination.system.EnsembleDeploymentBuilder;
 import dev.faultline.protocols.coordination.system.EnsembleProtocol;
-import dev.faultline.protocols.coordination.system.EnsembleSpec;
 import dev.faultline.protocols.exclusion.Fence;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
@@ -56,7 +56,7 @@ public final class ControllerProtocol extends EnsembleProtocol {
                     (fleet.size() - 1) / 2,
                     context -> new Worker(context, fence, compactEvery))
                 .standalone(fleet)
-                .client(context -> new FleetClient(context, ensemble))
+                .client(context -> new FleetOperatorClient(context, ensemble))
                 .invariants(() ->
                     List.of(new EpochFencingInvariant(), new FleetConvergenceInvariant(fleet)))
                 .invariants(() -> List.of(CoordinationInvariants.ofContenders(NAME)))
@@ -66,13 +66,14 @@ public final class ControllerProtocol extends EnsembleProtocol {
                         NAME + "/controller-replaced", ControllerFact.TookControl.class))
                 .maySee("order-refused", ControllerFact.Disobeyed.class);
     return new Cluster(
-        EnsembleSpec.of(NAME, ensemble, ControllerMessage.OfService::new, own), ensemble.log());
+        EnsembleDeploymentBuilder.of(NAME, ensemble, ControllerMessage.OfService::new, own),
+        ensemble.log());
   }
 
   private record Cluster(DeploymentSpec<ControllerMessage> spec, InnerLog log)
-      implements DeclaredDeployment<ControllerMessage>, LostWritesMeter.OnDemand {
+      implements DeclaredDeployment<ControllerMessage>, LostWritesMetricCollector.OnDemand {
     @Override
-    public LostWritesMeter lostWritesMeter() {
+    public LostWritesMetricCollector lostWritesMeter() {
       return log.lostWritesMeter(List.of());
     }
   }

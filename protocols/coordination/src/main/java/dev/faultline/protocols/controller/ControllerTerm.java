@@ -37,7 +37,7 @@ final class ControllerTerm {
 
   private @Nullable Found desired;
 
-  /** The highest release version that was sent to {@link FleetDataTreePaths#APPLIED}. */
+  /** The highest release version that was sent to {@link FleetZnodePaths#APPLIED}. */
   private long published = -1;
 
   /** The number of workers that have acknowledged a version above {@link #published}. */
@@ -70,7 +70,7 @@ final class ControllerTerm {
   void watchDesiredRelease() {
     if (!ended) {
       connection.watch(
-          Watch.entry(FleetDataTreePaths.DESIRED),
+          Watch.entry(FleetZnodePaths.DESIRED),
           response -> {
             if (!ended && response instanceof Found found) {
               desired = found;
@@ -116,7 +116,7 @@ final class ControllerTerm {
       publishing = true;
       connection.call(
           new Request.Put(
-              FleetDataTreePaths.APPLIED, Long.toString(published), Optional.of(entry.path())),
+              FleetZnodePaths.APPLIED, Long.toString(published), Optional.of(entry.path())),
           response -> {
             publishing = false;
             publishAppliedVersion();

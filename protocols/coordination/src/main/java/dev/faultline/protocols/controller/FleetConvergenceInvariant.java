@@ -7,7 +7,7 @@ import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.controller.ControllerFact.Obeyed;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryChanged;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryCreated;
-import dev.faultline.protocols.coordination.invariants.TreeRule;
+import dev.faultline.protocols.coordination.invariants.DataTreeInvariant;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that, at quiescence, every worker runs the most recently requested release. */
-final class FleetConvergenceInvariant extends TreeRule {
+final class FleetConvergenceInvariant extends DataTreeInvariant {
   private static final String SUBJECT = "the release";
 
   private final List<NodeId> fleet;
@@ -42,9 +42,9 @@ final class FleetConvergenceInvariant extends TreeRule {
 
   private static Optional<String> release(Fact fact) {
     return switch (fact) {
-      case EntryCreated created when created.path().equals(FleetDataTreePaths.DESIRED) ->
+      case EntryCreated created when created.path().equals(FleetZnodePaths.DESIRED) ->
           Optional.of(created.data());
-      case EntryChanged changed when changed.path().equals(FleetDataTreePaths.DESIRED) ->
+      case EntryChanged changed when changed.path().equals(FleetZnodePaths.DESIRED) ->
           Optional.of(changed.data());
       case Obeyed obeyed -> Optional.of(obeyed.release());
       default -> Optional.empty();

@@ -45,7 +45,7 @@ public final class Connection implements Node<CoordinationMessage> {
   private final CoordinationRules rules;
   private final LogClient<LogMessage, TreeCommand, TreeAnswer> calls;
   private final LogClient<LogMessage, TreeCommand, TreeAnswer> heartbeats;
-  private final Heartbeat heartbeat;
+  private final SessionKeepAlive heartbeat;
   private final Deque<Pending> queue = new ArrayDeque<>();
 
   /** For each ephemeral entry, the callback to run if the session expires. */
@@ -73,7 +73,7 @@ public final class Connection implements Node<CoordinationMessage> {
     heartbeats = log.client(context.embed("heartbeat", OfLog::new), TreeAnswer.class);
     watches = new ClientWatches(context, rules, NO_SESSION);
     heartbeat =
-        new Heartbeat(
+        new SessionKeepAlive(
             context, heartbeats, interval, () -> watches.delivered(), this::onHeartbeatResponse);
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.discovery;
 
-import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.network.RoundTrips;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.kit.DeclaredDeployment;
@@ -17,9 +17,9 @@ import java.util.List;
 /** Adds the cache's time to live to the validation and the recovery bound of a deployment. */
 record DiscoveryDeployment(
     Ensemble ensemble, DiscoveryConfig config, DeploymentSpec<DiscoveryMessage> spec)
-    implements DeclaredDeployment<DiscoveryMessage>, LostWritesMeter.OnDemand {
+    implements DeclaredDeployment<DiscoveryMessage>, LostWritesMetricCollector.OnDemand {
   @Override
-  public LostWritesMeter lostWritesMeter() {
+  public LostWritesMetricCollector lostWritesMeter() {
     return ensemble.log().lostWritesMeter(List.of());
   }
 

@@ -4,7 +4,7 @@ import static dev.faultline.simulation.Timeout.Waiting.CLIENTS;
 
 import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.protocols.coordination.Ensemble;
-import dev.faultline.protocols.coordination.system.EnsembleSpec;
+import dev.faultline.protocols.coordination.system.EnsembleDeploymentBuilder;
 import dev.faultline.protocols.discovery.DiscoveryMessage.OfService;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.DeploymentSpec;
@@ -96,6 +96,6 @@ public final class DiscoveryProtocol extends DeclaredProtocol<DiscoveryConfig>
                 .maySee("check-failed", DiscoveryFact.CheckFailed.class)
                 .timeouts(config.caches() ? List.of(ttl, call) : List.of(call));
     return new DiscoveryDeployment(
-        ensemble, config, EnsembleSpec.of(NAME, ensemble, OfService::new, own));
+        ensemble, config, EnsembleDeploymentBuilder.of(NAME, ensemble, OfService::new, own));
   }
 }

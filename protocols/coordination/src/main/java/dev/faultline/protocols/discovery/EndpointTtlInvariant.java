@@ -6,7 +6,7 @@ import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryCreated;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryDeleted;
-import dev.faultline.protocols.coordination.invariants.TreeRule;
+import dev.faultline.protocols.coordination.invariants.DataTreeInvariant;
 import dev.faultline.protocols.discovery.DiscoveryFact.Resolved;
 import dev.faultline.protocols.discovery.DiscoveryFact.Resolving;
 import dev.faultline.trace.Fact;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * Checks that no endpoint is served more than its time to live after it left the registry. Without
  * a cache, checks that none is served that had left before the operation began.
  */
-final class EndpointTtlInvariant extends TreeRule {
+final class EndpointTtlInvariant extends DataTreeInvariant {
   private final Duration ttl;
 
   /** The number of registry entries of each instance; never iterated. */

@@ -9,7 +9,7 @@ import dev.faultline.protocols.coordination.Connection;
 import dev.faultline.protocols.coordination.CoordinationMessage;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.coordination.EntryPath;
-import dev.faultline.protocols.coordination.recipes.Presence;
+import dev.faultline.protocols.coordination.recipes.GroupMembershipRecipe;
 import dev.faultline.protocols.discovery.DiscoveryFact.CheckFailed;
 import dev.faultline.protocols.discovery.DiscoveryFact.CheckPassed;
 import dev.faultline.protocols.discovery.DiscoveryMessage.CallInstance;
@@ -29,7 +29,7 @@ final class ServiceInstance implements Node<DiscoveryMessage> {
 
   private final Context<DiscoveryMessage> context;
   private final Connection connection;
-  private final Presence presence;
+  private final GroupMembershipRecipe presence;
   private final Duration interval;
   private final Timer timer;
   private final Cell<Long> scratch;
@@ -47,7 +47,7 @@ final class ServiceInstance implements Node<DiscoveryMessage> {
     this.context = context;
     this.interval = interval;
     connection = ensemble.connect(context.embed(OfService::new));
-    presence = new Presence(connection, REGISTRY);
+    presence = new GroupMembershipRecipe(connection, REGISTRY);
     timer = context.timer("health check", () -> check(interval));
     scratch = context.disk().cell("scratch");
   }

@@ -1,21 +1,21 @@
 package dev.faultline.protocols.lock;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.protocols.coordination.CoordinationFact;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.coordination.EnsembleConfig;
 import dev.faultline.protocols.coordination.invariants.CoordinationInvariants;
+import dev.faultline.protocols.coordination.system.EnsembleDeploymentBuilder;
 import dev.faultline.protocols.coordination.system.EnsembleProtocol;
-import dev.faultline.protocols.coordination.system.EnsembleSpec;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.exclusion.CriticalSectionClient;
 import dev.faultline.protocols.exclusion.ExclusionFact;
+import dev.faultline.protocols.exclusion.FencedResourceServer;
 import dev.faultline.protocols.exclusion.LocksService;
 import dev.faultline.protocols.exclusion.MonotonicFencingTokenInvariant;
 import dev.faultline.protocols.exclusion.MutualExclusion;
 import dev.faultline.protocols.exclusion.NoWriteOnFailureInvariant;
-import dev.faultline.protocols.exclusion.Resource;
 import dev.faultline.protocols.exclusion.ResourceMessage;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueIs;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueWritten;
@@ -43,7 +43,7 @@ public final class LockProtocol extends EnsembleProtocol {
                 NAME,
                 "Locks on a replicated log, with sessions, wait queues, and fencing tokens that resources check (after ZooKeeper's recipe and etcd's mutex).")
             .services(LocksService.NAME)
-            .tiers(Tier.SERVERS, Resource.TIER)
+            .tiers(Tier.SERVERS, FencedResourceServer.TIER)
             .flaws(LockFlaw.values(), LockFlaw::flaw, LockFlaw::rules));
   }
 
@@ -51,17 +51,17 @@ public final class LockProtocol extends EnsembleProtocol {
   public Deployment<?> deploy(EnsembleConfig config, List<NodeId> nodes, Optional<String> flaw) {
     LockRules rules = rules(flaw, LockRules::new);
     Ensemble ensemble = new Ensemble(config, Tier.SERVERS.among(nodes), 0, rules);
-    List<NodeId> resources = Resource.TIER.among(nodes);
+    List<NodeId> resources = FencedResourceServer.TIER.among(nodes);
     int compactEvery = config.compactEvery().orElse(0);
     Consumer<DeploymentSpec<LockMessage>> own =
         spec ->
             spec.role(
-                    Resource.TIER.name(),
+                    FencedResourceServer.TIER.name(),
                     resources,
                     0,
                     context ->
                         new InnerNode<>(
-                            new Resource(
+                            new FencedResourceServer(
                                 context.embed(OfResource::new), rules.fence(), compactEvery),
                             ResourceMessage.class))
                 .standalone(resources)
@@ -76,7 +76,9 @@ public final class LockProtocol extends EnsembleProtocol {
                 .maySee("waiter-woken", CoordinationFact.Notified.class)
                 .maySee("holder-fenced", ExclusionFact.HolderFenced.class);
     return new Cluster(
-        EnsembleSpec.of(NAME, ensemble, OfService::new, own), ensemble.log(), resources);
+        EnsembleDeploymentBuilder.of(NAME, ensemble, OfService::new, own),
+        ensemble.log(),
+        resources);
   }
 
   private static List<Invariant> invariants() {
@@ -89,9 +91,9 @@ public final class LockProtocol extends EnsembleProtocol {
   }
 
   private record Cluster(DeploymentSpec<LockMessage> spec, InnerLog log, List<NodeId> resources)
-      implements DeclaredDeployment<LockMessage>, LostWritesMeter.OnDemand {
+      implements DeclaredDeployment<LockMessage>, LostWritesMetricCollector.OnDemand {
     @Override
-    public LostWritesMeter lostWritesMeter() {
+    public LostWritesMetricCollector lostWritesMeter() {
       return log.lostWritesMeter(resources);
     }
   }

@@ -2,7 +2,7 @@ package dev.faultline.protocols.timedlock;
 
 import dev.faultline.protocols.exclusion.LocksService;
 import dev.faultline.protocols.exclusion.LocksService.Hold;
-import dev.faultline.random.Draws;
+import dev.faultline.random.RandomValues;
 import dev.faultline.random.Sampler;
 import dev.faultline.simulation.RunSettings;
 import java.time.Duration;
@@ -37,7 +37,7 @@ final class LeaseOverrunEstimator {
   private static double above(Sampler work, long nanos) {
     long count =
         LongStream.range(0, QUANTILES)
-            .filter(i -> work.sample(Draws.atQuantile((double) i / QUANTILES)) >= nanos)
+            .filter(i -> work.sample(RandomValues.atQuantile((double) i / QUANTILES)) >= nanos)
             .count();
     return (double) count / QUANTILES;
   }

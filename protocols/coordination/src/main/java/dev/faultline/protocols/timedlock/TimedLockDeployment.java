@@ -4,8 +4,8 @@ import static dev.faultline.simulation.Timeout.Waiting.CLIENTS;
 
 import dev.faultline.protocols.exclusion.CriticalSectionClient;
 import dev.faultline.protocols.exclusion.Fence;
+import dev.faultline.protocols.exclusion.FencedResourceServer;
 import dev.faultline.protocols.exclusion.MutualExclusion;
-import dev.faultline.protocols.exclusion.Resource;
 import dev.faultline.protocols.exclusion.ResourceMessage;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
@@ -59,7 +59,7 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
     this.storage = storage;
     this.config = config;
     this.servers = Tier.SERVERS.among(nodes);
-    List<NodeId> resources = Resource.TIER.among(nodes);
+    List<NodeId> resources = FencedResourceServer.TIER.among(nodes);
     boolean redlock = storage == LockStorage.MEMORY;
     int quorum = redlock ? servers.size() / 2 + 1 : 1;
     int compactEvery = config.compactEvery().orElse(0);
@@ -75,12 +75,13 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
                         ? new RedlockServer(context, rules, config.lease())
                         : new FileServer(context, rules, config))
             .role(
-                Resource.TIER.name(),
+                FencedResourceServer.TIER.name(),
                 resources,
                 0,
                 context ->
                     new InnerNode<>(
-                        new Resource(context.embed(OfResource::new), Fence.NONE, compactEvery),
+                        new FencedResourceServer(
+                            context.embed(OfResource::new), Fence.NONE, compactEvery),
                         ResourceMessage.class))
             .standalone(servers)
             .standalone(resources)
@@ -142,7 +143,7 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
    */
   @Override
   public FaultBudget budget(String group) {
-    return group.equals(Resource.TIER.name())
+    return group.equals(FencedResourceServer.TIER.name())
         ? budget(0, TimingAssumption.NONE.messagesWithin(config.maxDelay()))
         : budget();
   }

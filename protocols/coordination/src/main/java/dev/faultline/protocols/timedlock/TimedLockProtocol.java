@@ -1,7 +1,7 @@
 package dev.faultline.protocols.timedlock;
 
+import dev.faultline.protocols.exclusion.FencedResourceServer;
 import dev.faultline.protocols.exclusion.LocksService;
-import dev.faultline.protocols.exclusion.Resource;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.timedlock.TimedLockDeployment.LockStorage;
@@ -24,7 +24,7 @@ abstract class TimedLockProtocol extends DeclaredProtocol<TimedLockConfig>
         spec.services(LocksService.NAME)
             .tiers(
                 new Tier(Tier.SERVERS.name(), Tier.SERVERS.letter(), defaultServers, 1),
-                Resource.TIER)
+                FencedResourceServer.TIER)
             .flaws(flaws, TimedLockFlaw::flaw, TimedLockFlaw::rules));
     this.storage = storage;
   }

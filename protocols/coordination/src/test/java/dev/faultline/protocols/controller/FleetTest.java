@@ -10,9 +10,9 @@ import dev.faultline.protocols.controller.ControllerMessage.RunRelease;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryChanged;
 import dev.faultline.protocols.coordination.EnsembleConfig;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext;
 import dev.faultline.testkit.InvariantHarness;
-import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,8 @@ class FleetTest {
 
   @SuppressWarnings("unchecked")
   private Node<ControllerMessage> newLife() {
-    EnsembleConfig config = Settings.with(EnsembleConfig.DEFAULT, "compactEvery", Optional.of(3));
+    EnsembleConfig config =
+        ConfigOverrides.with(EnsembleConfig.DEFAULT, "compactEvery", Optional.of(3));
     List<NodeId> nodes = List.of(NodeId.of("n1"), CONTROLLER, context.self());
     Deployment<?> system = new ControllerProtocol().deploy(config, nodes, Optional.empty());
     Node<ControllerMessage> worker = ((Deployment<ControllerMessage>) system).node(context);
@@ -82,11 +83,11 @@ class FleetTest {
 
   @Test
   void allRunWhatIsWantedAtRest() {
-    EntryChanged wanted = new EntryChanged(9, FleetDataTreePaths.DESIRED, "v2");
+    EntryChanged wanted = new EntryChanged(9, FleetZnodePaths.DESIRED, "v2");
     Supplier<InvariantHarness> court =
         () ->
             new InvariantHarness(new FleetConvergenceInvariant(List.of(context.self())))
-                .sees("n1", wanted, new EntryChanged(10, FleetDataTreePaths.APPLIED, "1"));
+                .sees("n1", wanted, new EntryChanged(10, FleetZnodePaths.APPLIED, "1"));
     court.get().sees("w1", new Obeyed(7, "v2")).atRest().findsNothing();
     court
         .get()

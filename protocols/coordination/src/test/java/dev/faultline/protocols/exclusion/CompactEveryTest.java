@@ -13,8 +13,8 @@ import dev.faultline.protocols.timedlock.RedlockProtocol;
 import dev.faultline.protocols.timedlock.TimedLockMessage;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext;
-import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -46,7 +46,7 @@ class CompactEveryTest {
                 new Class<?>[] {Context.class},
                 (proxy, method, args) ->
                     method.getName().equals("embed") ? inner : method.invoke(inner, args));
-    C config = Settings.with(protocol.defaults(), "compactEvery", Optional.of(5));
+    C config = ConfigOverrides.with(protocol.defaults(), "compactEvery", Optional.of(5));
     List<NodeId> nodes = List.of(NodeId.of("n1"), inner.self());
     Node<M> resource =
         ((Deployment<M>) protocol.deploy(config, nodes, Optional.empty())).node(outer);

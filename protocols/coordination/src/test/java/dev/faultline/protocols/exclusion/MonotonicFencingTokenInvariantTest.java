@@ -4,7 +4,7 @@ import dev.faultline.protocols.exclusion.ExclusionFact.ValueRead;
 import dev.faultline.protocols.exclusion.ExclusionFact.ValueStored;
 import dev.faultline.protocols.exclusion.ResourceMessage.ReadValue;
 import dev.faultline.protocols.replicated.Session;
-import dev.faultline.testkit.Hearing;
+import dev.faultline.testkit.FilteringInvariantHarness;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,8 @@ class MonotonicFencingTokenInvariantTest {
 
   @Test
   void aResourceServesNoSmallerToken() {
-    new Hearing(List.of(new MonotonicFencingTokenInvariant("lock")), "lock/tokens-grow")
+    new FilteringInvariantHarness(
+            List.of(new MonotonicFencingTokenInvariant("lock")), "lock/tokens-grow")
         .sends("c1", new ReadValue(OLD, "k1", 4), "r1")
         .sends("c2", new ReadValue(NEW, "k1", 6), "r1")
         .sees("r1", new ValueRead("k1", OLD, 0), new ValueRead("k1", NEW, 0))

@@ -8,8 +8,8 @@ import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Release;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Take;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Taken;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext;
-import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FileServerTest {
   private static final NodeId CLIENT = NodeId.of("c1");
   private static final TimedLockConfig CONFIG =
-      Settings.with(TimedLockConfig.DEFAULT, "compactEvery", Optional.of(3));
+      ConfigOverrides.with(TimedLockConfig.DEFAULT, "compactEvery", Optional.of(3));
 
   private final FakeContext<TimedLockMessage> context = new FakeContext<>("n1");
 

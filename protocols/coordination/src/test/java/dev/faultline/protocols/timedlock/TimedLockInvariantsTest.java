@@ -8,7 +8,7 @@ import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.timedlock.TimedLockFact.LockRemoved;
 import dev.faultline.protocols.timedlock.TimedLockFact.LockTaken;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Taken;
-import dev.faultline.testkit.Hearing;
+import dev.faultline.testkit.FilteringInvariantHarness;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -20,12 +20,13 @@ class TimedLockInvariantsTest {
   private static final Tenure C1 = new Tenure(new Session(NodeId.of("c1"), 0), 1);
   private static final Tenure C2 = new Tenure(new Session(NodeId.of("c2"), 0), 1);
 
-  private static Hearing rule(String name) {
+  private static FilteringInvariantHarness rule(String name) {
     List<NodeId> servers = Stream.of("n1", "n2", "n3").map(NodeId::of).toList();
-    return new Hearing(TimedLockInvariants.of("redlock", servers, 2, LEASE), "redlock/" + name);
+    return new FilteringInvariantHarness(
+        TimedLockInvariants.of("redlock", servers, 2, LEASE), "redlock/" + name);
   }
 
-  private static Hearing grantedByN1() {
+  private static FilteringInvariantHarness grantedByN1() {
     return rule("leases-kept")
         .sees("n1", new LockTaken("k1", C1))
         .sends("n1", new Taken(C1, true), "c1");

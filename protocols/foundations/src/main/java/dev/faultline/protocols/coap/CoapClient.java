@@ -15,16 +15,20 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A device. It has one {@link Sender} for each server that it uses, and no durable state. */
+/**
+ * A device. It has one {@link CoapRequestSender} for each server that it uses, and no durable
+ * state.
+ */
 public final class CoapClient implements Client<CoapMessage, Post, Created> {
   private final List<NodeId> servers;
-  private final Function<NodeId, Sender> newSender;
-  private final Map<NodeId, Sender> senders = new LinkedHashMap<>();
+  private final Function<NodeId, CoapRequestSender> newSender;
+  private final Map<NodeId, CoapRequestSender> senders = new LinkedHashMap<>();
 
   public CoapClient(
       Context<CoapMessage> context, List<NodeId> servers, CoapConfig config, CoapRules rules) {
     this.servers = servers;
-    this.newSender = server -> new Sender(context, server, config.messageIdBits(), rules);
+    this.newSender =
+        server -> new CoapRequestSender(context, server, config.messageIdBits(), rules);
   }
 
   @Override
@@ -49,10 +53,10 @@ public final class CoapClient implements Client<CoapMessage, Post, Created> {
     }
   }
 
-  private record View(List<Sender.View> senders) {}
+  private record View(List<CoapRequestSender.View> senders) {}
 
   @Override
   public Record view() {
-    return new View(senders.values().stream().map(Sender::view).toList());
+    return new View(senders.values().stream().map(CoapRequestSender::view).toList());
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Confirmable messages of CoAP. Section numbers refer to RFC 7252. Read {@code CoapRules} first,
- * then {@code Sender} and {@code CoapServer}.
+ * then {@code CoapRequestSender} and {@code CoapServer}.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

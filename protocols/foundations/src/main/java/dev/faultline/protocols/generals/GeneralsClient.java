@@ -2,7 +2,7 @@ package dev.faultline.protocols.generals;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
-import dev.faultline.node.Incarnations;
+import dev.faultline.node.FirstIncarnationCheck;
 import dev.faultline.protocols.generals.AgreementService.Agreed;
 import dev.faultline.protocols.generals.AgreementService.Attack;
 import dev.faultline.protocols.generals.AgreementService.Proposal;
@@ -48,7 +48,8 @@ public final class GeneralsClient implements Client<GeneralsMessage, Proposal, A
     this.context = context;
     this.generals = generals;
     this.tolerated = tolerated;
-    this.epoch = Incarnations.isRestart(context) ? context.random().nextLong(1, 1L << 48) : 0;
+    this.epoch =
+        FirstIncarnationCheck.isRestart(context) ? context.random().nextLong(1, 1L << 48) : 0;
   }
 
   @Override

@@ -11,7 +11,7 @@ import java.util.List;
  * unforgeable by construction, not by cryptography: generals sign only in their own name, and
  * forgeries only in the names of traitors.
  */
-public record Signatures(GeneralsRules rules) {
+public record Signatures(ByzantineAgreementRules rules) {
   /** Returns the message with one more general in its path, and that general's signature. */
   public Relay sign(Relay relay, NodeId signer) {
     return append(relay, signer, signature(relay, relay.path().size(), signer));
@@ -22,7 +22,7 @@ public record Signatures(GeneralsRules rules) {
     List<Long> signatures = new ArrayList<>(relay.signatures());
     signatures.add(signature);
     return new Relay(
-        relay.id(), relay.order(), RelayPaths.extended(relay.path(), signer), signatures);
+        relay.id(), relay.order(), MessageRelayPaths.extended(relay.path(), signer), signatures);
   }
 
   public boolean verify(Relay relay) {

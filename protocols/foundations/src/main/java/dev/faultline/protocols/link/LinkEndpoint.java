@@ -12,13 +12,13 @@ abstract class LinkEndpoint extends DurableServer<LinkMessage, LinkEndpoint.Epoc
   private static final int COMPACT_EVERY = 16;
 
   final LinkConfig config;
-  final LinkRules rules;
+  final SlidingWindowRules rules;
   int epoch;
   boolean isStarted;
 
   record Epoch(int number) {}
 
-  LinkEndpoint(Context<LinkMessage> context, LinkConfig config, LinkRules rules) {
+  LinkEndpoint(Context<LinkMessage> context, LinkConfig config, SlidingWindowRules rules) {
     super(context, COMPACT_EVERY);
     this.config = config;
     this.rules = rules;

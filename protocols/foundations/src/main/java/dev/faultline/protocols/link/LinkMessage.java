@@ -1,9 +1,9 @@
 package dev.faultline.protocols.link;
 
-import dev.faultline.network.Corruptible;
+import dev.faultline.network.CorruptibleMessage;
 
 /** The kinds of frame. */
-public sealed interface LinkMessage extends Corruptible {
+public sealed interface LinkMessage extends CorruptibleMessage {
   Transmission transmission();
 
   /**

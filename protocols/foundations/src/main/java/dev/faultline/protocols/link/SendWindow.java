@@ -50,7 +50,7 @@ final class SendWindow<T> {
     }
   }
 
-  SendWindow(LinkConfig config, LinkRules rules) {
+  SendWindow(LinkConfig config, SlidingWindowRules rules) {
     this.config = config;
     this.capacity = rules.sendWindow(config);
     this.usableNumbers = rules.usableNumbers(config);

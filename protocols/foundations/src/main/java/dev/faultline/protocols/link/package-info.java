@@ -1,6 +1,7 @@
 /**
- * A reliable link by automatic repeat request (ARQ). Read {@code LinkRules}, {@code Sender}, {@code
- * SendWindow} and {@code Receiver} for the protocol; {@code Channel} models the medium under it.
+ * A reliable link by automatic repeat request (ARQ). Read {@code SlidingWindowRules}, {@code
+ * SlidingWindowSender}, {@code SendWindow} and {@code SlidingWindowReceiver} for the protocol;
+ * {@code FrameChannel} models the medium under it.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

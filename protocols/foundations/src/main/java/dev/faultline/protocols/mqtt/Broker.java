@@ -23,7 +23,7 @@ import dev.faultline.protocols.mqtt.SessionState.Granted;
 import dev.faultline.trace.SilentDetection;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import dev.faultline.work.Jobs;
 import dev.faultline.work.QueuePolicy;
 import dev.faultline.work.WorkerSettings;
@@ -44,7 +44,7 @@ public final class Broker
   private final Context<MqttMessage> context;
   private final MqttSetup setup;
   private final SessionStore store;
-  private final NodeTable<Peer> peers = new NodeTable<>();
+  private final NodeIdMap<Peer> peers = new NodeIdMap<>();
   private final List<Session> subscriptions = new ArrayList<>();
   private @Nullable Workers<Attempt> handshakes;
   private boolean isRecovered;

@@ -16,7 +16,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** The settings of the broker and of all its clients. */
-@NotSimulated(MosquittoKeys.ALL)
+@NotSimulated(MosquittoConfigKeys.ALL)
 @NotSimulated(value = "max_inflight_messages", see = "maxInflight")
 @NotSimulated(value = "max_keepalive keepalive_interval", see = "keepAlive")
 @NotSimulated(value = "max_qos maximum_qos", see = "qos")

@@ -7,8 +7,8 @@ import dev.faultline.protocols.coap.CoapFact.Transmitted;
 import dev.faultline.protocols.coap.CoapMessage.Acknowledgement;
 import dev.faultline.protocols.coap.ReadingsService.Created;
 import dev.faultline.protocols.coap.ReadingsService.Post;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext;
-import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ class CoapClientTest {
     assertThat(DEFAULT.maxTransmitSpan()).hasSeconds(45);
     assertThat(DEFAULT.maxTransmitWait()).hasSeconds(93);
     assertThat(DEFAULT.exchangeLifetime()).hasSeconds(247);
-    assertThat(Settings.with(DEFAULT, "maxLatency", Duration.ZERO).exchangeLifetime())
+    assertThat(ConfigOverrides.with(DEFAULT, "maxLatency", Duration.ZERO).exchangeLifetime())
         .hasSeconds(93);
   }
 
@@ -91,7 +91,7 @@ class CoapClientTest {
 
   @Test
   void queuesRequestsBeyondNstart() {
-    CoapClient client = posting(Settings.with(DEFAULT, "nstart", 2L), 4);
+    CoapClient client = posting(ConfigOverrides.with(DEFAULT, "nstart", 2L), 4);
     assertThat(sent()).hasSize(2);
     acknowledgeLast(client);
 
@@ -122,7 +122,7 @@ class CoapClientTest {
 
   @Test
   void reusesAnIdAfterExchangeLifetime() {
-    CoapClient client = posting(Settings.with(DEFAULT, "messageIdBits", 1L), 3);
+    CoapClient client = posting(ConfigOverrides.with(DEFAULT, "messageIdBits", 1L), 3);
     acknowledgeLast(client);
     acknowledgeLast(client);
     context.runFor(Duration.ofSeconds(248));

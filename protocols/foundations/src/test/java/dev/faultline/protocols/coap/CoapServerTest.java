@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.protocols.coap.CoapConfig.Deduplication;
 import dev.faultline.protocols.coap.CoapMessage.Acknowledgement;
 import dev.faultline.protocols.coap.CoapMessage.Confirmable;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext;
-import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class CoapServerTest {
   private final FakeContext<CoapMessage> context = new FakeContext<>("n1");
 
   private CoapServer started(Deduplication deduplication) {
-    CoapConfig config = Settings.with(CoapConfig.DEFAULT, "deduplication", deduplication);
+    CoapConfig config = ConfigOverrides.with(CoapConfig.DEFAULT, "deduplication", deduplication);
     CoapServer server = new CoapServer(context, config, new CoapRules(config));
     server.start();
     return server;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.protocols.link.checksum.Checksum;
-import dev.faultline.protocols.link.checksum.MissedErrors;
+import dev.faultline.protocols.link.checksum.UndetectedErrorCount;
 import dev.faultline.random.KeyedRandom;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -38,11 +38,12 @@ class ChecksumTest {
     assertThat(
             Stream.of(1, 2, 3)
                 .map(flips ->
-                    MissedErrors.count(CONFIG.algorithm(kind), "12345678".getBytes(UTF_8), flips)))
+                    UndetectedErrorCount.count(
+                        CONFIG.algorithm(kind), "12345678".getBytes(UTF_8), flips)))
         .containsExactly(
-            new MissedErrors(0, 64),
-            new MissedErrors(doubles, 2016),
-            new MissedErrors(triples, 41_664));
+            new UndetectedErrorCount(0, 64),
+            new UndetectedErrorCount(doubles, 2016),
+            new UndetectedErrorCount(triples, 41_664));
   }
 
   @ParameterizedTest
@@ -93,7 +94,8 @@ class ChecksumTest {
 
   @Test
   void theChannelFlipsDistinctBits() {
-    assertThat(BitSet.valueOf(Channel.flip(new byte[13], 64, new KeyedRandom(1))).cardinality())
+    assertThat(
+            BitSet.valueOf(FrameChannel.flip(new byte[13], 64, new KeyedRandom(1))).cardinality())
         .isEqualTo(64);
   }
 }

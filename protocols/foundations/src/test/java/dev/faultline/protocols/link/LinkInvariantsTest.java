@@ -9,10 +9,10 @@ import dev.faultline.protocols.link.LinkFact.MessageConfirmed;
 import dev.faultline.protocols.link.LinkFact.MessageDelivered;
 import dev.faultline.protocols.link.LinkFact.MessageSent;
 import dev.faultline.protocols.link.LinkFact.SenderIdle;
-import dev.faultline.protocols.link.invariants.ErrorsDetected;
-import dev.faultline.protocols.link.invariants.ExactlyOnceInOrder;
-import dev.faultline.protocols.link.invariants.TransmissionTiming;
-import dev.faultline.protocols.link.invariants.UnambiguousNumbers;
+import dev.faultline.protocols.link.invariants.ErrorDetectionInvariant;
+import dev.faultline.protocols.link.invariants.ExactlyOnceInOrderInvariant;
+import dev.faultline.protocols.link.invariants.TransmissionTimingInvariant;
+import dev.faultline.protocols.link.invariants.UnambiguousSequenceNumberInvariant;
 import dev.faultline.testkit.InvariantHarness;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -31,12 +31,12 @@ class LinkInvariantsTest {
   }
 
   private static InvariantHarness delivery(Fact... ofSender) {
-    return new InvariantHarness(new ExactlyOnceInOrder()).sees("c1", ofSender);
+    return new InvariantHarness(new ExactlyOnceInOrderInvariant()).sees("c1", ofSender);
   }
 
   private static InvariantHarness numbers(boolean ordered, Fact... ofSender) {
     return new InvariantHarness(
-            new UnambiguousNumbers(LinkTest.config(Scheme.GO_BACK_N, 1, ordered)))
+            new UnambiguousSequenceNumberInvariant(LinkTest.config(Scheme.GO_BACK_N, 1, ordered)))
         .sees("c1", ofSender);
   }
 
@@ -71,7 +71,7 @@ class LinkInvariantsTest {
 
   @Test
   void findsAnAcceptedCorruptFrame() {
-    new InvariantHarness(new ErrorsDetected())
+    new InvariantHarness(new ErrorDetectionInvariant())
         .sees("n1", new FrameCorrupted(2, true), new FrameCorrupted(2, false))
         .finds(
             "n1 accepted a corrupt frame, because its checksum matched",
@@ -87,13 +87,14 @@ class LinkInvariantsTest {
   })
   void findsATransmissionAtTheWrongTime(Scheme scheme, long position, long nanos, String problem) {
     FrameTransmitted wrong = new FrameTransmitted(position, nanos);
-    new InvariantHarness(new TransmissionTiming(LinkTest.config(scheme, 3, true)))
+    new InvariantHarness(new TransmissionTimingInvariant(LinkTest.config(scheme, 3, true)))
         .sees("c1", A, CONFIRMED, new FrameTransmitted(1, 0), wrong)
         .finds("c1 transmitted message " + position + " " + problem, wrong);
   }
 
   private static InvariantHarness afterOneFrame(Fact... then) {
-    return new InvariantHarness(new TransmissionTiming(LinkTest.config(Scheme.GO_BACK_N, 3, true)))
+    return new InvariantHarness(
+            new TransmissionTimingInvariant(LinkTest.config(Scheme.GO_BACK_N, 3, true)))
         .sees("c1", A, new FrameTransmitted(0, 0))
         .sees("c1", then);
   }

@@ -13,7 +13,7 @@ import dev.faultline.protocols.link.LinkMessage.Ack;
 import dev.faultline.protocols.link.LinkMessage.Data;
 import dev.faultline.protocols.link.system.LinkProtocol;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,7 +40,7 @@ class LinkTest {
         Optional.empty());
   }
 
-  private static final class Script extends Story<Script> {
+  private static final class Script extends SteppedSimulationFixture<Script> {
     private final LinkConfig config;
 
     Script(Scheme scheme, int bits, boolean ordered) {
@@ -109,7 +109,7 @@ class LinkTest {
   @ParameterizedTest
   @CsvSource({"STOP_AND_WAIT, 1, 1", "GO_BACK_N, 7, 7", "SELECTIVE_REPEAT, 4, 1"})
   void aSchemeDecidesTheWindowAndWhatIsRetransmitted(Scheme scheme, int size, int repeated) {
-    SendWindow<String> window = new SendWindow<>(config(scheme, 3, true), new LinkRules());
+    SendWindow<String> window = new SendWindow<>(config(scheme, 3, true), new SlidingWindowRules());
     while (window.nanosUntilOpen(0) == 0) {
       window.transmitted(window.add("a"), 0);
     }

@@ -17,7 +17,7 @@ public sealed interface BlockFact extends Fact {
 
   /**
    * The first fact of each name node and data node: the argument of {@link
-   * BlockCluster#layout(List)}.
+   * BlockStoreClusterSetup#layout(List)}.
    */
   record TopologyLoaded(List<Locality> dataNodes) implements BlockFact, SilentFact {
     public TopologyLoaded {

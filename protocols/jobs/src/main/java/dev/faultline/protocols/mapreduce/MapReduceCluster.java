@@ -1,12 +1,12 @@
 package dev.faultline.protocols.mapreduce;
 
-import dev.faultline.protocols.blocks.BlockCluster;
-import dev.faultline.protocols.blocks.BlockRules;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
+import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
 import dev.faultline.protocols.blocks.PreloadedFile;
-import dev.faultline.protocols.blocks.config.BlockTiers;
+import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.mapreduce.config.HadoopConfig;
 import dev.faultline.protocols.mapreduce.config.MapReduceConfig;
-import dev.faultline.protocols.mapreduce.config.MapReduceTiers;
+import dev.faultline.protocols.mapreduce.config.MapReduceServerRoles;
 import dev.faultline.protocols.mapreduce.job.JobPlan;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -21,7 +21,7 @@ public record MapReduceCluster(
     MapReduceConfig config,
     JobPlan plan,
     MapReduceRules rules,
-    BlockCluster storage,
+    BlockStoreClusterSetup storage,
     List<NodeId> masterHosts,
     NodeId resourceManager) {
   public MapReduceCluster {
@@ -32,21 +32,21 @@ public record MapReduceCluster(
   public static MapReduceCluster of(
       MapReduceConfig config, JobPlan plan, MapReduceRules rules, List<NodeId> servers) {
     long inputBytes = plan.inputBlocks() * config.storage().hdfs().blockSize().bytes();
-    BlockCluster storage =
-        new BlockCluster(
+    BlockStoreClusterSetup storage =
+        new BlockStoreClusterSetup(
             config.storage(),
-            new BlockRules(),
-            MapReduceTiers.WORKERS.among(servers),
-            BlockTiers.NAME_NODES.among(servers),
-            BlockTiers.JOURNAL_NODES.among(servers),
+            new BlockStoreSafetyRules(),
+            MapReduceServerRoles.WORKERS.among(servers),
+            BlockStoreServerRoles.NAME_NODES.among(servers),
+            BlockStoreServerRoles.JOURNAL_NODES.among(servers),
             List.of(new PreloadedFile(JobPaths.INPUT, inputBytes)));
     return new MapReduceCluster(
         config,
         plan,
         rules,
         storage,
-        MapReduceTiers.MASTERS.among(servers),
-        MapReduceTiers.RESOURCE_MANAGERS.among(servers).getFirst());
+        MapReduceServerRoles.MASTERS.among(servers),
+        MapReduceServerRoles.RESOURCE_MANAGERS.among(servers).getFirst());
   }
 
   public HadoopConfig hadoop() {

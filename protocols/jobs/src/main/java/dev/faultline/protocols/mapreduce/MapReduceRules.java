@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mapreduce;
 
-import dev.faultline.flow.Activity;
+import dev.faultline.flow.FlowHandle;
 import dev.faultline.protocols.blocks.FileStatus;
 import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
@@ -26,7 +26,7 @@ public class MapReduceRules {
   }
 
   /** §3.3: a task commits by one atomic rename. It replaces nothing, so the first attempt wins. */
-  public Activity commitTask(
+  public FlowHandle commitTask(
       FileSystemClient files, AttemptId attempt, int partition, Consumer<Status> done) {
     String committed = JobPaths.committed(attempt.master().job());
     return files.rename(
@@ -34,12 +34,12 @@ public class MapReduceRules {
   }
 
   /** A job commits in the same way, so of two masters only one succeeds. */
-  public Activity commitJob(FileSystemClient files, int job, Consumer<Status> done) {
+  public FlowHandle commitJob(FileSystemClient files, int job, Consumer<Status> done) {
     return files.rename(JobPaths.committed(job), JobPaths.output(job), false, done);
   }
 
   /** {@code MRAppMaster}: a later master first finds out what the earlier ones have committed. */
-  public Activity recoverJob(FileSystemClient files, int job, Consumer<List<FileStatus>> done) {
+  public FlowHandle recoverJob(FileSystemClient files, int job, Consumer<List<FileStatus>> done) {
     return files.list(JobPaths.job(job), done);
   }
 

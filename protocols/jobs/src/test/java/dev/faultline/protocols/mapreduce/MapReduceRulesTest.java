@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.protocols.blocks.config.HadoopFraction;
 import dev.faultline.protocols.mapreduce.config.HadoopConfig;
-import dev.faultline.testkit.Settings;
+import dev.faultline.testkit.ConfigOverrides;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,7 +32,7 @@ class MapReduceRulesTest {
   void slowStartRoundsUp(double share, int maps, int threshold) {
     assertThat(
             rules.slowStartThreshold(
-                Settings.with(DEFAULTS, "slowStart", new HadoopFraction(share)), maps))
+                ConfigOverrides.with(DEFAULTS, "slowStart", new HadoopFraction(share)), maps))
         .isEqualTo(threshold);
   }
 
@@ -41,7 +41,7 @@ class MapReduceRulesTest {
   void rampUpLeavesASlotForMaps(double limit, double completed, int slots, int early) {
     assertThat(
             rules.earlySlots(
-                Settings.with(DEFAULTS, "rampUpLimit", new HadoopFraction(limit)),
+                ConfigOverrides.with(DEFAULTS, "rampUpLimit", new HadoopFraction(limit)),
                 completed,
                 slots))
         .isEqualTo(early);

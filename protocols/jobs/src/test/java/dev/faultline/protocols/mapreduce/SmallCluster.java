@@ -8,8 +8,8 @@ import dev.faultline.protocols.mapreduce.job.JobRegistry;
 import dev.faultline.protocols.mapreduce.job.JobSettings;
 import dev.faultline.protocols.mapreduce.speculation.SpeculationPolicy;
 import dev.faultline.protocols.mapreduce.speculation.SpeculationSettings;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext;
-import dev.faultline.testkit.Settings;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -25,8 +25,8 @@ public final class SmallCluster {
   /** Returns the settings for the maps 0 to 2 and the reduces 3 to 5. */
   public static MapReduceConfig config() {
     return new MapReduceConfig(
-        Settings.with(JobSettings.DEFAULT, "reduces", 3L),
-        Settings.with(SpeculationSettings.DEFAULT, "policy", SpeculationPolicy.NONE),
+        ConfigOverrides.with(JobSettings.DEFAULT, "reduces", 3L),
+        ConfigOverrides.with(SpeculationSettings.DEFAULT, "policy", SpeculationPolicy.NONE),
         1,
         Duration.ZERO,
         Duration.ofSeconds(1),
@@ -36,7 +36,8 @@ public final class SmallCluster {
   }
 
   public static MapReduceConfig withHadoop(String component, Object value) {
-    return Settings.with(config(), "hadoop", Settings.with(HadoopConfig.DEFAULT, component, value));
+    return ConfigOverrides.with(
+        config(), "hadoop", ConfigOverrides.with(HadoopConfig.DEFAULT, component, value));
   }
 
   public static MapReduceCluster of(MapReduceConfig config) {

@@ -20,11 +20,11 @@ public final class TestJobs {
   }
 
   /** Returns a job on two task managers. */
-  public static Setup setup(Map<String, ?> options) {
-    return Setup.of(
+  public static StreamJobSetup setup(Map<String, ?> options) {
+    return StreamJobSetup.of(
         config(options),
         Stream.of("t1", "t2", "j1", "b1", "k1").map(NodeId::of).toList(),
-        new StreamRules());
+        new StreamProcessingRules());
   }
 
   public static Event event(long timestamp) {

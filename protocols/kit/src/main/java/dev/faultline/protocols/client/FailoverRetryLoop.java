@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class FailoverRetryLoop<M> {
   private final Context<M> context;
-  private final KnownServers servers;
+  private final ClientServerList servers;
   private final Duration timeout;
   private Timer retry;
 
@@ -43,7 +43,7 @@ public class FailoverRetryLoop<M> {
    */
   public FailoverRetryLoop(Context<M> context, List<NodeId> servers, Duration timeout) {
     this.context = context;
-    this.servers = new KnownServers(servers);
+    this.servers = new ClientServerList(servers);
     this.server = servers.getFirst();
     this.timeout = timeout;
     this.retry = context.timer("retry", this::retry);

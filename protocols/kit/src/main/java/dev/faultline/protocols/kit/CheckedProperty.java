@@ -1,11 +1,11 @@
 package dev.faultline.protocols.kit;
 
+import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
+import dev.faultline.check.MultiInvariantChecker;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.PropertyStatus;
-import dev.faultline.check.SharedChecker;
-import dev.faultline.check.SharedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -180,7 +180,7 @@ public final class CheckedProperty {
     finding = null;
   }
 
-  private final class PropertyInvariant extends NamedInvariant implements SharedInvariant {
+  private final class PropertyInvariant extends NamedInvariant implements CheckerBackedInvariant {
     private long received;
 
     PropertyInvariant(String name, String reason, List<Class<? extends Fact>> observed) {
@@ -208,7 +208,7 @@ public final class CheckedProperty {
     }
 
     @Override
-    public SharedChecker checker() {
+    public MultiInvariantChecker checker() {
       return checker.dispatcher;
     }
 

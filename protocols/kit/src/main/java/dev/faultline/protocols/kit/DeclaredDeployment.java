@@ -9,7 +9,7 @@ import dev.faultline.node.Node;
 import dev.faultline.simulation.ConsistencyGuarantees;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.GuaranteedModels;
+import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.StandaloneServers;
 import dev.faultline.simulation.Timeout;
@@ -64,14 +64,14 @@ public interface DeclaredDeployment<M>
 
   @Override
   default boolean isLinearizable(String service) {
-    return spec().guarantees.map(GuaranteedModels::isLinearizable).orElse(true);
+    return spec().guarantees.map(GuaranteedConsistencyModels::isLinearizable).orElse(true);
   }
 
   @Override
   default List<ConsistencyModel> guarantees(String service) {
     return spec()
         .guarantees
-        .orElseGet(() -> GuaranteedModels.linearizableIf(isLinearizable(service)))
+        .orElseGet(() -> GuaranteedConsistencyModels.linearizableIf(isLinearizable(service)))
         .declared();
   }
 

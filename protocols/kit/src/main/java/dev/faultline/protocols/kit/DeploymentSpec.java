@@ -9,7 +9,7 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
-import dev.faultline.simulation.GuaranteedModels;
+import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.StandaloneServers;
 import dev.faultline.simulation.Timeout;
@@ -47,7 +47,7 @@ public final class DeploymentSpec<M> {
   Predicate<NodeId> mayLead = server -> true;
   ClockAssumption clocks = new ClockAssumption.None();
   boolean spreadsWork = true;
-  Optional<GuaranteedModels> guarantees = Optional.empty();
+  Optional<GuaranteedConsistencyModels> guarantees = Optional.empty();
   Supplier<Recovery> recovery =
       () ->
           new Recovery(
@@ -124,7 +124,7 @@ public final class DeploymentSpec<M> {
    * Without this call the system is linearizable; without arguments it guarantees nothing.
    */
   public DeploymentSpec<M> guarantees(ConsistencyModel... models) {
-    guarantees = Optional.of(new GuaranteedModels(List.of(models)));
+    guarantees = Optional.of(new GuaranteedConsistencyModels(List.of(models)));
     return this;
   }
 
@@ -140,7 +140,7 @@ public final class DeploymentSpec<M> {
    */
   public <F extends Fact> DeploymentSpec<M> neverDecreases(
       String name, Class<F> fact, ToLongFunction<F> number) {
-    return invariants(() -> List.of(new NeverDecreases<>(prefix + name, fact, number)));
+    return invariants(() -> List.of(new MonotonicValueInvariant<>(prefix + name, fact, number)));
   }
 
   /** Adds a required coverage goal: a campaign in which no node reports the fact proves nothing. */

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.kit;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.check.SharedChecker;
+import dev.faultline.check.MultiInvariantChecker;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.trace.Fact;
@@ -141,7 +141,7 @@ public abstract class PropertyChecker {
   }
 
   /** A separate class, because a stable type cannot implement an internal interface. */
-  final class Dispatcher implements SharedChecker {
+  final class Dispatcher implements MultiInvariantChecker {
     private long received;
 
     @Override

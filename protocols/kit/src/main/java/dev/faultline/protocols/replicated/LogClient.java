@@ -3,7 +3,7 @@ package dev.faultline.protocols.replicated;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
-import dev.faultline.protocols.client.KnownServers;
+import dev.faultline.protocols.client.ClientServerList;
 import dev.faultline.protocols.replicated.Reply.AskElsewhere;
 import dev.faultline.protocols.replicated.Reply.Done;
 import dev.faultline.protocols.replicated.Reply.Expired;
@@ -42,7 +42,7 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   private static final int QUICK_PROBES = 5;
 
   private final Context<M> context;
-  private final KnownServers servers;
+  private final ClientServerList servers;
   private final LogWire<M, O, R> wire;
   private final DurationRange timeouts;
   private final Duration backoff;
@@ -109,7 +109,7 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
       Duration backoff,
       boolean readsAnywhere) {
     this.context = context;
-    this.servers = new KnownServers(servers);
+    this.servers = new ClientServerList(servers);
     this.wire = wire;
     this.timeouts = timeouts;
     this.backoff = backoff;

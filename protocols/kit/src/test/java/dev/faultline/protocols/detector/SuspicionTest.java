@@ -40,7 +40,7 @@ class SuspicionTest {
 
   @Test
   void aFixedLimitCountsFromTheLastHeartbeat() {
-    Suspicion fixed = new FixedTimeout(Duration.ofNanos(10), 0);
+    Suspicion fixed = new FixedTimeoutDetector(Duration.ofNanos(10), 0);
     fixed.heard(7);
     assertThat(fixed.suspects(16)).isFalse();
     assertThat(fixed.suspects(17)).isTrue();

@@ -32,7 +32,7 @@ public final class CacheServer implements Node<CacheMessage> {
   private final Context<CacheMessage> context;
   private final CacheSetup setup;
   private final CacheConfig config;
-  private final WarmKeys warmKeys;
+  private final PrewarmedKeys warmKeys;
   private final long startNanos;
 
   /** The least recently used entry is first. An expired one stays until it is replaced. */
@@ -50,7 +50,8 @@ public final class CacheServer implements Node<CacheMessage> {
     this.setup = setup;
     this.config = setup.config();
     this.warmKeys =
-        new WarmKeys(setup, context.self(), isRestart ? 0 : config.warmKeys(), context.semantics());
+        new PrewarmedKeys(
+            setup, context.self(), isRestart ? 0 : config.warmKeys(), context.semantics());
     this.startNanos = context.nanoTime();
   }
 

@@ -12,8 +12,13 @@ import java.util.function.Predicate;
 
 /** What the nodes and clients of a cache have in common. It is immutable. */
 public record CacheSetup(
-    CacheConfig config, CacheRules rules, StoreAdapter store, List<NodeId> nodes, Ring ring) {
-  public CacheSetup(CacheConfig config, CacheRules rules, StoreAdapter store, List<NodeId> nodes) {
+    CacheConfig config,
+    CacheSafetyRules rules,
+    BackingStoreAdapter store,
+    List<NodeId> nodes,
+    Ring ring) {
+  public CacheSetup(
+      CacheConfig config, CacheSafetyRules rules, BackingStoreAdapter store, List<NodeId> nodes) {
     this(
         config,
         rules,

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 final class BackupAckCounter {
   private final ServerContext node;
   private final PrimaryLease lease;
-  private final Predicate<Backup> confirmed;
+  private final Predicate<BackupProgress> confirmed;
   private final Count inSync = new Count();
   private final Count proposed = new Count();
 
@@ -31,8 +31,8 @@ final class BackupAckCounter {
   BackupAckCounter(
       ServerContext node,
       PrimaryLease lease,
-      Collection<Backup> backups,
-      Predicate<Backup> confirmed) {
+      Collection<BackupProgress> backups,
+      Predicate<BackupProgress> confirmed) {
     this.node = node;
     this.lease = lease;
     this.confirmed = confirmed;
@@ -40,7 +40,7 @@ final class BackupAckCounter {
   }
 
   /** Uncounts a backup (weight -1) before its state changes, or counts it (1) afterwards. */
-  void count(Backup backup, int weight) {
+  void count(BackupProgress backup, int weight) {
     boolean confirms = confirmed.test(backup);
     boolean isInSync = lease.isInSync(backup.id());
     boolean isProposed = lease.isProposed(backup.id());

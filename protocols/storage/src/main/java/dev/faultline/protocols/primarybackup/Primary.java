@@ -207,7 +207,7 @@ final class Primary {
     failbackAt = node.now() + node.config().failback().after().toNanos();
   }
 
-  private Backup preferred() {
+  private BackupProgress preferred() {
     return replication.backup(node.members().getFirst());
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.primarybackup;
 
 import dev.faultline.protocols.client.Waits;
-import dev.faultline.protocols.detector.FixedTimeout;
+import dev.faultline.protocols.detector.FixedTimeoutDetector;
 import dev.faultline.protocols.detector.PhiAccrual;
 import dev.faultline.protocols.detector.PhiSettings;
 import dev.faultline.protocols.detector.Suspicion;
@@ -207,7 +207,7 @@ public record PrimaryBackupConfig(
 
   Suspicion suspicion(long now) {
     return switch (detector) {
-      case FIXED -> new FixedTimeout(silence, now);
+      case FIXED -> new FixedTimeoutDetector(silence, now);
       case PHI -> new PhiAccrual(phi, heartbeat, silence, now);
     };
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Replication {
   private final ServerContext node;
   private final PrimaryLease lease;
-  private final SortedMap<NodeId, Backup> backups = new TreeMap<>();
+  private final SortedMap<NodeId, BackupProgress> backups = new TreeMap<>();
   private long round;
   private long wantedRound;
 
@@ -35,7 +35,7 @@ final class Replication {
   /** The log index and round that were last sent to all backups. */
   private @Nullable Progress shipped;
 
-  private final List<Backup> respondedSinceShipped = new ArrayList<>();
+  private final List<BackupProgress> respondedSinceShipped = new ArrayList<>();
 
   /** The lowest match index of any promotable backup, and the number of backups at it. */
   private long slowestIndex;
@@ -50,18 +50,19 @@ final class Replication {
     committed = node.log().end().index();
     for (NodeId server : node.members()) {
       if (!server.equals(node.self())) {
-        backups.put(server, new Backup(node, epoch, server, ends.get(server), () -> ++round));
+        backups.put(
+            server, new BackupProgress(node, epoch, server, ends.get(server), () -> ++round));
       }
     }
   }
 
-  Backup backup(NodeId server) {
+  BackupProgress backup(NodeId server) {
     return Objects.requireNonNull(backups.get(server));
   }
 
   /** Probes all backups, and proposes a roster with the caught-up ones and without suspects. */
   void heartbeat() {
-    backups.values().forEach(Backup::heartbeat);
+    backups.values().forEach(BackupProgress::heartbeat);
     List<NodeId> eligible =
         node.members().stream()
             .filter(server -> lease.mayBeInSync(server) || backup(server).hasCaughtUp())
@@ -91,7 +92,7 @@ final class Replication {
   }
 
   void confirmed(NodeId server, Confirm confirm) {
-    Backup backup = backup(server);
+    BackupProgress backup = backup(server);
     boolean wasSlowest =
         slowestCount > 0 && backup.matched() == slowestIndex && lease.mayBeInSync(server);
     count(backup, -1);
@@ -101,7 +102,7 @@ final class Replication {
     respondedSinceShipped.add(backup);
   }
 
-  private void count(Backup backup, int weight) {
+  private void count(BackupProgress backup, int weight) {
     if (responsive != null) {
       responsive.count(backup, weight);
     }
@@ -127,7 +128,8 @@ final class Replication {
   /** Sends missing entries: to all backups if there are new ones, else to recent responders. */
   void ship() {
     Progress wanted = new Progress(node.log().end().index(), wantedRound);
-    for (Backup backup : wanted.equals(shipped) ? respondedSinceShipped : backups.values()) {
+    for (BackupProgress backup :
+        wanted.equals(shipped) ? respondedSinceShipped : backups.values()) {
       backup.ship(wantedRound);
     }
     shipped = wanted;
@@ -152,7 +154,7 @@ final class Replication {
     return replicated.areSufficient();
   }
 
-  private BackupAckCounter confirmations(Predicate<Backup> confirmed) {
+  private BackupAckCounter confirmations(Predicate<BackupProgress> confirmed) {
     // An asynchronous primary waits for no backup.
     return new BackupAckCounter(
         node, lease, node.config().hasLeases() ? List.of() : backups.values(), confirmed);
@@ -179,7 +181,7 @@ final class Replication {
 
   private void findSlowest() {
     slowestIndex = Long.MAX_VALUE;
-    for (Backup backup : backups.values()) {
+    for (BackupProgress backup : backups.values()) {
       if (backup.matched() <= slowestIndex && lease.mayBeInSync(backup.id())) {
         slowestCount = backup.matched() == slowestIndex ? slowestCount + 1 : 1;
         slowestIndex = backup.matched();

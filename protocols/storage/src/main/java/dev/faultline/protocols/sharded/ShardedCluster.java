@@ -12,7 +12,7 @@ import dev.faultline.protocols.sharded.placement.Partitioner;
 import dev.faultline.protocols.sharded.placement.Position;
 import dev.faultline.protocols.sharded.placement.Shard;
 import dev.faultline.protocols.sharded.placement.ShardMap;
-import dev.faultline.protocols.sharded.table.Preloaded;
+import dev.faultline.protocols.sharded.table.PreloadedRows;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
@@ -35,7 +35,7 @@ public final class ShardedCluster {
   private final ShardedConfig config;
   private final List<NodeId> servers;
   private final List<NodeId> directory;
-  private final ShardRules rules;
+  private final ShardOwnershipRules rules;
   private final RaftConfig raft;
   private final Partitioner partitioner;
   private @Nullable Layout layout;
@@ -47,12 +47,15 @@ public final class ShardedCluster {
       ShardMap routes,
       Map<List<NodeId>, List<Shard>> byReplicas) {}
 
-  public ShardedCluster(ShardedConfig config, List<NodeId> nodes, ShardRules rules) {
+  public ShardedCluster(ShardedConfig config, List<NodeId> nodes, ShardOwnershipRules rules) {
     this(config, Tier.SERVERS.among(nodes), DIRECTORY.among(nodes), rules);
   }
 
   public ShardedCluster(
-      ShardedConfig config, List<NodeId> servers, List<NodeId> directory, ShardRules rules) {
+      ShardedConfig config,
+      List<NodeId> servers,
+      List<NodeId> directory,
+      ShardOwnershipRules rules) {
     this.config = config;
     this.servers = servers;
     this.directory = directory;
@@ -74,7 +77,7 @@ public final class ShardedCluster {
     return directory;
   }
 
-  public ShardRules rules() {
+  public ShardOwnershipRules rules() {
     return rules;
   }
 
@@ -113,7 +116,7 @@ public final class ShardedCluster {
   public static Topology topology(Context<?> node) {
     return node.semantics().isAtLeast(Semantics.V6)
         ? node.topology()
-        : new ZonesOnly(node.topology());
+        : new ZoneOnlyTopology(node.topology());
   }
 
   public List<Shard> initialShards(Topology topology) {
@@ -152,7 +155,7 @@ public final class ShardedCluster {
   public List<Position> preloadedRows(Interval interval) {
     List<Position> rows = preloadedRows;
     if (rows == null) {
-      rows = Preloaded.keys(config.table().rows()).map(partitioner::position).sorted().toList();
+      rows = PreloadedRows.keys(config.table().rows()).map(partitioner::position).sorted().toList();
       preloadedRows = rows;
     }
     return interval.slice(rows);

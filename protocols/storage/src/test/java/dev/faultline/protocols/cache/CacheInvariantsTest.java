@@ -16,8 +16,8 @@ import dev.faultline.protocols.cache.CacheFact.EntryServed;
 import dev.faultline.protocols.cache.CacheFact.EntryStored;
 import dev.faultline.protocols.cache.CacheFact.MissCause;
 import dev.faultline.protocols.cache.invariants.CacheInvariants;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.InvariantHarness;
-import dev.faultline.testkit.Settings;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Capacity;
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 class CacheInvariantsTest {
   private static final long SECOND = 1_000_000_000;
   private static final CacheConfig CONFIG =
-      Settings.with(
-          Settings.with(CacheConfig.DEFAULT, "capacity", new Capacity(2)),
+      ConfigOverrides.with(
+          ConfigOverrides.with(CacheConfig.DEFAULT, "capacity", new Capacity(2)),
           "leases",
           Optional.of(CacheConfig.Leases.DEFAULT));
   private static final Fact INVALIDATED = new EntryInvalidated(id(9), "k1");

@@ -10,8 +10,8 @@ import dev.faultline.protocols.cache.CacheMessage.CacheHit;
 import dev.faultline.protocols.cache.CacheMessage.CacheMiss;
 import dev.faultline.protocols.cache.CacheMessage.CacheSet;
 import dev.faultline.protocols.cache.CacheMessage.CacheWait;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext;
-import dev.faultline.testkit.Settings;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
@@ -31,14 +31,15 @@ class CacheServerTest {
   private CacheServer server;
 
   private void start(String setting, Object value) {
-    start(Settings.with(CacheConfig.DEFAULT, setting, value));
+    start(ConfigOverrides.with(CacheConfig.DEFAULT, setting, value));
   }
 
   private void start(CacheConfig config) {
     server =
         new CacheServer(
             context,
-            new CacheSetup(config, new CacheRules(), new TextStore(), List.of(context.self())),
+            new CacheSetup(
+                config, new CacheSafetyRules(), new TextStore(), List.of(context.self())),
             false);
     server.start();
   }

@@ -13,7 +13,7 @@ import dev.faultline.protocols.cache.CacheFact.DatabaseReturned;
 import dev.faultline.protocols.cache.CacheFact.EntryInvalidated;
 import dev.faultline.protocols.cache.CacheFact.EntryServed;
 import dev.faultline.protocols.cache.CacheFact.EntryStored;
-import dev.faultline.protocols.cache.metrics.StaleEntryMeter;
+import dev.faultline.protocols.cache.metrics.StaleEntryMetricCollector;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class StaleEntryMeterTest {
   private final TextStore store = new TextStore();
   private final MetricCollector meter =
-      new StaleEntryMeter(store, new Period(0, 100, /* window= */ 1));
+      new StaleEntryMetricCollector(store, new Period(0, 100, /* window= */ 1));
   private long time;
 
   /** Reports a fact in each nanosecond, and returns stale sets, stale hits and the longest time. */

@@ -6,7 +6,7 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /** A store for tests. The operation "k1" reads a key, and "k1=a" writes it. */
-final class TextStore implements StoreAdapter {
+final class TextStore implements BackingStoreAdapter {
   int comparisons;
 
   @Override

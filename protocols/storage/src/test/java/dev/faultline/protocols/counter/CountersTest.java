@@ -16,7 +16,7 @@ import dev.faultline.protocols.counter.CounterMessage.CounterRequest;
 import dev.faultline.protocols.counter.CounterMessage.Rumour;
 import dev.faultline.protocols.counter.CounterOperation.Count;
 import dev.faultline.protocols.counter.CounterOperation.Increment;
-import dev.faultline.protocols.counter.invariants.Convergence;
+import dev.faultline.protocols.counter.invariants.CounterConvergenceInvariant;
 import dev.faultline.protocols.counter.invariants.NoLostIncrements;
 import dev.faultline.protocols.gossip.GossipSettings;
 import dev.faultline.protocols.replicated.Session;
@@ -64,21 +64,21 @@ class CountersTest {
 
   @Test
   void aSingleServerCountsOneAfterTheOtherAndEachOnce() {
-    SingleServer server = started(new SingleServer(context, new CounterRules(), 0));
+    SingleCounterServer server = started(new SingleCounterServer(context, new CounterRules(), 0));
     Stream.of("c1", "c2", "c1", "c2").forEach(client -> ask(server, client));
     assertThat(context.takeSent()).isEmpty();
     context.fakeDisk().completeSyncs();
 
-    ask(started(new SingleServer(context, new CounterRules(), 0)), "c1");
+    ask(started(new SingleCounterServer(context, new CounterRules(), 0)), "c1");
 
     assertThat(sent(CounterAnswer.class)).map(CounterAnswer::value).containsExactly(1L, 2L, 1L);
   }
 
   @Test
   void aServerGossipsNothingThatACrashCouldTakeBack() {
-    GossipingServer server =
+    CrdtCounterServer server =
         started(
-            new GossipingServer(
+            new CrdtCounterServer(
                 context.embed("", message -> message),
                 SERVERS,
                 CounterConfig.DEFAULT.gossip(),
@@ -102,7 +102,7 @@ class CountersTest {
   @ParameterizedTest
   @ValueSource(ints = {30, 300})
   void aSingleServerCompactsItsLog(int requests) {
-    compacts(requests, () -> new SingleServer(context, new CounterRules(), 4));
+    compacts(requests, () -> new SingleCounterServer(context, new CounterRules(), 4));
   }
 
   @ParameterizedTest
@@ -112,20 +112,21 @@ class CountersTest {
     compacts(
         requests,
         () ->
-            new GossipingServer(
+            new CrdtCounterServer(
                 context.embed("", message -> message), SERVERS, gossip, new CounterRules(), 4));
   }
 
   @Test
   void aSnapshotKeepsTheRepliesOfOtherClients() {
-    SingleServer server = started(new SingleServer(context, new CounterRules(), 2));
+    SingleCounterServer server = started(new SingleCounterServer(context, new CounterRules(), 2));
     for (String client : List.of("c1", "c2", "c3", "c4", "c5")) {
       ask(server, client);
       context.fakeDisk().completeSyncs();
     }
     context.takeSent();
 
-    SingleServer restarted = started(new SingleServer(context, new CounterRules(), 2));
+    SingleCounterServer restarted =
+        started(new SingleCounterServer(context, new CounterRules(), 2));
     ask(restarted, "c1");
     context.fakeDisk().completeSyncs();
 
@@ -230,12 +231,12 @@ class CountersTest {
   @Test
   void whatAnEarlierLifeKnewDoesNotCountAsConverged() {
     CounterIs two = new CounterIs("k", 2);
-    new InvariantHarness(new Convergence(SERVERS.subList(0, 2)))
+    new InvariantHarness(new CounterConvergenceInvariant(SERVERS.subList(0, 2)))
         .sees("n1", two)
         .sees("n2", two)
         .atRest()
         .findsNothing();
-    new InvariantHarness(new Convergence(SERVERS.subList(0, 2)))
+    new InvariantHarness(new CounterConvergenceInvariant(SERVERS.subList(0, 2)))
         .sees("n1", two)
         .sees("n2", two, new CountersEmpty())
         .atRest()

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * lost response, so no outcome is {@link Outcome.Failed}.
  *
  * @param <M> the protocol's messages
- * @deprecated Use {@link OrdersRpc} instead.
+ * @deprecated Use {@link OrderClientFactory} instead.
  */
 @Deprecated
 public final class OrdersClient<M> implements Client<M, OrdersOperation, OrdersResult> {

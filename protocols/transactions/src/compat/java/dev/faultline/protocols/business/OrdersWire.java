@@ -8,7 +8,7 @@ import java.util.Optional;
  * Adapts client requests and responses to the messages of a protocol.
  *
  * @param <M> those messages
- * @deprecated Use {@link OrdersRpc} instead.
+ * @deprecated Use {@link OrderClientFactory} instead.
  */
 @Deprecated
 public interface OrdersWire<M> {

@@ -6,7 +6,8 @@ import java.util.Optional;
 /**
  * Adapts orders to the messages of this protocol.
  *
- * @deprecated The protocol uses {@link dev.faultline.protocols.business.OrdersRpc} instead.
+ * @deprecated The protocol uses {@link dev.faultline.protocols.business.OrderClientFactory}
+ *     instead.
  */
 @Deprecated
 public final class ChoreographyWire implements OrdersWire<ChoreographyMessage> {

@@ -47,7 +47,7 @@ public class StepExecutor {
   /** The timers of all executions; null until a step has a duration. */
   private @Nullable TimerQueue<Execution> workTimers;
 
-  private final Reconciliation reconciliation;
+  private final ReconciliationJob reconciliation;
   private long executions;
 
   private record Request(Txid id, Order order, Step step) {}
@@ -86,7 +86,7 @@ public class StepExecutor {
     this.countermeasures = List.copyOf(countermeasures);
     this.write = write;
     this.reconciliation =
-        new Reconciliation(
+        new ReconciliationJob(
             context,
             books,
             write,

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.business;
 
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Draws;
+import dev.faultline.random.RandomValues;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
@@ -235,7 +235,7 @@ public final class WorkflowConfigWarnings {
   }
 
   private static Duration median(Distribution times) {
-    return Duration.ofNanos(times.sample(Draws.atQuantile(0.5)));
+    return Duration.ofNanos(times.sample(RandomValues.atQuantile(0.5)));
   }
 
   private static double ordersOfHottestKey(double orders, WorkloadSettings.Keys keys) {

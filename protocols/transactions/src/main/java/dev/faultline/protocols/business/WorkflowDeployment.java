@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * @param <M> the protocol's messages
  * @param <C> its configuration
  */
-public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends ShopDeployment<M>
-    implements MetricCollector.Provider {
+public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
+    extends OrderServiceDeployment<M> implements MetricCollector.Provider {
   /** The time that a new order may wait until slow services have cleared their backlog. */
   protected static final Duration BACKLOG = Duration.ofSeconds(10);
 
@@ -113,7 +113,8 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends Sh
   @Override
   public final List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(
-        new HalfDoneMeter(plan, durationNanos), new StepTimeoutMeter(plan, runsLateSteps()));
+        new PartialOrderMetricCollector(plan, durationNanos),
+        new StepTimeoutMetricCollector(plan, runsLateSteps()));
   }
 
   /** Returns whether the protocol accepts steps that are not cancellable. */

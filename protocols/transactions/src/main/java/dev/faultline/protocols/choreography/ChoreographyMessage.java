@@ -1,6 +1,6 @@
 package dev.faultline.protocols.choreography;
 
-import dev.faultline.protocols.business.OrdersRpc;
+import dev.faultline.protocols.business.OrderClientFactory;
 import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersResult;
 import java.util.List;
@@ -13,7 +13,7 @@ public sealed interface ChoreographyMessage {
   record Submit(long life, long number, OrdersOperation operation) implements ChoreographyMessage {}
 
   record Answer(long life, long number, OrdersResult result)
-      implements ChoreographyMessage, OrdersRpc.OrderReply {}
+      implements ChoreographyMessage, OrderClientFactory.OrderReply {}
 
   /** To the broker: events for all other subscribers. */
   record Publish(List<Event> events) implements ChoreographyMessage {

@@ -4,12 +4,11 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
-import dev.faultline.protocols.business.OrderTimeoutReporting;
+import dev.faultline.protocols.business.OrderTimeoutClassifier;
 import dev.faultline.protocols.business.Plan;
-import dev.faultline.protocols.business.Progress;
+import dev.faultline.protocols.business.SagaGaugeTracker;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepTimedOut;
-import dev.faultline.protocols.choreography.Change.ClientRequest;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Answer;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Submit;
 import dev.faultline.protocols.choreography.Event.Ended;
@@ -17,6 +16,7 @@ import dev.faultline.protocols.choreography.Event.Late;
 import dev.faultline.protocols.choreography.Event.Placed;
 import dev.faultline.protocols.choreography.Event.Resumed;
 import dev.faultline.protocols.choreography.Event.Stuck;
+import dev.faultline.protocols.choreography.ParticipantLogRecord.ClientRequest;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
@@ -37,23 +37,23 @@ final class OrderFrontend {
   private final Context<ChoreographyMessage> context;
   private final ChoreographyConfig config;
   private final Plan plan;
-  private final ServiceState service;
-  private final ServiceLog log;
-  private final Progress progress;
+  private final SagaParticipantState service;
+  private final ParticipantOutboxLog log;
+  private final SagaGaugeTracker progress;
   private final TimerQueue<Late> timeouts;
 
   OrderFrontend(
       Context<ChoreographyMessage> context,
       ChoreographyConfig config,
       Plan plan,
-      ServiceState service,
-      ServiceLog log) {
+      SagaParticipantState service,
+      ParticipantOutboxLog log) {
     this.context = context;
     this.config = config;
     this.plan = plan;
     this.service = service;
     this.log = log;
-    this.progress = new Progress(context, plan);
+    this.progress = new SagaGaugeTracker(context, plan);
     this.timeouts = new TimerQueue<>(context, "time limit", this::onTimeout);
   }
 
@@ -86,7 +86,7 @@ final class OrderFrontend {
   private void place(RequestId request, Order order) {
     Txid id = service.next();
     context.report(new Attempted(request.session(), request.number(), id));
-    log.append(new Change.Accepted(id, new ClientRequest(request, Optional.empty())));
+    log.append(new ParticipantLogRecord.Accepted(id, new ClientRequest(request, Optional.empty())));
     log.emit(new Placed(id, order));
   }
 
@@ -101,7 +101,7 @@ final class OrderFrontend {
   }
 
   private void answer(RequestId request, OrdersResult result) {
-    log.append(new Change.Answered(new ClientRequest(request, Optional.of(result))));
+    log.append(new ParticipantLogRecord.Answered(new ClientRequest(request, Optional.of(result))));
   }
 
   /** Responds to the client of an order, if that client is still waiting. */
@@ -150,7 +150,7 @@ final class OrderFrontend {
    * time out only while no refusal is known.
    */
   private OrdersResult failure(OrderState state, String step) {
-    return state.late().isPresent() && OrderTimeoutReporting.areReported(context)
+    return state.late().isPresent() && OrderTimeoutClassifier.areReported(context)
         ? new OrdersResult.TimedOut(step)
         : new OrdersResult.Refused(step);
   }

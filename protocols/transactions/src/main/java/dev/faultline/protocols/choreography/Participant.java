@@ -11,14 +11,14 @@ import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepExecutor;
-import dev.faultline.protocols.choreography.Change.ClientRequest;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Answer;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Deliver;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Delivered;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Publish;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Published;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Submit;
-import dev.faultline.protocols.client.Retries;
+import dev.faultline.protocols.choreography.ParticipantLogRecord.ClientRequest;
+import dev.faultline.protocols.client.RequestRetrier;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
@@ -42,8 +42,8 @@ final class Participant implements Role<ChoreographyMessage> {
   private final Plan plan;
   private final Places places;
   private final ChoreographyRules rules;
-  private final ServiceState service;
-  private final ServiceLog log;
+  private final SagaParticipantState service;
+  private final ParticipantOutboxLog log;
   private final StepExecutor executor;
   private final OrderGauges gauges;
 
@@ -51,7 +51,7 @@ final class Participant implements Role<ChoreographyMessage> {
   private final EventSender relay;
 
   /** Retries compensations that fail. */
-  private final Retries<Compensation> undoing;
+  private final RequestRetrier<Compensation> undoing;
 
   /** The failed attempts at each compensation; never iterated. */
   private final Map<Compensation, Integer> failures = new HashMap<>();
@@ -79,9 +79,9 @@ final class Participant implements Role<ChoreographyMessage> {
     this.plan = plan;
     this.places = places;
     this.rules = rules;
-    this.service = new ServiceState(plan, config.opening());
+    this.service = new SagaParticipantState(plan, config.opening());
     this.log =
-        new ServiceLog(
+        new ParticipantOutboxLog(
             context,
             config.compactEvery().orElse(0),
             service,
@@ -92,7 +92,7 @@ final class Participant implements Role<ChoreographyMessage> {
         new StepExecutor(context, service.books(), rules, config.isolation(), this::enter);
     this.gauges = new OrderGauges(context);
     this.relay = new EventSender(context, config, "outbox", Publish::new);
-    this.undoing = new Retries<>(context, "undo", config.retry(), this::tryToUndo);
+    this.undoing = new RequestRetrier<>(context, "undo", config.retry(), this::tryToUndo);
     this.frontend =
         isOwn(plan.steps().getFirst())
             ? Optional.of(new OrderFrontend(context, config, plan, service, log))
@@ -148,7 +148,7 @@ final class Participant implements Role<ChoreographyMessage> {
   private void consume(List<Event> events) {
     for (Event event : events) {
       if (rules.actsOn(service.knows(event))) {
-        log.append(new Change.Heard(event));
+        log.append(new ParticipantLogRecord.Heard(event));
         log.markChanged(event.id());
       }
     }
@@ -221,7 +221,7 @@ final class Participant implements Role<ChoreographyMessage> {
   // Publishing.
 
   private void enter(Entry line) {
-    log.append(new Change.LedgerUpdated(line));
+    log.append(new ParticipantLogRecord.LedgerUpdated(line));
     switch (line.state()) {
       case DONE -> log.emit(new Event.Done(line.id(), line.step()));
       case REFUSED -> log.emit(new Event.Refused(line.id(), line.step()));
@@ -232,19 +232,19 @@ final class Participant implements Role<ChoreographyMessage> {
   }
 
   /** Reports the facts before it publishes the events, so that checks see the cause first. */
-  private void announce(List<Change> changes) {
+  private void announce(List<ParticipantLogRecord> changes) {
     List<Event> events = new ArrayList<>();
-    for (Change change : changes) {
+    for (ParticipantLogRecord change : changes) {
       switch (change) {
-        case Change.Heard(Event event) -> frontend.ifPresent(it -> it.report(event));
-        case Change.LedgerUpdated(Entry line) -> report(line);
-        case Change.Accepted(Txid id, ClientRequest clientRequest) ->
+        case ParticipantLogRecord.Heard(Event event) -> frontend.ifPresent(it -> it.report(event));
+        case ParticipantLogRecord.LedgerUpdated(Entry line) -> report(line);
+        case ParticipantLogRecord.Accepted(Txid id, ClientRequest clientRequest) ->
             context.report(new Recorded(id));
-        case Change.Answered(ClientRequest clientRequest) ->
+        case ParticipantLogRecord.Answered(ClientRequest clientRequest) ->
             frontend.ifPresent(it -> it.send(clientRequest));
-        case Change.Enqueued(Event event) -> events.add(event);
-        case Change.Published published -> {} // nothing to announce
-        case Change.Totals totals -> {} // only in snapshots
+        case ParticipantLogRecord.Enqueued(Event event) -> events.add(event);
+        case ParticipantLogRecord.Published published -> {} // nothing to announce
+        case ParticipantLogRecord.Totals totals -> {} // only in snapshots
       }
     }
     publish(events);

@@ -7,13 +7,13 @@ import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
-import dev.faultline.protocols.business.OrderTimeoutReporting;
+import dev.faultline.protocols.business.OrderTimeoutClassifier;
 import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
-import dev.faultline.protocols.business.Progress;
+import dev.faultline.protocols.business.SagaGaugeTracker;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepTimedOut;
-import dev.faultline.protocols.client.Retries;
+import dev.faultline.protocols.client.RequestRetrier;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
@@ -60,8 +60,8 @@ final class Orchestrator implements Role<SagaMessage> {
 
   private final SagaRules rules;
   private final SagaLog log;
-  private final Progress progress;
-  private final Retries<Call> calls;
+  private final SagaGaugeTracker progress;
+  private final RequestRetrier<Call> calls;
   private final TimerQueue<Call> timeouts;
 
   /** The failed attempts at each compensation; never iterated. */
@@ -89,8 +89,8 @@ final class Orchestrator implements Role<SagaMessage> {
     this.servers = places.of(plan);
     this.rules = rules;
     this.log = new SagaLog(context.disk(), config.compactEvery().orElse(0));
-    this.progress = new Progress(context, plan);
-    this.calls = new Retries<>(context, "retry", config.retry(), this::ask);
+    this.progress = new SagaGaugeTracker(context, plan);
+    this.calls = new RequestRetrier<>(context, "retry", config.retry(), this::ask);
     this.timeouts = new TimerQueue<>(context, "time limit", this::onTimeout);
   }
 
@@ -251,7 +251,7 @@ final class Orchestrator implements Role<SagaMessage> {
   }
 
   private void recordTimeout(Saga saga, String step) {
-    if (OrderTimeoutReporting.areReported(context) && !saga.isTimedOut(step)) {
+    if (OrderTimeoutClassifier.areReported(context) && !saga.isTimedOut(step)) {
       log.append(new Change.TimedOut(saga.id(), step));
     }
   }
@@ -264,7 +264,7 @@ final class Orchestrator implements Role<SagaMessage> {
     Runnable ask =
         () ->
             context.send(serverOf(pivot), new Refuse(saga.id(), log.oldest(), saga.order(), pivot));
-    if (OrderTimeoutReporting.areReported(context)) {
+    if (OrderTimeoutClassifier.areReported(context)) {
       recordTimeout(saga, pivot);
       log.wal().whenDurable(ask);
     } else {

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.saga;
 
-import dev.faultline.protocols.business.OrdersRpc;
+import dev.faultline.protocols.business.OrderClientFactory;
 import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
@@ -14,7 +14,7 @@ public sealed interface SagaMessage {
   record Submit(long life, long number, OrdersOperation operation) implements SagaMessage {}
 
   record Answer(long life, long number, OrdersResult result)
-      implements SagaMessage, OrdersRpc.OrderReply {}
+      implements SagaMessage, OrderClientFactory.OrderReply {}
 
   /** A request from the orchestrator to a service. */
   sealed interface Request extends SagaMessage {

@@ -7,12 +7,12 @@ import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Gauge;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.OrderGauges;
-import dev.faultline.protocols.business.OrderTimeoutReporting;
+import dev.faultline.protocols.business.OrderTimeoutClassifier;
 import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepTimedOut;
-import dev.faultline.protocols.client.Retries;
+import dev.faultline.protocols.client.RequestRetrier;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
@@ -51,9 +51,9 @@ final class Coordinator implements Role<TccMessage> {
   private final TccConfig config;
   private final Plan plan;
   private final Places places;
-  private final TccLog log;
+  private final TccCoordinatorLog log;
   private final OrderGauges gauges;
-  private final Retries<Call> calls;
+  private final RequestRetrier<Call> calls;
   private final TimerQueue<Call> timeouts;
 
   /**
@@ -86,9 +86,9 @@ final class Coordinator implements Role<TccMessage> {
     this.config = config;
     this.plan = plan;
     this.places = places;
-    this.log = new TccLog(context.disk(), config.compactEvery().orElse(0));
+    this.log = new TccCoordinatorLog(context.disk(), config.compactEvery().orElse(0));
     this.gauges = new OrderGauges(context);
-    this.calls = new Retries<>(context, "retry", config.retry(), this::sendCall);
+    this.calls = new RequestRetrier<>(context, "retry", config.retry(), this::sendCall);
     this.timeouts = new TimerQueue<>(context, "time limit", this::onTimeout);
   }
 
@@ -228,7 +228,7 @@ final class Coordinator implements Role<TccMessage> {
   }
 
   private OrdersResult timedOut(String step) {
-    return OrderTimeoutReporting.areReported(context)
+    return OrderTimeoutClassifier.areReported(context)
         ? new OrdersResult.TimedOut(step)
         : new OrdersResult.Refused(step);
   }

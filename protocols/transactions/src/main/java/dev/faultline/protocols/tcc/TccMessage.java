@@ -1,6 +1,6 @@
 package dev.faultline.protocols.tcc;
 
-import dev.faultline.protocols.business.OrdersRpc;
+import dev.faultline.protocols.business.OrderClientFactory;
 import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
@@ -14,7 +14,7 @@ public sealed interface TccMessage {
   record Submit(long life, long number, OrdersOperation operation) implements TccMessage {}
 
   record Answer(long life, long number, OrdersResult result)
-      implements TccMessage, OrdersRpc.OrderReply {}
+      implements TccMessage, OrderClientFactory.OrderReply {}
 
   /** A request from the coordinator to a service. */
   sealed interface Request extends TccMessage {

@@ -16,12 +16,12 @@ import dev.faultline.protocols.threephase.ThreePhaseMessage.Yes;
 import dev.faultline.protocols.transactions.Item;
 import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
-import dev.faultline.protocols.transactions.commitment.Reminders;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.transactions.commitment.TransactionReply;
 import dev.faultline.protocols.transactions.commitment.TransactionReply.Busy;
 import dev.faultline.protocols.transactions.commitment.TransactionReply.Done;
+import dev.faultline.protocols.transactions.commitment.TransactionTimeoutQueue;
 import dev.faultline.protocols.transactions.commitment.TransactionWire.Request;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
@@ -45,7 +45,7 @@ final class Coordinator {
   private final ThreePhaseRules rules;
   private final PreCommitPhase preCommitPhase;
 
-  private final Reminders voteTimeouts;
+  private final TransactionTimeoutQueue voteTimeouts;
 
   private final SortedMap<Txid, Attempt> open = new TreeMap<>();
 
@@ -88,7 +88,8 @@ final class Coordinator {
     this.rules = server.rules();
     this.preCommitPhase = server.preCommitPhase();
     this.voteTimeouts =
-        new Reminders(context, "votes", server.config().patience(), this::onVoteTimeout);
+        new TransactionTimeoutQueue(
+            context, "votes", server.config().patience(), this::onVoteTimeout);
   }
 
   /**

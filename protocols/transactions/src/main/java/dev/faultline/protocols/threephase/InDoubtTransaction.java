@@ -1,6 +1,6 @@
 package dev.faultline.protocols.threephase;
 
-import dev.faultline.protocols.threephase.ServerLog.Vote;
+import dev.faultline.protocols.threephase.ThreePhaseDurableState.Vote;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.faultline.protocols.threephase;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.detector.FailureDetector;
 import dev.faultline.protocols.kit.RequestId;
-import dev.faultline.protocols.threephase.ServerLog.Vote;
+import dev.faultline.protocols.threephase.ThreePhaseDurableState.Vote;
 import dev.faultline.protocols.threephase.ThreePhaseFact.PreCommitted;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Acknowledgement;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Conflict;
@@ -33,7 +33,7 @@ import java.util.Optional;
 final class Participant {
   private final Context<ThreePhaseMessage> context;
   private final ThreePhaseRules rules;
-  private final ServerLog log;
+  private final ThreePhaseDurableState log;
   private final FailureDetector detector;
   private final LockWaitQueue<Request> lockQueue;
   private final TerminationProtocol termination;

@@ -2,7 +2,7 @@ package dev.faultline.protocols.threephase;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.PreCommit;
-import dev.faultline.protocols.transactions.commitment.Reminders;
+import dev.faultline.protocols.transactions.commitment.TransactionTimeoutQueue;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import java.util.TreeSet;
 final class PreCommitPhase {
   private final Context<ThreePhaseMessage> context;
   private final ThreePhaseRules rules;
-  private final Reminders retries;
+  private final TransactionTimeoutQueue retries;
   private final SortedMap<Txid, Round> rounds = new TreeMap<>();
 
   /**
@@ -35,7 +35,7 @@ final class PreCommitPhase {
   PreCommitPhase(Context<ThreePhaseMessage> context, Duration timeout, ThreePhaseRules rules) {
     this.context = context;
     this.rules = rules;
-    this.retries = new Reminders(context, "acknowledgements", timeout, this::repeat);
+    this.retries = new TransactionTimeoutQueue(context, "acknowledgements", timeout, this::repeat);
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.threephase;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.threephase.ServerLog.Vote;
+import dev.faultline.protocols.threephase.ThreePhaseDurableState.Vote;
 import dev.faultline.protocols.threephase.ThreePhaseFact.TookOver;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Acknowledgement;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Decision;
@@ -10,7 +10,7 @@ import dev.faultline.protocols.threephase.ThreePhaseMessage.StateRequest;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Yes;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
-import dev.faultline.protocols.transactions.commitment.Reminders;
+import dev.faultline.protocols.transactions.commitment.TransactionTimeoutQueue;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -29,10 +29,10 @@ import java.util.function.BiConsumer;
 final class TerminationProtocol {
   private final Context<ThreePhaseMessage> context;
   private final ThreePhaseRules rules;
-  private final ServerLog log;
+  private final ThreePhaseDurableState log;
   private final PreCommitPhase preCommitPhase;
   private final BiConsumer<Txid, Boolean> finish;
-  private final Reminders reminders;
+  private final TransactionTimeoutQueue reminders;
   private final SortedMap<Txid, InDoubtTransaction> doubts = new TreeMap<>();
 
   /**
@@ -45,7 +45,8 @@ final class TerminationProtocol {
     this.preCommitPhase = server.preCommitPhase();
     this.finish = finish;
     this.reminders =
-        new Reminders(context, "in doubt", server.config().patience(), this::onTimeout);
+        new TransactionTimeoutQueue(
+            context, "in doubt", server.config().patience(), this::onTimeout);
   }
 
   /** Starts to track a transaction for which this server votes yes. */

@@ -23,12 +23,12 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
   private final Context<ThreePhaseMessage> context;
   private final List<NodeId> servers;
   private final List<NodeId> peers;
-  private final ServerLog log;
+  private final ThreePhaseDurableState log;
   private final FailureDetector detector;
   private final PreCommitPhase preCommitPhase;
   private final Coordinator coordinator;
   private final Participant participant;
-  private final OutcomeCollector collector;
+  private final OutcomeGarbageCollector collector;
   private final boolean announcesMarks;
 
   /** The heartbeat that all peers get in the current tick. */
@@ -47,7 +47,7 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
     this.context = context;
     this.servers = servers;
     this.peers = servers.stream().filter(server -> !server.equals(context.self())).toList();
-    this.log = new ServerLog(context.disk(), compactEvery, servers.size());
+    this.log = new ThreePhaseDurableState(context.disk(), compactEvery, servers.size());
     this.detector =
         new FailureDetector(
             context, peers, config.heartbeats(), this::sendHeartbeat, this::onSuspected);
@@ -57,7 +57,7 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
     this.coordinator = new Coordinator(server, shards);
     this.participant = new Participant(server);
     this.collector =
-        new OutcomeCollector(
+        new OutcomeGarbageCollector(
             context.self(), servers.size(), shards.participants(), log, coordinator);
     this.announcesMarks = compactEvery > 0 && servers.contains(context.self()); // not a spare
   }

@@ -8,6 +8,6 @@ record ThreePhaseServerContext(
     Context<ThreePhaseMessage> context,
     ThreePhaseConfig config,
     ThreePhaseRules rules,
-    ServerLog log,
+    ThreePhaseDurableState log,
     FailureDetector detector,
     PreCommitPhase preCommitPhase) {}

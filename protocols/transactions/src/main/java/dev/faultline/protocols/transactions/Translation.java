@@ -23,10 +23,10 @@ public interface Translation<O, R> {
    */
   static Translation<?, ?> of(String service, String protocol) {
     return switch (service) {
-      case TxnService.NAME -> new TxnTranslation();
-      case BankService.NAME -> new BankTranslation();
-      case OrdersService.NAME -> new OrdersTranslation();
-      case ListAppendService.NAME -> new ListAppendTranslation();
+      case TxnService.NAME -> new KvTransactionMapper();
+      case BankService.NAME -> new BankTransactionMapper();
+      case OrdersService.NAME -> new OrderTransactionMapper();
+      case ListAppendService.NAME -> new ListAppendTransactionMapper();
       default ->
           throw new IllegalArgumentException(protocol + " offers no service '" + service + "'");
     };

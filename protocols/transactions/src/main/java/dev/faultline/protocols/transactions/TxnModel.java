@@ -28,7 +28,7 @@ final class TxnModel implements Model<ImmutableKeyValueState<String>, TxnOperati
   @Override
   public Optional<ImmutableKeyValueState<String>> step(
       ImmutableKeyValueState<String> state, TxnOperation operation, Found found) {
-    List<String> read = TxnTranslation.reads(operation);
+    List<String> read = KvTransactionMapper.reads(operation);
     return matches(state, read, found.values())
         ? Optional.of(stepUnseen(state, operation))
         : Optional.empty();
@@ -67,7 +67,7 @@ final class TxnModel implements Model<ImmutableKeyValueState<String>, TxnOperati
   @Override
   public Effect<ImmutableKeyValueState<String>> effect(
       TxnOperation operation, Optional<Found> found) {
-    return TxnTranslation.update(operation).orElse(null)
+    return KvTransactionMapper.update(operation).orElse(null)
             instanceof Update(List<String> read, List<String> write, String value)
         ? new Effect.Varies<>(
             state -> write.stream().allMatch(key -> state.get(key).equals(Optional.of(value))),
@@ -86,7 +86,7 @@ final class TxnModel implements Model<ImmutableKeyValueState<String>, TxnOperati
       seen.result().ifPresent(found -> found.values().forEach(value -> value.ifPresent(read::add)));
     }
     return operation ->
-        TxnTranslation.update(operation)
+        KvTransactionMapper.update(operation)
             .filter(update -> !read.contains(update.value()))
             .isPresent();
   }

@@ -74,7 +74,7 @@ public final class TxnService implements Service {
   /** Returns the reads and then the writes. A key that is listed twice gets one new version. */
   private static Transaction transaction(Operation operation) {
     TxnOperation request = (TxnOperation) operation.operation();
-    List<String> read = TxnTranslation.reads(request);
+    List<String> read = KvTransactionMapper.reads(request);
     List<MicroOp> steps = new ArrayList<>();
     for (int i = 0; i < read.size(); i++) {
       Optional<String> value =
@@ -83,7 +83,7 @@ public final class TxnService implements Service {
               : Optional.empty();
       steps.add(new MicroOp.Read(read.get(i), value.map(List::of).orElse(List.of())));
     }
-    TxnTranslation.update(request)
+    KvTransactionMapper.update(request)
         .ifPresent(update ->
             update.write().stream()
                 .distinct()

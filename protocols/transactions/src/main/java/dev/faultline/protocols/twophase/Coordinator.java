@@ -7,9 +7,9 @@ import dev.faultline.protocols.transactions.Item;
 import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Recorded;
-import dev.faultline.protocols.transactions.commitment.Reminders;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Shards;
+import dev.faultline.protocols.transactions.commitment.TransactionTimeoutQueue;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.CoordinatorDurableState.Change;
 import dev.faultline.protocols.twophase.CoordinatorDurableState.Change.Committed;
@@ -55,9 +55,9 @@ final class Coordinator {
   private final CoordinatorDurableState decisions;
   private final StableLog<Change> log;
 
-  private final Reminders voteTimeouts;
+  private final TransactionTimeoutQueue voteTimeouts;
 
-  private final Reminders commitRetries;
+  private final TransactionTimeoutQueue commitRetries;
 
   /** Present if the scenario has its own steps. */
   private final Optional<StepDispatcher> steps;
@@ -126,11 +126,13 @@ final class Coordinator {
     this.control = config.isolation().concurrencyControl(rules);
     this.decisions = decisions;
     this.log = log;
-    this.voteTimeouts = new Reminders(context, "votes", config.patience(), this::onVoteTimeout);
+    this.voteTimeouts =
+        new TransactionTimeoutQueue(context, "votes", config.patience(), this::onVoteTimeout);
     this.commitRetries =
-        new Reminders(context, "acknowledgements", config.patience(), this::sendCommit);
+        new TransactionTimeoutQueue(
+            context, "acknowledgements", config.patience(), this::sendCommit);
     this.steps =
-        Workflow.of(config, shards.participants())
+        WorkflowTransactionMapper.of(config, shards.participants())
             .map(own -> new StepDispatcher(context, own, config.patience(), new StepListener()));
   }
 
@@ -216,7 +218,7 @@ final class Coordinator {
             ? items.stream().takeWhile(Item.Read.class::isInstance).toList()
             : List.of();
     List<Item> locked = items.subList(reads.size(), items.size());
-    boolean hasSteps = Workflow.isMadeOfSteps(items);
+    boolean hasSteps = WorkflowTransactionMapper.isMadeOfSteps(items);
     SortedMap<NodeId, List<Item>> parts =
         hasSteps
             ? steps.orElseThrow().begin(id, submit.age().orElse(id), items)

@@ -1,12 +1,12 @@
 package dev.faultline.protocols.twophase;
 
 import dev.faultline.check.ConsistencyModel;
-import dev.faultline.values.DrawnEvenly;
+import dev.faultline.values.UniformlySampled;
 
 /**
  * The isolation level (Berenson et al., "A Critique of ANSI SQL Isolation Levels", SIGMOD 1995).
  */
-@DrawnEvenly
+@UniformlySampled
 public enum Isolation {
   /** Two-phase locking: reads and writes hold their locks until the decision. */
   SERIALIZABLE(ConsistencyModel.STRICT_SERIALIZABLE),

@@ -11,7 +11,7 @@ import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
 import dev.faultline.protocols.transactions.commitment.LockWaitQueue;
 import dev.faultline.protocols.transactions.commitment.ParticipantGauges;
 import dev.faultline.protocols.transactions.commitment.ParticipantState;
-import dev.faultline.protocols.transactions.commitment.Reminders;
+import dev.faultline.protocols.transactions.commitment.TransactionTimeoutQueue;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.About;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Acknowledgement;
@@ -41,10 +41,10 @@ final class Participant implements Role<TwoPhaseMessage> {
   private final LockWaitQueue<About> lockQueue;
 
   /** Present if the scenario has its own steps. */
-  private final Optional<ActiveBranches> steps;
+  private final Optional<ActiveTransactionBranches> steps;
 
-  private final ReadQueue reads;
-  private final Reminders inquiries;
+  private final ParticipantReadQueue reads;
+  private final TransactionTimeoutQueue inquiries;
   private final ParticipantGauges gauges;
 
   /** The coordinator with the highest term seen; earlier ones can no longer decide. */
@@ -57,7 +57,7 @@ final class Participant implements Role<TwoPhaseMessage> {
       List<NodeId> coordinators,
       TwoPhaseConfig config,
       TwoPhaseRules rules,
-      Optional<Workflow> workflow) {
+      Optional<WorkflowTransactionMapper> workflow) {
     this.context = context;
     this.coordinators = coordinators;
     this.coordinator = coordinators.getFirst();
@@ -67,9 +67,11 @@ final class Participant implements Role<TwoPhaseMessage> {
     this.state = log.holdings();
     this.lockQueue = new LockWaitQueue<>(config.locks(), this::onLocked, this::conflict);
     this.steps =
-        workflow.map(own -> new ActiveBranches(context, own, state, lockQueue, this::expire));
-    this.reads = new ReadQueue(context, control, log);
-    this.inquiries = new Reminders(context, "in doubt", config.inquiry(), this::resolve);
+        workflow.map(
+            own -> new ActiveTransactionBranches(context, own, state, lockQueue, this::expire));
+    this.reads = new ParticipantReadQueue(context, control, log);
+    this.inquiries =
+        new TransactionTimeoutQueue(context, "in doubt", config.inquiry(), this::resolve);
     this.gauges = new ParticipantGauges(context);
   }
 
@@ -158,7 +160,7 @@ final class Participant implements Role<TwoPhaseMessage> {
     Optional<Branch> before = state.prepared(prepare.id());
     if (before.isPresent()) {
       vote(before.get());
-    } else if (Workflow.isMadeOfSteps(prepare.items())) {
+    } else if (WorkflowTransactionMapper.isMadeOfSteps(prepare.items())) {
       prepareSteps(prepare);
     } else if (!lockQueue.isWaiting(prepare.id())
         && rules.mayTakePart(prepare.id(), state.oldest(), state.over())) {

@@ -3,7 +3,7 @@ package dev.faultline.protocols.twophase;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepTimedOut;
-import dev.faultline.protocols.client.Retries;
+import dev.faultline.protocols.client.RequestRetrier;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.transactions.Item;
 import dev.faultline.protocols.transactions.commitment.Txid;
@@ -28,9 +28,9 @@ import java.util.TreeSet;
  */
 final class StepDispatcher {
   private final Context<TwoPhaseMessage> context;
-  private final Workflow workflow;
+  private final WorkflowTransactionMapper workflow;
   private final Listener listener;
-  private final Retries<Call> calls;
+  private final RequestRetrier<Call> calls;
   private final TimerQueue<Call> timeouts;
 
   /** The transactions in this phase; never iterated. */
@@ -54,12 +54,15 @@ final class StepDispatcher {
    * @param resend how long a request stays unanswered before it is resent
    */
   StepDispatcher(
-      Context<TwoPhaseMessage> context, Workflow workflow, Duration resend, Listener listener) {
+      Context<TwoPhaseMessage> context,
+      WorkflowTransactionMapper workflow,
+      Duration resend,
+      Listener listener) {
     this.context = context;
     this.workflow = workflow;
     this.listener = listener;
     this.calls =
-        new Retries<>(context, "step retry", new DurationRange(resend, resend), this::send);
+        new RequestRetrier<>(context, "step retry", new DurationRange(resend, resend), this::send);
     this.timeouts = new TimerQueue<>(context, "time limit", this::onTimeout);
   }
 

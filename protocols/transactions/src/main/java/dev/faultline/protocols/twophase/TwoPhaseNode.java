@@ -25,7 +25,11 @@ public final class TwoPhaseNode extends DurableNode<TwoPhaseMessage> {
         coordinators.contains(context.self())
             ? coordinator(DecisionLog.of(config, coordinators), context, shards, config, rules)
             : new Participant(
-                context, coordinators, config, rules, Workflow.of(config, shards.participants())),
+                context,
+                coordinators,
+                config,
+                rules,
+                WorkflowTransactionMapper.of(config, shards.participants())),
         FoundDamage::new);
   }
 

@@ -3,7 +3,7 @@ package dev.faultline.protocols.business;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.testkit.Settings;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.values.Share;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,7 +128,7 @@ class PlanTest {
         "steps[0].undo: the pivot step is never compensated; remove this key", step("a").asPivot());
     refuses(
         "steps[0].undoFails: the step 'a' has no compensation; remove this key",
-        Settings.with(last("a"), "sticks", Optional.of(Share.ALL)));
+        ConfigOverrides.with(last("a"), "sticks", Optional.of(Share.ALL)));
     refuses(
         "steps[1].undo: steps after the pivot 'a' are never compensated; remove this key",
         last("a").asPivot(),

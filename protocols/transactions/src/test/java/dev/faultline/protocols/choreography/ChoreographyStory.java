@@ -10,14 +10,14 @@ import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Settings;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.ConfigOverrides;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The shop as it comes: a broker {@code n1}, and the services on {@code n2} to {@code n5}. */
-final class ChoreographyStory extends Story<ChoreographyStory> {
+final class ChoreographyStory extends SteppedSimulationFixture<ChoreographyStory> {
   private final ChoreographyConfig config;
 
   ChoreographyStory(ChoreographyConfig config) {
@@ -38,8 +38,9 @@ final class ChoreographyStory extends Story<ChoreographyStory> {
   static ChoreographyConfig with(
       ChoreographyConfig config, String name, String setting, Optional<?> value) {
     List<Step> steps = new ArrayList<>(config.steps());
-    steps.replaceAll(step -> step.name().equals(name) ? Settings.with(step, setting, value) : step);
-    return Settings.with(config, "steps", steps);
+    steps.replaceAll(
+        step -> step.name().equals(name) ? ConfigOverrides.with(step, setting, value) : step);
+    return ConfigOverrides.with(config, "steps", steps);
   }
 
   /** Customers pay while their goods are reserved. */
@@ -50,7 +51,7 @@ final class ChoreographyStory extends Story<ChoreographyStory> {
 
   /** All of it can be undone. */
   static ChoreographyConfig withoutPivot() {
-    return Settings.with(ChoreographyConfig.DEFAULT, "steps", Business.AT_ONCE);
+    return ConfigOverrides.with(ChoreographyConfig.DEFAULT, "steps", Business.AT_ONCE);
   }
 
   @Override

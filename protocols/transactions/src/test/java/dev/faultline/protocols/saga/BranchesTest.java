@@ -10,7 +10,7 @@ import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersOperation.Resume;
 import dev.faultline.protocols.orders.OrdersResult;
-import dev.faultline.testkit.Settings;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,10 +24,11 @@ class BranchesTest {
   private static SagaConfig diamond(String name, String setting, Optional<?> value) {
     SagaConfig chain = SagaStory.chain(4, 5);
     List<Step> steps = new ArrayList<>(chain.steps());
-    steps.set(2, Settings.with(steps.get(2), "after", Optional.of(List.of("s1"))));
-    steps.set(3, Settings.with(steps.get(3), "after", Optional.of(List.of("s2", "s3"))));
-    steps.replaceAll(step -> step.name().equals(name) ? Settings.with(step, setting, value) : step);
-    return Settings.with(chain, "steps", steps);
+    steps.set(2, ConfigOverrides.with(steps.get(2), "after", Optional.of(List.of("s1"))));
+    steps.set(3, ConfigOverrides.with(steps.get(3), "after", Optional.of(List.of("s2", "s3"))));
+    steps.replaceAll(
+        step -> step.name().equals(name) ? ConfigOverrides.with(step, setting, value) : step);
+    return ConfigOverrides.with(chain, "steps", steps);
   }
 
   private static SagaStory run(SagaConfig config) {
@@ -70,9 +71,11 @@ class BranchesTest {
   @DisplayName("orders whose pivots wait for what the other has taken do not wait for ever")
   void waitingForEachOther() {
     SagaConfig chain = SagaStory.chain(2, 3);
-    Step pivot = Settings.with(chain.steps().getLast(), "undo", Optional.empty());
-    List<Step> steps = List.of(chain.steps().getFirst(), Settings.with(pivot, "at", "service1"));
-    SagaConfig config = Settings.with(Settings.with(chain, "steps", steps), "opening", 3L);
+    Step pivot = ConfigOverrides.with(chain.steps().getLast(), "undo", Optional.empty());
+    List<Step> steps =
+        List.of(chain.steps().getFirst(), ConfigOverrides.with(pivot, "at", "service1"));
+    SagaConfig config =
+        ConfigOverrides.with(ConfigOverrides.with(chain, "steps", steps), "opening", 3L);
     SagaStory story = run(config).at(9, "c2", new Order("k1", "k2")).begin().runFor(100);
     assertThat(story.facts(CarriedOut.class)).extracting(CarriedOut::step).containsOnly("s1");
     story.runFor(5000);
@@ -85,9 +88,11 @@ class BranchesTest {
   void setAside() {
     SagaConfig refusing = diamond("s4", "refuses", Optional.of(Share.ALL));
     List<Step> steps = new ArrayList<>(refusing.steps());
-    steps.set(1, Settings.with(steps.get(1), "sticks", Optional.of(Share.ALL)));
+    steps.set(1, ConfigOverrides.with(steps.get(1), "sticks", Optional.of(Share.ALL)));
     SagaStory story =
-        run(Settings.with(refusing, "steps", steps)).at(2000, "c2", new Resume("k1")).begin();
+        run(ConfigOverrides.with(refusing, "steps", steps))
+            .at(2000, "c2", new Resume("k1"))
+            .begin();
     story.runUntil(1999);
     assertThat(story.facts(SetAside.class)).extracting(SetAside::step).containsExactly("s2");
     assertThat(story.facts(Undone.class)).extracting(Undone::step).containsExactly("s3");

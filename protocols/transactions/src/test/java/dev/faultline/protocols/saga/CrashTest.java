@@ -14,7 +14,7 @@ import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.orders.OrdersResult.Completed;
 import dev.faultline.protocols.orders.OrdersResult.Refused;
-import dev.faultline.testkit.Settings;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.values.Share;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,7 +41,7 @@ class CrashTest {
   @Test
   @DisplayName("an order that is refused is undone, each step once")
   void backward() {
-    SagaConfig config = Settings.with(SagaConfig.DEFAULT, "steps", refusing("ship"));
+    SagaConfig config = ConfigOverrides.with(SagaConfig.DEFAULT, "steps", refusing("ship"));
     assertThat(orders(config)).containsExactly(new Refused("ship"));
   }
 
@@ -68,8 +68,8 @@ class CrashTest {
   @DisplayName("whatever a crash spares, the client hears that its order is set aside")
   void sparedAside() {
     List<Step> steps = refusing("ship");
-    steps.set(2, Settings.with(steps.get(2), "sticks", Optional.of(Share.ALL)));
-    SagaConfig config = Settings.with(SagaConfig.DEFAULT, "steps", steps);
+    steps.set(2, ConfigOverrides.with(steps.get(2), "sticks", Optional.of(Share.ALL)));
+    SagaConfig config = ConfigOverrides.with(SagaConfig.DEFAULT, "steps", steps);
     double aside = SagaStory.ofOne(config).begin().runFor(1000).times(SetAside.class).get(0) / 1e6;
     for (double time = aside - STEP; time < aside; time += STEP / 16) {
       SagaStory story = SagaStory.ofOne(config).disk(DiskSettings.DEFAULT).begin();
@@ -85,9 +85,11 @@ class CrashTest {
   void pivotTimesOut() {
     // Both orders take one of three things; then each pivot waits for what the other has taken.
     SagaConfig chain = SagaStory.chain(2, 3);
-    Step pivot = Settings.with(chain.steps().getLast(), "undo", Optional.empty());
-    List<Step> steps = List.of(chain.steps().getFirst(), Settings.with(pivot, "at", "service1"));
-    SagaConfig config = Settings.with(Settings.with(chain, "steps", steps), "opening", 3L);
+    Step pivot = ConfigOverrides.with(chain.steps().getLast(), "undo", Optional.empty());
+    List<Step> steps =
+        List.of(chain.steps().getFirst(), ConfigOverrides.with(pivot, "at", "service1"));
+    SagaConfig config =
+        ConfigOverrides.with(ConfigOverrides.with(chain, "steps", steps), "opening", 3L);
     double refusal = twoOrders(config).runFor(5000).times(Declined.class).getFirst() / 1e6;
     for (double time = refusal - 4; time < refusal + 4; time += STEP / 2) {
       SagaStory story = twoOrders(config).runUntil(time).crash("n1");
@@ -106,7 +108,9 @@ class CrashTest {
   private static List<Step> refusing(String name) {
     List<Step> steps = new ArrayList<>(Business.STEPS);
     steps.replaceAll(step ->
-        step.name().equals(name) ? Settings.with(step, "refuses", Optional.of(Share.ALL)) : step);
+        step.name().equals(name)
+            ? ConfigOverrides.with(step, "refuses", Optional.of(Share.ALL))
+            : step);
     return steps;
   }
 

@@ -10,15 +10,15 @@ import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.saga.system.SagaProtocol;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Settings;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.ConfigOverrides;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import dev.faultline.values.Share;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Orders that {@code n1} sees to, at services on {@code n2}, {@code n3}, …. */
-final class SagaStory extends Story<SagaStory> {
+final class SagaStory extends SteppedSimulationFixture<SagaStory> {
   private final SagaConfig config;
   private Optional<String> flaw = Optional.empty();
 
@@ -59,7 +59,8 @@ final class SagaStory extends Story<SagaStory> {
   }
 
   static SagaConfig of(List<String> services, List<Step> steps) {
-    return Settings.with(Settings.with(SagaConfig.DEFAULT, "services", services), "steps", steps);
+    return ConfigOverrides.with(
+        ConfigOverrides.with(SagaConfig.DEFAULT, "services", services), "steps", steps);
   }
 
   SagaStory flawed(String id) {

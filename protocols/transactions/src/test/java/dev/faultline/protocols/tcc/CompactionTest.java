@@ -8,8 +8,8 @@ import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.tcc.TccMessage.Answer;
 import dev.faultline.protocols.tcc.TccMessage.Submit;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext;
-import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +30,8 @@ class CompactionTest {
 
   private void restart(FakeContext<TccMessage> context) {
     TccConfig config =
-        Settings.with(
-            Settings.with(TccConfig.DEFAULT, "compactEvery", Optional.of(3)),
+        ConfigOverrides.with(
+            ConfigOverrides.with(TccConfig.DEFAULT, "compactEvery", Optional.of(3)),
             "opening",
             (long) STOCK);
     Places places = new Places(config.services(), List.of(participant.self()));

@@ -19,9 +19,9 @@ import dev.faultline.protocols.tcc.TccMessage.Submit;
 import dev.faultline.protocols.tcc.TccMessage.Try;
 import dev.faultline.protocols.tcc.TccMessage.Unknown;
 import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext;
 import dev.faultline.testkit.FakeContext.Sent;
-import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +34,7 @@ class CoordinatorTest {
   private static final NodeId SERVICE = NodeId.of("n2");
   private static final Order ORDER = new Order("k1", "k2");
   private static final TccConfig CONFIG =
-      Settings.with(TccConfig.DEFAULT, "steps", Business.AT_ONCE.subList(0, 1));
+      ConfigOverrides.with(TccConfig.DEFAULT, "steps", Business.AT_ONCE.subList(0, 1));
   private static final String STEP = "open";
 
   private final FakeContext<TccMessage> context = new FakeContext<>("n1");

@@ -7,7 +7,7 @@ import dev.faultline.protocols.business.BusinessFact.Gauge;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.orders.OrdersResult.Completed;
 import dev.faultline.protocols.orders.OrdersResult.Refused;
-import dev.faultline.testkit.Settings;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.values.Share;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -33,7 +33,7 @@ class CrashTest {
   @Test
   @DisplayName("the same holds with a snapshot after every record")
   void compacted() {
-    assertThat(answers(Settings.with(TccConfig.DEFAULT, "compactEvery", Optional.of(1)), 4))
+    assertThat(answers(ConfigOverrides.with(TccConfig.DEFAULT, "compactEvery", Optional.of(1)), 4))
         .containsExactly(new Completed());
   }
 
@@ -41,8 +41,8 @@ class CrashTest {
   @DisplayName("of an order that one service refuses, nothing is left")
   void cancelled() {
     List<Step> steps = new ArrayList<>(Business.AT_ONCE);
-    steps.set(3, Settings.with(steps.get(3), "refuses", Optional.of(Share.ALL)));
-    assertThat(answers(Settings.with(TccConfig.DEFAULT, "steps", steps), 0))
+    steps.set(3, ConfigOverrides.with(steps.get(3), "refuses", Optional.of(Share.ALL)));
+    assertThat(answers(ConfigOverrides.with(TccConfig.DEFAULT, "steps", steps), 0))
         .containsExactly(new Refused("ship"));
   }
 

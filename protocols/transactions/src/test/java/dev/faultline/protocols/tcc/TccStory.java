@@ -8,12 +8,12 @@ import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.tcc.system.TccProtocol;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import java.util.List;
 import java.util.Optional;
 
 /** Orders that {@code n1} coordinates, at services on {@code n2}, {@code n3}, …. */
-final class TccStory extends Story<TccStory> {
+final class TccStory extends SteppedSimulationFixture<TccStory> {
   private final TccConfig config;
 
   private TccStory(TccConfig config) {

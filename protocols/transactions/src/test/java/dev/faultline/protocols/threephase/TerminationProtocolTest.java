@@ -7,7 +7,7 @@ import dev.faultline.protocols.transactions.TxnOperation.Update;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
 import dev.faultline.protocols.transactions.commitment.LockPolicy;
-import dev.faultline.testkit.Settings;
+import dev.faultline.testkit.ConfigOverrides;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +79,7 @@ class TerminationProtocolTest {
   void tooLateToVote() {
     ThreePhaseStory story =
         new ThreePhaseStory(
-                3, Settings.with(ThreePhaseConfig.DEFAULT, "locks", LockPolicy.TIME_LIMIT))
+                3, ConfigOverrides.with(ThreePhaseConfig.DEFAULT, "locks", LockPolicy.TIME_LIMIT))
             .at(9, "c1", new Update(List.of(), List.of("k2"), "first"))
             .at(9.1, "c2", new Update(List.of(), List.of("k1", "k2"), "second"))
             .begin()

@@ -5,12 +5,12 @@ import dev.faultline.protocols.transactions.TxnOperation.Update;
 import dev.faultline.protocols.transactions.TxnService;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import java.util.List;
 import java.util.Optional;
 
 /** Transactions over {@code n2}, {@code n3}, …, which {@code n1} coordinates. */
-final class ThreePhaseStory extends Story<ThreePhaseStory> {
+final class ThreePhaseStory extends SteppedSimulationFixture<ThreePhaseStory> {
   /** Long enough for everybody to notice a death, and to finish what that left. */
   static final double TERMINATED = 320;
 

@@ -16,8 +16,8 @@ import dev.faultline.protocols.threephase.system.ThreePhaseProtocol;
 import dev.faultline.protocols.twophase.system.TwoPhaseProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
-import dev.faultline.testkit.Settings;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.ConfigOverrides;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -35,7 +35,7 @@ class CompactedLogsTest {
 
   private record Wrapped<M>(DeploymentSpec<M> spec) implements DeclaredDeployment<M> {}
 
-  private static final class Crashes extends Story<Crashes> {
+  private static final class Crashes extends SteppedSimulationFixture<Crashes> {
     private final String service;
     private final Deployment<?> real;
     private long mostRecords;
@@ -44,7 +44,8 @@ class CompactedLogsTest {
     <C extends Record> Crashes(Protocol<C> protocol, int compactEvery, String service) {
       super(service, ALL.length);
       this.service = service;
-      C config = Settings.with(protocol.defaults(), "compactEvery", Optional.of(compactEvery));
+      C config =
+          ConfigOverrides.with(protocol.defaults(), "compactEvery", Optional.of(compactEvery));
       this.real = protocol.deploy(config, servers(), Optional.empty());
     }
 

@@ -16,7 +16,7 @@ import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
-import dev.faultline.testkit.Settings;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Share;
@@ -39,7 +39,7 @@ class IsolationLevelsTest {
   private static Deployment<?> deploy(Isolation isolation) {
     return new TwoPhaseProtocol()
         .deploy(
-            Settings.with(TwoPhaseConfig.DEFAULT, "isolation", isolation),
+            ConfigOverrides.with(TwoPhaseConfig.DEFAULT, "isolation", isolation),
             SERVERS,
             Optional.empty());
   }
@@ -120,7 +120,7 @@ class IsolationLevelsTest {
 
   @Test
   void elementsOfListsAreAnyText() {
-    ListAppendTranslation translation = new ListAppendTranslation();
+    ListAppendTransactionMapper translation = new ListAppendTransactionMapper();
     List<String> elements = List.of("a,b", "%2C + é", "");
     Optional<String> stored = Optional.empty();
     for (String element : elements) {

@@ -19,7 +19,7 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage.Submit;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Timestamped;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Yes;
 import dev.faultline.protocols.twophase.system.TwoPhaseProtocol;
-import dev.faultline.testkit.Settings;
+import dev.faultline.testkit.ConfigOverrides;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -82,7 +82,8 @@ class CoordinatorIsolationTest {
 
   @Test
   void anUpgradeCannotChangeTheLevel() {
-    TwoPhaseConfig upgraded = Settings.with(TwoPhaseConfig.DEFAULT, "isolation", READ_COMMITTED);
+    TwoPhaseConfig upgraded =
+        ConfigOverrides.with(TwoPhaseConfig.DEFAULT, "isolation", READ_COMMITTED);
 
     assertThatThrownBy(() -> new TwoPhaseProtocol().checkUpgrade(TwoPhaseConfig.DEFAULT, upgraded))
         .hasMessageStartingWith("an upgrade cannot change isolation");

@@ -15,9 +15,9 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadRequest;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadResponse;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Timestamped;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Yes;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext;
 import dev.faultline.testkit.FakeContext.Sent;
-import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -36,11 +36,11 @@ class ParticipantIsolationTest {
   private long oldest = 1;
 
   private Participant participant(Isolation isolation, int compactEvery) {
-    TwoPhaseConfig config = Settings.with(TwoPhaseConfig.DEFAULT, "isolation", isolation);
+    TwoPhaseConfig config = ConfigOverrides.with(TwoPhaseConfig.DEFAULT, "isolation", isolation);
     return new Participant(
         context,
         List.of(COORDINATOR),
-        Settings.with(config, "compactEvery", Optional.of(compactEvery)),
+        ConfigOverrides.with(config, "compactEvery", Optional.of(compactEvery)),
         new TwoPhaseRules(),
         Optional.empty());
   }

@@ -3,7 +3,7 @@ package dev.faultline.campaign.fuzz;
 import dev.faultline.campaign.FailedSeeds;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +36,7 @@ public record BudgetExcess(List<String> reasons, boolean isNeeded) {
 
   private static Optional<BudgetExcess> of(
       Scenario failing, boolean isNeeded, Protocols protocols) {
-    List<String> reasons = Tolerance.excess(failing, protocols);
+    List<String> reasons = FaultBudgetCheck.excess(failing, protocols);
     return reasons.isEmpty() ? Optional.empty() : Optional.of(new BudgetExcess(reasons, isNeeded));
   }
 

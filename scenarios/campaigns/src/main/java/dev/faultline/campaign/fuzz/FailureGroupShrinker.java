@@ -6,9 +6,9 @@ import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ProgressMonitor;
 import dev.faultline.campaign.WatchedFuture;
+import dev.faultline.campaign.shrink.CpuTimeClock;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
-import dev.faultline.campaign.shrink.ProcessorTime;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.ProgressAggregator;
@@ -53,7 +53,7 @@ final class FailureGroupShrinker {
   private final FuzzListener listener;
   private final Shrinker shrinker;
   private final Effort effortPerFailure;
-  private final ShrinkBudget budget;
+  private final ShrinkCpuBudget budget;
   private final CancellableTasks tasks;
   private final List<Hang> hangs = new ArrayList<>();
 
@@ -176,7 +176,7 @@ final class FailureGroupShrinker {
 
   private Function<SimulationListener, Optional<Minimal>> timed(
       Work work, Progress progress, FailureGroup group) {
-    LongSupplier clock = ProcessorTime.clockFor(group.smallest().scenario());
+    LongSupplier clock = CpuTimeClock.clockFor(group.smallest().scenario());
     return simulationListener -> {
       long began = clock.getAsLong();
       try {

@@ -6,11 +6,11 @@ import dev.faultline.campaign.CampaignResult;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.CampaignVerdict;
 import dev.faultline.campaign.ProgressMonitor;
-import dev.faultline.campaign.RangeMerger;
-import dev.faultline.campaign.RangeMerger.Merged;
-import dev.faultline.campaign.RangeResult;
-import dev.faultline.campaign.RangeRunner;
 import dev.faultline.campaign.SampledRun;
+import dev.faultline.campaign.SeedRangeMerger;
+import dev.faultline.campaign.SeedRangeMerger.Merged;
+import dev.faultline.campaign.SeedRangeResult;
+import dev.faultline.campaign.SeedRangeRunner;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.CampaignDeterminismChecker.Pending;
 import dev.faultline.campaign.run.SeedRunner;
@@ -26,8 +26,8 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.Vocabulary;
-import dev.faultline.scenario.budget.Tolerance;
-import dev.faultline.scenario.budget.VariantTolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
+import dev.faultline.scenario.budget.VariantFaultBudgetCheck;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,13 +81,13 @@ public final class FuzzCampaign {
    * @param checkpoints receives the result so far at intervals
    * @throws IllegalArgumentException if the plan makes seeds depend on each other
    */
-  public static RangeResult runRange(
-      FuzzPlan plan, Seeds range, FuzzListener listener, Consumer<RangeResult> checkpoints) {
+  public static SeedRangeResult runRange(
+      FuzzPlan plan, Seeds range, FuzzListener listener, Consumer<SeedRangeResult> checkpoints) {
     requireIndependentSeeds(plan);
     FuzzCampaign campaign = new FuzzCampaign(plan, listener);
     CampaignSettings settings = plan.settings().over(range);
-    RangeRunner runner =
-        new RangeRunner(
+    SeedRangeRunner runner =
+        new SeedRangeRunner(
             settings,
             campaign.strategy(),
             campaign.facts(),
@@ -103,7 +103,7 @@ public final class FuzzCampaign {
    * @param ranges the results of {@link #runRange} for all seeds of the plan, in seed order
    */
   public static FuzzResult merge(
-      FuzzPlan plan, Iterable<RangeResult> ranges, FuzzListener listener) {
+      FuzzPlan plan, Iterable<SeedRangeResult> ranges, FuzzListener listener) {
     requireIndependentSeeds(plan);
     FuzzCampaign campaign = new FuzzCampaign(plan, listener);
     return campaign.runPhases(() -> campaign.merge(ranges));
@@ -176,8 +176,8 @@ public final class FuzzCampaign {
     }
   }
 
-  private Merged merge(Iterable<RangeResult> ranges) {
-    RangeMerger merger = new RangeMerger(plan.settings(), strategy(), facts(), runner);
+  private Merged merge(Iterable<SeedRangeResult> ranges) {
+    SeedRangeMerger merger = new SeedRangeMerger(plan.settings(), strategy(), facts(), runner);
     ranges.forEach(merger::add);
     Merged merged = merger.finish(listener);
     slowestRangeNanos = merged.result().wallNanos();
@@ -234,7 +234,7 @@ public final class FuzzCampaign {
     LongFunction<Scenario> scenarios = swarm.scenarios(scenario);
     warnOfKeptSections(scenarios);
     Predicate<Scenario> valid = new ScenarioValidator(protocols).forVariantsOf(scenario);
-    Predicate<Scenario> tolerated = VariantTolerance.forMutations(first, protocols);
+    Predicate<Scenario> tolerated = VariantFaultBudgetCheck.forMutations(first, protocols);
     return new SeedBypassStrategy(
         plan.strategy().over(scenarios, changed -> valid.test(changed) && tolerated.test(changed)),
         seed -> UnmodifiedSeedSelector.includes(scenario, seed),
@@ -242,7 +242,7 @@ public final class FuzzCampaign {
   }
 
   private void warnIfBeyondBudget(Scenario drawn) {
-    if (!Tolerance.permits(drawn, protocols)) {
+    if (!FaultBudgetCheck.permits(drawn, protocols)) {
       listener.warning(
           "the scenario sections that "
               + scenario.name()

@@ -4,7 +4,7 @@ import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.campaign.swarm.CampaignPlan;
+import dev.faultline.campaign.swarm.CampaignPlanDescriber;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Share;
@@ -44,7 +44,7 @@ public record FuzzPlan(
    * @param effort the run limit and the CPU time limit for each failure
    * @param budget the CPU time for all failures, which several campaigns may share
    */
-  public record Shrinking(String version, Effort effort, ShrinkBudget budget) {}
+  public record Shrinking(String version, Effort effort, ShrinkCpuBudget budget) {}
 
   public FuzzPlan {
     corpus = List.copyOf(corpus);
@@ -66,9 +66,9 @@ public record FuzzPlan(
    */
   public SequencedMap<String, String> describe(long seeds, boolean hasGaps) {
     SequencedMap<String, String> text =
-        CampaignPlan.of(scenario, protocols, settings.seeds().first(), seeds);
+        CampaignPlanDescriber.of(scenario, protocols, settings.seeds().first(), seeds);
     if (hasGaps) {
-      CampaignPlan.omitCounts(text, scenario);
+      CampaignPlanDescriber.omitCounts(text, scenario);
     }
     if (strategy != Search.RANDOM) {
       text.put("strategy", strategy + " may change the scenario of any drawn seed");

@@ -4,8 +4,8 @@ import dev.faultline.check.FactObserver;
 import dev.faultline.check.Sometimes;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.NamedFact;
-import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.PerClassCache;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public final class Census implements FactObserver {
   private final List<FactCounter> kinds = new ArrayList<>();
-  private final ClassTable<FactCounter> byClass = new ClassTable<>(this::newKind);
+  private final PerClassCache<FactCounter> byClass = new PerClassCache<>(this::newKind);
   private final List<GoalTracker> goals;
   private final SortedMap<String, Long> namedFacts = new TreeMap<>();
 

@@ -1,7 +1,7 @@
 package dev.faultline.campaign.run;
 
 import dev.faultline.check.FactObserver;
-import dev.faultline.execution.RunSetup;
+import dev.faultline.execution.SimulationFactory;
 import dev.faultline.execution.SimulationListener;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Protocols;
@@ -53,7 +53,7 @@ public final class SeedRunner {
 
   /** Runs a scenario to its end, and passes every fact to the given observers too. */
   public SeedRun run(Scenario scenario, FactObserver... observers) {
-    RunSetup setup = new RunSetup(scenario, protocols, listener);
+    SimulationFactory setup = new SimulationFactory(scenario, protocols, listener);
     Census census = new Census(setup.prepared().deployment().sometimes());
     List<FactObserver> all = new ArrayList<>(List.of(observers));
     all.addFirst(census);

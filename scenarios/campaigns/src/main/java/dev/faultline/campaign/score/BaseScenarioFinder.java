@@ -4,7 +4,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,8 @@ public final class BaseScenarioFinder {
       loadProfile(file, protocol)
           .ifPresent(profile -> add(profile.system().flaw().orElseThrow(), profile, profiles));
     }
-    return new Bases(plain(protocol), profiles, scenario -> Tolerance.permits(scenario, protocols));
+    return new Bases(
+        plain(protocol), profiles, scenario -> FaultBudgetCheck.permits(scenario, protocols));
   }
 
   /** Returns the library scenario that a user would fuzz first, or else one with all defaults. */

@@ -22,7 +22,7 @@ record ChunkRemovalPass<T>(
     Function<Scenario, List<T>> items, BiFunction<Scenario, List<T>, Scenario> with, int maxChunks)
     implements ShrinkPass {
   @Override
-  public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
+  public ScenarioWithResult shrink(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     ScenarioWithResult smallest = sample;
     int chunk = items.apply(sample.scenario()).size();
     int least = Math.max(1, chunk / maxChunks);
@@ -34,7 +34,7 @@ record ChunkRemovalPass<T>(
   }
 
   private ScenarioWithResult removeChunks(
-      int chunk, ScenarioWithResult sample, CandidateRunner runner) {
+      int chunk, ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     ScenarioWithResult smallest = sample;
     int from = 0;
     List<T> left = items.apply(smallest.scenario());

@@ -21,7 +21,7 @@ final class ExplicitScenarioBuilder {
 
   /** Returns the smallest explicit version of a failed run that still fails. */
   static Optional<ScenarioWithResult> start(
-      ScenarioWithResult run, TargetFailure failure, CandidateRunner runner) {
+      ScenarioWithResult run, ShrinkTargetFailure failure, ShrinkCandidateRunner runner) {
     return versions(run, failure)
         .flatMap(form -> runner.attempt(form).stream())
         .filter(start -> runner.isValid(start.scenario()))
@@ -33,7 +33,7 @@ final class ExplicitScenarioBuilder {
    * smaller ones have only the violated check, end right after the violation, or omit the recovery
    * phase.
    */
-  private static Stream<Scenario> versions(ScenarioWithResult run, TargetFailure failure) {
+  private static Stream<Scenario> versions(ScenarioWithResult run, ShrinkTargetFailure failure) {
     Scenario all = recording(run);
     Scenario focused = all.edited(draft -> draft.checks = failure.among(all));
     if (failure.needsRecovery()) {
@@ -58,12 +58,12 @@ final class ExplicitScenarioBuilder {
   private static Scenario withFixedTimes(Scenario scenario, RunResult result, long lateness) {
     Map<String, Long> begun = new HashMap<>();
     result.faults().forEach(span -> begun.put(span.id(), span.from()));
-    return ScenarioEdits.withActions(
+    return ScenarioEditor.withActions(
         scenario,
-        ScenarioEdits.actions(scenario).stream()
+        ScenarioEditor.actions(scenario).stream()
             .map(action ->
                 begun.containsKey(action.id())
-                    ? ScenarioEdits.at(
+                    ? ScenarioEditor.at(
                         action,
                         Duration.ofNanos(
                             begun.get(action.id()) + (isAfterSync(action) ? lateness : 0)))
@@ -79,7 +79,8 @@ final class ExplicitScenarioBuilder {
    * Rewrites a failed run so that its faults have fixed times and named servers instead of triggers
    * and roles, and it ends at the violation. Returns empty if it then no longer fails.
    */
-  static Optional<ScenarioWithResult> makeExplicit(ScenarioWithResult run, CandidateRunner runner) {
+  static Optional<ScenarioWithResult> makeExplicit(
+      ScenarioWithResult run, ShrinkCandidateRunner runner) {
     Scenario cut = cut(recording(run), run.shows());
     return Stream.concat(withFixedTimes(cut, run.result()), Stream.of(cut))
         .flatMap(form -> runner.attempt(form).stream())
@@ -88,7 +89,7 @@ final class ExplicitScenarioBuilder {
 
   private static Scenario recording(ScenarioWithResult run) {
     Scenario recording = run.scenario().recording(run.result(), "");
-    return ScenarioEdits.withOperations(recording, run.result().operations())
+    return ScenarioEditor.withOperations(recording, run.result().operations())
         .edited(draft -> {
           draft.recorded = Optional.empty();
           draft.history = Optional.empty();
@@ -106,12 +107,12 @@ final class ExplicitScenarioBuilder {
   /** Returns a copy with another duration, without later faults and operations. */
   private static Scenario endingAt(Scenario scenario, Duration end) {
     Scenario cut =
-        ScenarioEdits.withActions(
+        ScenarioEditor.withActions(
             scenario,
-            ScenarioEdits.actions(scenario).stream()
-                .filter(action -> ScenarioEdits.time(action).compareTo(end) < 0)
+            ScenarioEditor.actions(scenario).stream()
+                .filter(action -> ScenarioEditor.time(action).compareTo(end) < 0)
                 .toList());
-    return ScenarioEdits.withOperations(
+    return ScenarioEditor.withOperations(
             cut,
             cut.operations().stream()
                 .filter(operation -> operation.at().compareTo(end) < 0)

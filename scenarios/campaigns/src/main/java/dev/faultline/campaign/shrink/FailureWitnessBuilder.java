@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * the check's message if there are none. Elections between the conflicting facts are omitted: the
  * bug may cause them, so a regression test cannot require them.
  */
-record FailureWitnessBuilder(ScenarioWithResult sample, CandidateRunner runner) {
+record FailureWitnessBuilder(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
   /**
    * Returns the facts that lead to the violation, as text and in order. The last item is what must
    * not happen. For a violation in the quiescent state that item is the check's message, because

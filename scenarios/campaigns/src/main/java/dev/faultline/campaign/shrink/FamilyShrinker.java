@@ -3,7 +3,7 @@ package dev.faultline.campaign.shrink;
 import dev.faultline.scenario.FamilyModules;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Families;
+import dev.faultline.simulation.PluginLoader;
 import java.util.Optional;
 
 /**
@@ -15,7 +15,7 @@ public interface FamilyShrinker {
   /** Returns the rules of the scenario's family, if it has its own. */
   static Optional<FamilyShrinker> of(Scenario scenario, Protocols protocols) {
     FamilyModules.requireForCampaigns(scenario, protocols);
-    return Families.providers(FamilyShrinker.class).stream()
+    return PluginLoader.providers(FamilyShrinker.class).stream()
         .filter(family -> family.appliesTo(scenario, protocols))
         .findFirst();
   }

@@ -22,14 +22,14 @@ final class FaultWeakener {
    */
   static List<Scenario> neighbours(Scenario scenario) {
     List<NodeId> servers = scenario.system().servers();
-    return ScenarioEdits.withOneFault(
+    return ScenarioEditor.withOneFault(
         scenario,
         action ->
             Stream.concat(effects(action.effect()), certainLies(action.effect(), servers))
                 .filter(effect ->
-                    servers.containsAll(ScenarioEdits.targets(effect))
-                        || !servers.containsAll(ScenarioEdits.targets(action.effect())))
-                .map(effect -> ScenarioEdits.withEffect(action, effect)));
+                    servers.containsAll(ScenarioEditor.targets(effect))
+                        || !servers.containsAll(ScenarioEditor.targets(action.effect())))
+                .map(effect -> ScenarioEditor.withEffect(action, effect)));
   }
 
   private static Stream<Effect> effects(Effect effect) {

@@ -13,7 +13,7 @@ record FixedPointPass(List<ShrinkPass> passes) implements ShrinkPass {
   }
 
   @Override
-  public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
+  public ScenarioWithResult shrink(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     ScenarioWithResult smallest = sample;
     ScenarioWithResult before;
     do {

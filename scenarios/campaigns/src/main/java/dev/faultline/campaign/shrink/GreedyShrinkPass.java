@@ -16,7 +16,7 @@ record GreedyShrinkPass(Function<Scenario, List<Scenario>> neighbours, ScenarioC
   private static final long MAX_RUNS = 1_000;
 
   @Override
-  public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
+  public ScenarioWithResult shrink(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     ScenarioWithResult simplest = sample;
     Optional<ScenarioWithResult> simpler = Optional.of(sample);
     long last = runner.runs() + MAX_RUNS;
@@ -27,7 +27,8 @@ record GreedyShrinkPass(Function<Scenario, List<Scenario>> neighbours, ScenarioC
     return simpler.orElse(simplest);
   }
 
-  private Optional<ScenarioWithResult> simpler(ScenarioWithResult sample, CandidateRunner runner) {
+  private Optional<ScenarioWithResult> simpler(
+      ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     long points = cost.of(sample);
     return neighbours.apply(sample.scenario()).stream()
         .flatMap(candidate -> runner.attempt(candidate).stream())

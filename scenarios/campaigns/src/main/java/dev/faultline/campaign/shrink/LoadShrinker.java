@@ -11,7 +11,7 @@ import java.util.Optional;
  * Shrinks a failure that was found under heavy load. If a few requests are enough to cause it, they
  * are listed; if it needs the load itself, the generated workload is reduced.
  */
-record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
+record LoadShrinker(ShrinkTargetFailure failure, ShrinkCandidateRunner runner) {
   /** The most operations that are turned into a list, which each candidate scenario copies. */
   private static final int MAX_RECORDED = 20_000;
 
@@ -68,7 +68,7 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
       return listed;
     }
     ScenarioWithResult thinner =
-        new ChunkRemovalPass<>(Scenario::operations, ScenarioEdits::withOperations, CHUNKS)
+        new ChunkRemovalPass<>(Scenario::operations, ScenarioEditor::withOperations, CHUNKS)
             .shrink(listed, runner);
     return length(thinner) <= length(listed) * 3 / 4 ? removeChunks(thinner) : thinner;
   }
@@ -98,7 +98,7 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
 
   /** Replaces random faults with explicit ones, unless that needs more faults. */
   private ScenarioWithResult withExplicitFaults(ScenarioWithResult light, ShrinkPass passes) {
-    return Optional.of(ScenarioEdits.withActions(light.scenario(), light.result().actions()))
+    return Optional.of(ScenarioEditor.withActions(light.scenario(), light.result().actions()))
         .filter(explicit -> !explicit.equals(light.scenario()))
         .flatMap(runner::attempt)
         .map(explicit -> passes.shrink(explicit, runner))

@@ -1,7 +1,7 @@
 package dev.faultline.campaign.shrink;
 
 import dev.faultline.campaign.shrink.RunTrace.Message;
-import dev.faultline.check.MessageTimes;
+import dev.faultline.check.ViolationMessageTimeEditor;
 import dev.faultline.fault.Effect.Fate;
 import dev.faultline.fault.FaultAction;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ final class MessageDeliveryPruner {
   /** The id prefix of the faults that drop the messages which the violation does not need. */
   static final String LOST = "not-needed-";
 
-  private final CandidateRunner runner;
+  private final ShrinkCandidateRunner runner;
   private final String violation;
 
   /** The messages that proved necessary for the violation in the current round. */
@@ -35,7 +35,7 @@ final class MessageDeliveryPruner {
     }
   }
 
-  private MessageDeliveryPruner(ScenarioWithResult sample, CandidateRunner runner) {
+  private MessageDeliveryPruner(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     this.runner = runner;
     this.violation = withoutTimes(sample);
     this.smallest = sample;
@@ -43,7 +43,7 @@ final class MessageDeliveryPruner {
   }
 
   /** Returns the steps of a failing run that remain after all unneeded messages are dropped. */
-  static ViolationStepLister needed(ScenarioWithResult sample, CandidateRunner runner) {
+  static ViolationStepLister needed(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     MessageDeliveryPruner deliveries = new MessageDeliveryPruner(sample, runner);
     boolean lost = true;
     while (lost && !runner.isExhausted()) {
@@ -80,11 +80,11 @@ final class MessageDeliveryPruner {
   }
 
   private boolean tryDropping(List<Message> messages) {
-    List<FaultAction> actions = new ArrayList<>(ScenarioEdits.actions(smallest.scenario()));
+    List<FaultAction> actions = new ArrayList<>(ScenarioEditor.actions(smallest.scenario()));
     messages.forEach(message -> actions.add(message.fault(LOST + actions.size(), new Fate.Drop())));
     Optional<ScenarioWithResult> same =
         runner
-            .attempt(ScenarioEdits.withActions(smallest.scenario(), actions))
+            .attempt(ScenarioEditor.withActions(smallest.scenario(), actions))
             .filter(other -> withoutTimes(other).equals(violation));
     Optional<ViolationStepLister> shorter =
         same.map(other -> ViolationStepLister.of(other, runner))
@@ -97,6 +97,6 @@ final class MessageDeliveryPruner {
   }
 
   private static String withoutTimes(ScenarioWithResult sample) {
-    return MessageTimes.removed(sample.violation().claim());
+    return ViolationMessageTimeEditor.removed(sample.violation().claim());
   }
 }

@@ -113,19 +113,19 @@ final class OperationSimplifier {
             each ->
                 new PlannedOperation(
                     each.at(), names.getOrDefault(each.client(), each.client()), each.operation()));
-    List<FaultAction> actions = ScenarioEdits.actions(scenario);
+    List<FaultAction> actions = ScenarioEditor.actions(scenario);
     List<FaultAction> others = actions.stream().map(action -> retargeted(names, action)).toList();
-    return others.equals(actions) ? renamed : ScenarioEdits.withActions(renamed, others);
+    return others.equals(actions) ? renamed : ScenarioEditor.withActions(renamed, others);
   }
 
   private static FaultAction retargeted(Map<NodeId, NodeId> names, FaultAction action) {
-    List<NodeId> targets = ScenarioEdits.targets(action.effect());
+    List<NodeId> targets = ScenarioEditor.targets(action.effect());
     if (targets.stream().noneMatch(names::containsKey)) {
       return action;
     }
     List<NodeId> others =
         targets.stream().map(node -> names.getOrDefault(node, node)).distinct().sorted().toList();
-    return ScenarioEdits.withEffect(action, action.effect().aimedAt(new Target.Named(others)));
+    return ScenarioEditor.withEffect(action, action.effect().aimedAt(new Target.Named(others)));
   }
 
   /** Returns copies of the scenario in which one operation is replaced with a simpler one. */
@@ -138,7 +138,7 @@ final class OperationSimplifier {
   }
 
   private static Scenario mapped(Scenario scenario, UnaryOperator<PlannedOperation> change) {
-    return ScenarioEdits.withOperations(
+    return ScenarioEditor.withOperations(
         scenario, scenario.operations().stream().map(change).toList());
   }
 }

@@ -44,7 +44,7 @@ final class RandomVariationPass implements ShrinkPass {
   private static final List<TriggerKind> TRIGGER_KINDS = List.of(TriggerKind.values());
   private static final List<Double> TIME_SCALES = List.of(1.0, 1.0, 1.0, 0.5, 2.0, 5.0);
 
-  private final CandidateSettingsGenerator environments;
+  private final ShrinkCandidateSettingsGenerator environments;
   private final ScenarioCostFunction cost;
   private long trial;
   private long costAtLastGain = Long.MAX_VALUE;
@@ -52,13 +52,13 @@ final class RandomVariationPass implements ShrinkPass {
 
   /** Creates the pass; {@code trial} numbers the first variation and seeds its random draws. */
   RandomVariationPass(SettingsShrinker settings, ScenarioCostFunction cost, long trial) {
-    this.environments = new CandidateSettingsGenerator(settings);
+    this.environments = new ShrinkCandidateSettingsGenerator(settings);
     this.cost = cost;
     this.trial = trial;
   }
 
   @Override
-  public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
+  public ScenarioWithResult shrink(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     long points = cost.of(sample);
     if (points < SIGNIFICANT_GAIN * costAtLastGain) {
       costAtLastGain = points;
@@ -71,12 +71,12 @@ final class RandomVariationPass implements ShrinkPass {
   }
 
   /** Searches for the failure in variations of a scenario that no longer fails. */
-  Optional<ScenarioWithResult> again(ScenarioWithResult sample, CandidateRunner runner) {
+  Optional<ScenarioWithResult> again(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     return find(sample, MAX_TRIALS, Long.MAX_VALUE, runner);
   }
 
   private Optional<ScenarioWithResult> find(
-      ScenarioWithResult sample, long trials, long points, CandidateRunner runner) {
+      ScenarioWithResult sample, long trials, long points, ShrinkCandidateRunner runner) {
     RelativeFaultRewriter anchors = new RelativeFaultRewriter(RunTrace.of(sample, runner));
     for (long i = 0; i < trials && !runner.isExhausted(); i++) {
       KeyedRandom random = new KeyedRandom(Hash.combine(RANDOM_KEY, trial++));
@@ -100,16 +100,16 @@ final class RandomVariationPass implements ShrinkPass {
     Scenario frame = smaller(environments.drawn(sample.scenario(), random), random);
     Timeline timeline = Timeline.draw(sample, random);
     List<FaultAction> actions =
-        randomSubset(ScenarioEdits.actions(frame), random).stream()
+        randomSubset(ScenarioEditor.actions(frame), random).stream()
             .map(action -> moved(action, timeline, anchors, random))
             .toList();
     List<PlannedOperation> operations =
         randomSubset(frame.operations(), random).stream()
-            .map(each -> ScenarioEdits.at(each, timeline.moved(each.at())))
+            .map(each -> ScenarioEditor.at(each, timeline.moved(each.at())))
             .toList();
     Duration end = timeline.end(sample.shows(), random).plusNanos(SLACK);
     Scenario candidate =
-        ScenarioEdits.withOperations(ScenarioEdits.withActions(frame, actions), operations);
+        ScenarioEditor.withOperations(ScenarioEditor.withActions(frame, actions), operations);
     return candidate.edited(draft -> {
       draft.seed = 1L + random.nextInt(SEEDS);
       draft.duration = end;
@@ -119,7 +119,7 @@ final class RandomVariationPass implements ShrinkPass {
 
   /** Returns all items, a random share of them, or just a few. */
   private static <T> List<T> randomSubset(List<T> items, KeyedRandom random) {
-    double share = RandomPicks.of(KEEP_PROBABILITIES, random);
+    double share = RandomShrinkChoices.of(KEEP_PROBABILITIES, random);
     if (share == 0) {
       List<T> left = new ArrayList<>(items);
       while (left.size() > SMALL_SUBSET) {
@@ -137,21 +137,21 @@ final class RandomVariationPass implements ShrinkPass {
     Scenario smaller =
         same
             ? scenario
-            : ServerCountShrinker.drawn(scenario, RandomPicks.of(sizes, random), random);
+            : ServerCountShrinker.drawn(scenario, RandomShrinkChoices.of(sizes, random), random);
     return random.nextInt(3) == 0 ? OperationSimplifier.renumberClients(smaller) : smaller;
   }
 
   private static FaultAction moved(
       FaultAction action, Timeline timeline, RelativeFaultRewriter anchors, KeyedRandom random) {
     FaultAction retargeted = random.nextInt(3) == 0 ? anchors.retargeted(action) : action;
-    TriggerKind kind = RandomPicks.of(TRIGGER_KINDS, random);
+    TriggerKind kind = RandomShrinkChoices.of(TRIGGER_KINDS, random);
     FaultAction rebound =
         random.nextBoolean() ? anchors.rebound(retargeted, kind, timeline.begin()) : retargeted;
     FaultAction triggered =
         rebound.anchor() instanceof Anchor.At(Duration time)
-            ? ScenarioEdits.at(rebound, timeline.moved(time))
+            ? ScenarioEditor.at(rebound, timeline.moved(time))
             : RelativeFaultRewriter.atSomeOccurrence(rebound, random);
-    return ScenarioEdits.lasting(triggered, action.lasts().map(timeline::scaled));
+    return ScenarioEditor.lasting(triggered, action.lasts().map(timeline::scaled));
   }
 
   /** Maps the times of a run to new times, preserving their order. */
@@ -174,11 +174,11 @@ final class RandomVariationPass implements ShrinkPass {
     }
 
     static Timeline draw(ScenarioWithResult sample, KeyedRandom random) {
-      List<Long> times = ScenarioEdits.times(sample.scenario());
+      List<Long> times = ScenarioEditor.times(sample.scenario());
       long first = random.nextInt(4) == 0 ? Long.MAX_VALUE : random.nextLong(LATEST_BEGIN);
       long longestGap =
           random.nextBoolean() ? Long.MAX_VALUE : random.nextLong(SHORTEST_GAP, LONGEST_GAP);
-      double scale = RandomPicks.of(TIME_SCALES, random);
+      double scale = RandomShrinkChoices.of(TIME_SCALES, random);
       return new Timeline(times, first, longestGap, scale);
     }
 

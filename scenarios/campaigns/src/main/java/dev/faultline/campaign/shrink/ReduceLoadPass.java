@@ -27,12 +27,13 @@ final class ReduceLoadPass {
   /** Returns a pass that repeats all reductions until none helps, shortening the run first. */
   static ShrinkPass passes(SettingsShrinker settings, Protocols protocols) {
     return FixedPointPass.of(
-        new GreedySearch(ReduceLoadPass::shorter),
-        new GreedySearch(ReduceLoadPass::fewerServers),
-        new GreedySearch(ReduceLoadPass::simplerLoad),
+        new GreedyCandidateSearch(ReduceLoadPass::shorter),
+        new GreedyCandidateSearch(ReduceLoadPass::fewerServers),
+        new GreedyCandidateSearch(ReduceLoadPass::simplerLoad),
         new ChunkRemovalPass<>(Scenario::faults, ReduceLoadPass::withFaults, Integer.MAX_VALUE),
-        new GreedySearch(scenario -> ServerCountShrinker.fewerInOtherTiers(scenario, protocols)),
-        new GreedySearch(scenario ->
+        new GreedyCandidateSearch(
+            scenario -> ServerCountShrinker.fewerInOtherTiers(scenario, protocols)),
+        new GreedyCandidateSearch(scenario ->
             settings.simpler(scenario).stream().filter(other -> other.workload().isPresent())));
   }
 
@@ -40,9 +41,9 @@ final class ReduceLoadPass {
   static ShrinkPass faultPasses(ScenarioCostFunction cost) {
     return FixedPointPass.of(
         new ChunkRemovalPass<>(Scenario::faults, ReduceLoadPass::withFaults, Integer.MAX_VALUE),
-        new GreedySearch(ReduceLoadPass::shorter),
+        new GreedyCandidateSearch(ReduceLoadPass::shorter),
         new GreedyShrinkPass(FaultWeakener::neighbours, cost),
-        new GreedyShrinkPass(TimeSimplifier::shorterFaults, cost));
+        new GreedyShrinkPass(TimestampRoundingPass::shorterFaults, cost));
   }
 
   private static Scenario withFaults(Scenario scenario, List<Fault> faults) {
@@ -73,9 +74,9 @@ final class ReduceLoadPass {
 
   private static FaultAction compressed(FaultAction action, int by) {
     FaultAction brief =
-        ScenarioEdits.lasting(action, action.lasts().map(length -> divideRoundingUp(length, by)));
+        ScenarioEditor.lasting(action, action.lasts().map(length -> divideRoundingUp(length, by)));
     return action.anchor() instanceof Anchor.At(Duration time)
-        ? ScenarioEdits.at(brief, divideRoundingUp(time, by))
+        ? ScenarioEditor.at(brief, divideRoundingUp(time, by))
         : brief;
   }
 
@@ -92,7 +93,7 @@ final class ReduceLoadPass {
           draft.faults.stream()
               .filter(fault ->
                   !(fault instanceof Fault.Once(FaultAction action))
-                      || ScenarioEdits.time(action).compareTo(end) < 0)
+                      || ScenarioEditor.time(action).compareTo(end) < 0)
               .toList();
     });
   }

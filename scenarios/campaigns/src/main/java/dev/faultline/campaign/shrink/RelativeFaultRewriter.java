@@ -46,13 +46,13 @@ record RelativeFaultRewriter(RunTrace trace) {
       return atSync(action, begin, time.toNanos());
     }
     return last(wanted(action.effect(), kind), begin, time.toNanos())
-        .map(fact -> ScenarioEdits.withAnchor(action, after(fact, begin, time.toNanos())))
+        .map(fact -> ScenarioEditor.withAnchor(action, after(fact, begin, time.toNanos())))
         .orElse(action);
   }
 
   private Predicate<Reported> wanted(Effect effect, TriggerKind kind) {
     return switch (kind) {
-      case OWN_FACT -> fact -> ScenarioEdits.targets(effect).contains(fact.node());
+      case OWN_FACT -> fact -> ScenarioEditor.targets(effect).contains(fact.node());
       case ANY_FACT -> fact -> true;
       case LEADERSHIP -> fact -> fact.fact() instanceof Leadership;
       case SYNC -> fact -> false;
@@ -60,7 +60,7 @@ record RelativeFaultRewriter(RunTrace trace) {
   }
 
   private FaultAction atSync(FaultAction action, long begin, long time) {
-    List<NodeId> targets = ScenarioEdits.targets(action.effect());
+    List<NodeId> targets = ScenarioEditor.targets(action.effect());
     if (targets.isEmpty()) {
       return action;
     }
@@ -72,7 +72,7 @@ record RelativeFaultRewriter(RunTrace trace) {
             .count();
     Anchor anchor =
         new Anchor.OnDisk(Anchor.DiskPoint.BEFORE_SYNC, Optional.of(node), (int) earlier + 1);
-    return ScenarioEdits.withAnchor(action, anchor);
+    return ScenarioEditor.withAnchor(action, anchor);
   }
 
   private Optional<Reported> last(Predicate<Reported> wanted, long begin, long end) {
@@ -109,18 +109,18 @@ record RelativeFaultRewriter(RunTrace trace) {
           case Anchor.OnDisk disk ->
               new Anchor.OnDisk(disk.point(), disk.node(), 1 + random.nextInt(disk.nth()));
         };
-    return ScenarioEdits.withAnchor(action, anchor);
+    return ScenarioEditor.withAnchor(action, anchor);
   }
 
   /** Retargets the fault at the leader, if its target is the most recently elected server. */
   FaultAction retargeted(FaultAction action) {
     Optional<NodeId> leader =
-        last(fact -> fact.fact() instanceof Leadership, 0, ScenarioEdits.time(action).toNanos())
+        last(fact -> fact.fact() instanceof Leadership, 0, ScenarioEditor.time(action).toNanos())
             .map(Reported::node);
     boolean hits =
-        leader.isPresent() && ScenarioEdits.targets(action.effect()).equals(List.of(leader.get()));
+        leader.isPresent() && ScenarioEditor.targets(action.effect()).equals(List.of(leader.get()));
     return hits
-        ? ScenarioEdits.withEffect(action, action.effect().aimedAt(new Target.Leader()))
+        ? ScenarioEditor.withEffect(action, action.effect().aimedAt(new Target.Leader()))
         : action;
   }
 }

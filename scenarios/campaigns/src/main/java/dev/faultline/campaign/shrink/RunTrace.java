@@ -78,7 +78,7 @@ final class RunTrace implements Consumer<TraceEntry> {
   private RunTrace() {}
 
   /** Runs an already tested scenario again, and collects its events, facts and messages. */
-  static RunTrace of(ScenarioWithResult sample, CandidateRunner runner) {
+  static RunTrace of(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     RunTrace trace = new RunTrace();
     runner.run(sample.scenario(), Options.DEFAULT.tracing(trace));
     return trace;

@@ -37,7 +37,7 @@ record ScenarioCostFunction(Scenario defaults) {
 
   long of(ScenarioWithResult sample) {
     Scenario scenario = sample.scenario();
-    return ScenarioEdits.actions(scenario).stream().mapToLong(ScenarioCostFunction::of).sum()
+    return ScenarioEditor.actions(scenario).stream().mapToLong(ScenarioCostFunction::of).sum()
         + OPERATION * scenario.operations().size()
         + CLIENT * scenario.workload().map(WorkloadSettings::clients).orElse(0)
         + servers(scenario.system().nodes().size())
@@ -90,9 +90,9 @@ record ScenarioCostFunction(Scenario defaults) {
 
   private static long digits(Scenario scenario) {
     return Stream.concat(
-            ScenarioEdits.actions(scenario).stream()
+            ScenarioEditor.actions(scenario).stream()
                 .flatMap(action ->
-                    Stream.concat(Stream.of(ScenarioEdits.time(action)), action.lasts().stream())),
+                    Stream.concat(Stream.of(ScenarioEditor.time(action)), action.lasts().stream())),
             Stream.concat(
                 Stream.of(scenario.duration()),
                 scenario.operations().stream().map(PlannedOperation::at)))

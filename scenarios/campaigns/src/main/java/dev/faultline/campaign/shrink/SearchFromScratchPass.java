@@ -64,7 +64,7 @@ final class SearchFromScratchPass implements ShrinkPass {
     }
   }
 
-  private final CandidateSettingsGenerator environments;
+  private final ShrinkCandidateSettingsGenerator environments;
   private final ScenarioCostFunction cost;
   private final long enough;
   private final boolean brief;
@@ -76,7 +76,7 @@ final class SearchFromScratchPass implements ShrinkPass {
       long enough,
       boolean brief,
       long trial) {
-    this.environments = new CandidateSettingsGenerator(settings);
+    this.environments = new ShrinkCandidateSettingsGenerator(settings);
     this.cost = cost;
     this.enough = enough;
     this.brief = brief;
@@ -103,7 +103,7 @@ final class SearchFromScratchPass implements ShrinkPass {
   }
 
   @Override
-  public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
+  public ScenarioWithResult shrink(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     long points = cost.of(sample);
     if (points <= enough) {
       return sample;
@@ -152,16 +152,17 @@ final class SearchFromScratchPass implements ShrinkPass {
       Activity activity,
       boolean needsRecovery,
       KeyedRandom random) {
-    int size = Math.min(RandomPicks.of(SIZES, random), scenario.system().firstTier().size());
+    int size =
+        Math.min(RandomShrinkChoices.of(SIZES, random), scenario.system().firstTier().size());
     List<NodeId> servers = scenario.system().resized(size, 0).nodes();
     List<FaultAction> faults =
-        IntStream.range(0, RandomPicks.of(activity.faults(), random))
+        IntStream.range(0, RandomShrinkChoices.of(activity.faults(), random))
             .mapToObj(i -> fault("fault-" + i, servers, vocabulary, activity, random))
             .toList();
-    Scenario candidate = ScenarioEdits.withActions(scenario, faults);
+    Scenario candidate = ScenarioEditor.withActions(scenario, faults);
     candidate =
         OperationSimplifier.renumberClients(
-            ScenarioEdits.withOperations(
+            ScenarioEditor.withOperations(
                 candidate, operations(scenario, service, activity, random)));
     return environments
         .drawn(candidate, random)
@@ -185,10 +186,10 @@ final class SearchFromScratchPass implements ShrinkPass {
     boolean checked =
         scenario.checks().stream().anyMatch(check -> check.consistencyModel().isPresent());
     int count =
-        RandomPicks.of(
+        RandomShrinkChoices.of(
             checked && activity == QUIET ? CHECKED_OPERATIONS : activity.operations(), random);
     for (int i = 1; i <= count; i++) {
-      PlannedOperation each = RandomPicks.of(known, random);
+      PlannedOperation each = RandomShrinkChoices.of(known, random);
       Service.Kind kind = service.get().kind(each.operation());
       Record operation = kind.draw(new ConflictingKeysChooser(kind, i, random));
       Duration at = activity.moment(random);
@@ -211,12 +212,12 @@ final class SearchFromScratchPass implements ShrinkPass {
     Optional<Duration> faultDuration =
         effect instanceof Effect.MessageFault
             ? Optional.empty()
-            : Optional.of(RandomPicks.length(MILLISECOND, LONGEST, random));
+            : Optional.of(RandomShrinkChoices.length(MILLISECOND, LONGEST, random));
     return new FaultAction(id, anchor, faultDuration, effect);
   }
 
   private static Effect effect(List<NodeId> servers, Vocabulary vocabulary, KeyedRandom random) {
-    List<NodeId> one = List.of(RandomPicks.of(servers, random));
+    List<NodeId> one = List.of(RandomShrinkChoices.of(servers, random));
     Target target = random.nextInt(4) == 0 ? new Target.Leader() : new Target.Named(one);
     return switch (random.nextInt(vocabulary.messages().isEmpty() ? 3 : 5)) {
       case 0, 1 -> new Effect.Crash(target, false);
@@ -225,14 +226,14 @@ final class SearchFromScratchPass implements ShrinkPass {
           new Effect.MessageFault(
               fate(random),
               one,
-              List.of(RandomPicks.of(servers, random)),
-              Optional.of(RandomPicks.of(vocabulary.messages(), random)),
+              List.of(RandomShrinkChoices.of(servers, random)),
+              Optional.of(RandomShrinkChoices.of(vocabulary.messages(), random)),
               1);
     };
   }
 
   private static Fate fate(KeyedRandom random) {
-    Duration length = RandomPicks.length(MILLISECOND, LONGEST, random);
+    Duration length = RandomShrinkChoices.length(MILLISECOND, LONGEST, random);
     return switch (random.nextInt(3)) {
       case 0 -> new Fate.Drop();
       case 1 -> new Fate.Duplicate(length);
@@ -243,7 +244,9 @@ final class SearchFromScratchPass implements ShrinkPass {
   private static Anchor anchor(
       List<NodeId> servers, Vocabulary vocabulary, Activity activity, KeyedRandom random) {
     Optional<NodeId> node =
-        random.nextBoolean() ? Optional.empty() : Optional.of(RandomPicks.of(servers, random));
+        random.nextBoolean()
+            ? Optional.empty()
+            : Optional.of(RandomShrinkChoices.of(servers, random));
     int nth = random.nextBoolean() ? 1 : 1 + random.nextInt(MAX_OCCURRENCES);
     return switch (random.nextInt(4)) {
       case 0 -> new Anchor.At(activity.moment(random));
@@ -252,12 +255,12 @@ final class SearchFromScratchPass implements ShrinkPass {
           vocabulary.facts().isEmpty()
               ? new Anchor.At(Duration.ZERO)
               : new Anchor.OnFact(
-                  RandomPicks.of(vocabulary.facts(), random),
+                  RandomShrinkChoices.of(vocabulary.facts(), random),
                   node,
                   nth,
                   random.nextBoolean()
                       ? Duration.ZERO
-                      : RandomPicks.length(MILLISECOND, LONGEST, random).dividedBy(10));
+                      : RandomShrinkChoices.length(MILLISECOND, LONGEST, random).dividedBy(10));
     };
   }
 }

@@ -111,7 +111,7 @@ final class ServerCountShrinker {
 
   private static Set<NodeId> named(Scenario scenario) {
     Set<NodeId> all = new TreeSet<>();
-    ScenarioEdits.actions(scenario)
+    ScenarioEditor.actions(scenario)
         .forEach(action -> all.addAll(NodeRenamer.nodes(action.effect())));
     return all;
   }
@@ -122,7 +122,7 @@ final class ServerCountShrinker {
    */
   static List<Scenario> withoutIdle(Scenario scenario) {
     boolean upgrades =
-        ScenarioEdits.actions(scenario).stream()
+        ScenarioEditor.actions(scenario).stream()
             .anyMatch(action -> action.effect() instanceof Effect.Upgrade);
     Optional<Scenario> withoutUpgrade =
         Optional.of(scenario)
@@ -161,8 +161,8 @@ final class ServerCountShrinker {
     Roster.numbered("c", scenario.workload().map(WorkloadSettings::clients).orElse(0))
         .forEach(client -> all.put(client, client));
     List<FaultAction> actions =
-        ScenarioEdits.actions(scenario).stream().flatMap(action -> renamed(action, all)).toList();
-    return ScenarioEdits.withActions(scenario, actions)
+        ScenarioEditor.actions(scenario).stream().flatMap(action -> renamed(action, all)).toList();
+    return ScenarioEditor.withActions(scenario, actions)
         .edited(draft -> {
           draft.system = smaller;
           draft.network = draft.network.placing(node -> Optional.ofNullable(all.get(node)));
@@ -172,6 +172,6 @@ final class ServerCountShrinker {
   /** Renames the nodes of a fault, and drops the fault if it loses its targets. */
   private static Stream<FaultAction> renamed(FaultAction action, SortedMap<NodeId, NodeId> names) {
     return NodeRenamer.renamed(action.effect(), names).stream()
-        .map(effect -> ScenarioEdits.withEffect(action, effect));
+        .map(effect -> ScenarioEditor.withEffect(action, effect));
   }
 }

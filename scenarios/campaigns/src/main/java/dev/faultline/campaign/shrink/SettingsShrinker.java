@@ -53,7 +53,7 @@ final class SettingsShrinker {
 
   /** Resets the workload to the defaults, with just enough clients for the listed operations. */
   private Scenario withDefaultWorkload(Scenario scenario) {
-    return scenario.edited(draft -> draft.workload = ScenarioEdits.clients(scenario, defaults));
+    return scenario.edited(draft -> draft.workload = ScenarioEditor.clients(scenario, defaults));
   }
 
   /** Returns copies with a section or one value reset to its default, largest changes first. */

@@ -10,8 +10,8 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.budget.VariantTolerance;
-import dev.faultline.simulation.GuaranteedModels;
+import dev.faultline.scenario.budget.VariantFaultBudgetCheck;
+import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RandomizableConfig;
@@ -113,17 +113,18 @@ public final class Shrinker {
     boolean underLoad = LoadShrinker.appliesTo(scenario, protocols);
     ScenarioWithResult sample =
         run(underLoad ? LoadShrinker.counting(scenario) : withHistory(scenario));
-    Optional<TargetFailure> failure = TargetFailure.of(sample.result());
+    Optional<ShrinkTargetFailure> failure = ShrinkTargetFailure.of(sample.result());
     long trial = firstTrial(scenario);
     if (failure.isPresent()) {
-      CandidateRunner runner = runner(failure.get(), scenario, progress);
+      ShrinkCandidateRunner runner = runner(failure.get(), scenario, progress);
       return Optional.of(shrink(sample, failure.get(), runner, trial));
     }
     return scenario
         .found()
         .flatMap(found -> {
-          TargetFailure known = TargetFailure.of(found.check(), scenario.prepare(protocols));
-          CandidateRunner runner = runner(known, scenario, progress);
+          ShrinkTargetFailure known =
+              ShrinkTargetFailure.of(found.check(), scenario.prepare(protocols));
+          ShrinkCandidateRunner runner = runner(known, scenario, progress);
           Optional<ScenarioWithResult> failing =
               underLoad
                   ? underOtherSeeds(sample.scenario()).stream()
@@ -155,8 +156,8 @@ public final class Shrinker {
    */
   public Minimal further(Minimal cut, Progress progress) {
     ScenarioWithResult sample = new ScenarioWithResult(cut.scenario(), cut.result());
-    TargetFailure failure = TargetFailure.of(cut.result()).orElseThrow();
-    CandidateRunner runner = runner(failure, cut.scenario(), progress);
+    ShrinkTargetFailure failure = ShrinkTargetFailure.of(cut.result()).orElseThrow();
+    ShrinkCandidateRunner runner = runner(failure, cut.scenario(), progress);
     return cut.followedBy(shrink(sample, failure, runner, TRIAL_OFFSET + cut.runs()));
   }
 
@@ -165,10 +166,11 @@ public final class Shrinker {
         scenario, new SeedRunner(protocols).withListener(listener).run(scenario).result());
   }
 
-  private CandidateRunner runner(TargetFailure failure, Scenario scenario, Progress progress) {
-    CandidateValidator validator = new CandidateValidator(scenario, protocols);
+  private ShrinkCandidateRunner runner(
+      ShrinkTargetFailure failure, Scenario scenario, Progress progress) {
+    ShrinkCandidateValidator validator = new ShrinkCandidateValidator(scenario, protocols);
     Predicate<Scenario> runnable = validator::mayRun;
-    return new CandidateRunner(
+    return new ShrinkCandidateRunner(
         protocols,
         failure,
         runnable.and(permitted(scenario)).and(keepingGuarantee(failure, scenario)),
@@ -177,11 +179,11 @@ public final class Shrinker {
         progress,
         listener,
         interruption,
-        ProcessorTime.clockFor(scenario));
+        CpuTimeClock.clockFor(scenario));
   }
 
   /** Rejects settings that give up the violated guarantee, under which the failure is no bug. */
-  private Predicate<Scenario> keepingGuarantee(TargetFailure failure, Scenario failing) {
+  private Predicate<Scenario> keepingGuarantee(ShrinkTargetFailure failure, Scenario failing) {
     Optional<ConsistencyModel> violated =
         ConsistencyModel.named(failure.check()).filter(model -> guarantees(failing, model));
     return scenario ->
@@ -194,7 +196,7 @@ public final class Shrinker {
     return scenario
         .workload()
         .filter(load ->
-            GuaranteedModels.of(protocols.deploy(scenario.system()), load.service())
+            GuaranteedConsistencyModels.of(protocols.deploy(scenario.system()), load.service())
                 .includes(model))
         .isPresent();
   }
@@ -206,9 +208,12 @@ public final class Shrinker {
   }
 
   private Minimal shrink(
-      ScenarioWithResult failing, TargetFailure failure, CandidateRunner runner, long trial) {
+      ScenarioWithResult failing,
+      ShrinkTargetFailure failure,
+      ShrinkCandidateRunner runner,
+      long trial) {
     ScenarioWriter writer = new ScenarioWriter(protocols);
-    CleanupPass finishing = new CleanupPass(failing.scenario(), writer);
+    ScenarioCleanupPass finishing = new ScenarioCleanupPass(failing.scenario(), writer);
     Optional<ScenarioWithResult> first =
         LoadShrinker.appliesTo(failing.scenario(), protocols)
             ? Optional.of(
@@ -238,7 +243,7 @@ public final class Shrinker {
     if (FamilyShrinker.of(failing, protocols).isPresent()) {
       return scenario -> scenario.system().equals(failing.system());
     }
-    return withoutNewMisfits(failing).and(VariantTolerance.forShrinking(failing, protocols));
+    return withoutNewMisfits(failing).and(VariantFaultBudgetCheck.forShrinking(failing, protocols));
   }
 
   /**
@@ -264,7 +269,7 @@ public final class Shrinker {
    * starts over a few times, because other random choices may escape the local minimum.
    */
   private static ScenarioWithResult search(
-      ScenarioWithResult start, Scenario defaults, CandidateRunner runner, long trial) {
+      ScenarioWithResult start, Scenario defaults, ShrinkCandidateRunner runner, long trial) {
     ScenarioCostFunction cost = new ScenarioCostFunction(defaults);
     if (FamilyShrinker.isCoarse(start.scenario(), runner.protocols())) {
       return coarsePasses(cost).shrink(start, runner);
@@ -292,30 +297,31 @@ public final class Shrinker {
     ShrinkPass fewer = fewer(Integer.MAX_VALUE);
     ShrinkPass plainer = new GreedyShrinkPass(settings::simpler, cost);
     ShrinkPass narrower =
-        new GreedySearch(scenario -> ServerCountShrinker.fewerInOtherTiers(scenario, protocols));
+        new GreedyCandidateSearch(
+            scenario -> ServerCountShrinker.fewerInOtherTiers(scenario, protocols));
     ShrinkPass rough =
         FixedPointPass.of(
             fewer(COARSE_CHUNKS),
-            new GreedyShrinkPass(TimeSimplifier::shorter, cost),
+            new GreedyShrinkPass(TimestampRoundingPass::shorter, cost),
             plainer,
             new RandomVariationPass(settings, cost, trial));
     ShrinkPass structure =
         FixedPointPass.of(
             rough,
             fewer,
-            new MessageFaultsPass(defaults, FixedPointPass.of(fewer, plainer), cost),
+            new ExplicitMessageFaultsPass(defaults, FixedPointPass.of(fewer, plainer), cost),
             new GreedyShrinkPass(FaultWeakener::neighbours, cost),
             new GreedyShrinkPass(ServerCountShrinker::withoutIdle, cost),
             narrower,
             new GreedyShrinkPass(
                 scenario -> OperationSimplifier.simpler(scenario, protocols), cost),
-            new GreedyShrinkPass(TimeSimplifier::shorterFaults, cost),
-            new GreedyShrinkPass(TimeSimplifier::sooner, cost),
-            new GreedyShrinkPass(TimeSimplifier::later, cost));
+            new GreedyShrinkPass(TimestampRoundingPass::shorterFaults, cost),
+            new GreedyShrinkPass(TimestampRoundingPass::sooner, cost),
+            new GreedyShrinkPass(TimestampRoundingPass::later, cost));
     ShrinkPass thorough =
         FixedPointPass.of(
             structure,
-            new GreedyShrinkPass(TimeSimplifier::rounder, cost),
+            new GreedyShrinkPass(TimestampRoundingPass::rounder, cost),
             new GreedyShrinkPass(Shrinker::underOtherSeeds, cost),
             SearchFromScratchPass.thorough(settings, cost, TARGET_COST, trial));
     ShrinkPass brief = SearchFromScratchPass.brief(settings, cost, trial);
@@ -326,7 +332,7 @@ public final class Shrinker {
   /** Returns the passes that gain most from each run. */
   private static ShrinkPass coarsePasses(ScenarioCostFunction cost) {
     return FixedPointPass.of(
-        new ChunkRemovalPass<>(ScenarioEdits::actions, ScenarioEdits::withActions, COARSE_CHUNKS),
+        new ChunkRemovalPass<>(ScenarioEditor::actions, ScenarioEditor::withActions, COARSE_CHUNKS),
         fewer(FEW_CHUNKS),
         fewer(Integer.MAX_VALUE),
         new GreedyShrinkPass(FaultWeakener::neighbours, cost));
@@ -335,8 +341,8 @@ public final class Shrinker {
   /** Returns a pass that removes unnecessary faults and operations. */
   private static ShrinkPass fewer(int pieces) {
     return FixedPointPass.of(
-        new ChunkRemovalPass<>(ScenarioEdits::actions, ScenarioEdits::withActions, pieces),
-        new ChunkRemovalPass<>(Scenario::operations, ScenarioEdits::withOperations, pieces));
+        new ChunkRemovalPass<>(ScenarioEditor::actions, ScenarioEditor::withActions, pieces),
+        new ChunkRemovalPass<>(Scenario::operations, ScenarioEditor::withOperations, pieces));
   }
 
   /** Returns the scenario under other seeds, some of which need fewer events. */
@@ -355,14 +361,14 @@ public final class Shrinker {
       ScenarioWithResult failing,
       ScenarioWithResult smallest,
       Minimal.End searched,
-      CandidateRunner runner) {
+      ShrinkCandidateRunner runner) {
     boolean isCoarse = FamilyShrinker.isCoarse(smallest.scenario(), protocols);
-    FailureWithSteps traced =
+    FailureWithRequiredSteps traced =
         isCoarse
-            ? FailureWithSteps.withoutMessages(smallest, runner)
-            : FailureWithSteps.of(smallest, runner);
+            ? FailureWithRequiredSteps.withoutMessages(smallest, runner)
+            : FailureWithRequiredSteps.of(smallest, runner);
     Minimal.End end = searched == Minimal.End.SMALLEST ? runner.end() : searched;
-    FailureWithSteps best = isCoarse ? traced : traced.underBestSeed(runner);
+    FailureWithRequiredSteps best = isCoarse ? traced : traced.underBestSeed(runner);
     List<String> witness = new FailureWitnessBuilder(best.sample(), runner).words();
     Found found = new Found(best.sample().violation().check(), version, witness);
     Scenario marked = best.sample().scenario().edited(draft -> draft.found = Optional.of(found));
@@ -392,7 +398,7 @@ public final class Shrinker {
    * too many steps to list.
    */
   private Minimal withGeneratedLoad(
-      ScenarioWithResult failing, ScenarioWithResult smallest, CandidateRunner runner) {
+      ScenarioWithResult failing, ScenarioWithResult smallest, ShrinkCandidateRunner runner) {
     Found found =
         new Found(
             smallest.violation().check(),

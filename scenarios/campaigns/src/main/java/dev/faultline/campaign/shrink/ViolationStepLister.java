@@ -43,7 +43,7 @@ final class ViolationStepLister {
   /** The disk syncs that are steps of their own, instead of part of the step that wrote. */
   private final Set<Long> lateSyncs = new HashSet<>();
 
-  private final FaultLabels faults;
+  private final FaultDescriptionIndex faults;
 
   private final List<Step> steps = new ArrayList<>();
 
@@ -53,7 +53,7 @@ final class ViolationStepLister {
     this.service = service;
     this.trace = trace;
     this.end = sample.stepsEnd();
-    this.faults = new FaultLabels(sample, trace.events());
+    this.faults = new FaultDescriptionIndex(sample, trace.events());
     for (Reported fact : trace.facts()) {
       facts.computeIfAbsent(fact.event(), event -> new ArrayList<>()).add(fact.fact().inWords());
     }
@@ -71,7 +71,7 @@ final class ViolationStepLister {
   }
 
   /** Runs a failing scenario again, and lists its steps up to the violation. */
-  static ViolationStepLister of(ScenarioWithResult sample, CandidateRunner runner) {
+  static ViolationStepLister of(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     return new ViolationStepLister(
         sample, runner.protocols().service(sample.scenario()), RunTrace.of(sample, runner));
   }

@@ -29,7 +29,10 @@ import java.util.Optional;
  * @param load the rate of the workload, if it has one
  */
 public record FaultGenerator(
-    Scene scene, Optional<Rate> load, EnvironmentGenerator world, DefaultFuzzRanges usual) {
+    Scene scene,
+    Optional<Rate> load,
+    SimulatedEnvironmentGenerator world,
+    DefaultFuzzRanges usual) {
   /** Each seed picks one of these as the probability with which a fault kind is enabled. */
   private static final List<Double> KIND_PROBABILITIES =
       List.of(0.0, 0.1, 0.1, 0.2, 0.2, 0.3, 0.3, 0.5);

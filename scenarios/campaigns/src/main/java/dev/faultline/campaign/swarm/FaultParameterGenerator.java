@@ -20,7 +20,7 @@ import java.util.List;
  *     trigger can be its target
  */
 public record FaultParameterGenerator(
-    Scene scene, EnvironmentGenerator world, DefaultFuzzRanges usual, boolean reported)
+    Scene scene, SimulatedEnvironmentGenerator world, DefaultFuzzRanges usual, boolean reported)
     implements FaultParameterSource {
   private static final double GROUP_PROBABILITY = 0.5;
   private static final double CLIENT_PROBABILITY = 0.15;

@@ -5,7 +5,7 @@ import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Families;
+import dev.faultline.simulation.PluginLoader;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,7 +32,7 @@ public record PinnedScenarioSections(
   static PinnedScenarioSections of(Scenario base, Protocols protocols) {
     FamilyModules.requireForCampaigns(base, protocols);
     Optional<FamilyGenerator> generator =
-        Families.providers(FamilyGenerator.class).stream()
+        PluginLoader.providers(FamilyGenerator.class).stream()
             .filter(family -> family.appliesTo(base, protocols))
             .findFirst();
     PinnedScenarioSections listed = new PinnedScenarioSections(base, of(base).listed(), generator);
@@ -68,7 +68,7 @@ public record PinnedScenarioSections(
   }
 
   public boolean isVaried(Kept section) {
-    return !StatedFuzzKeys.of(fuzz(), section).names().isEmpty();
+    return !ExplicitFuzzSettings.of(fuzz(), section).names().isEmpty();
   }
 
   public boolean includes(Kept section) {

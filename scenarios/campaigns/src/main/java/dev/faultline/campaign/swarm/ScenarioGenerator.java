@@ -7,14 +7,14 @@ import dev.faultline.fault.Effect;
 import dev.faultline.network.Placement;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.AvailableChecks;
-import dev.faultline.scenario.CoreRecovery;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
-import dev.faultline.scenario.LastVoter;
+import dev.faultline.scenario.LastVoterRemovalPrecheck;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.QuorumOnlyRecoveryValidator;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioDraft;
 import dev.faultline.scenario.SystemSection;
@@ -25,14 +25,14 @@ import dev.faultline.scenario.fault.Scene;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
+import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.GuaranteedModels;
+import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.RequiredFeatures;
-import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
@@ -92,7 +92,7 @@ public final class ScenarioGenerator {
     }
     // The environment is scaled to the timeouts of the drawn configuration.
     DefaultFuzzRanges pace = ranges(draft.system.config());
-    EnvironmentGenerator world = new EnvironmentGenerator(fuzz, pace);
+    SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, pace);
     if (!pinned.includes(Kept.WORKLOAD)) {
       draft.workload = service.map(each -> workload(each, draft));
       // Kept gates may need windows of some length, and weigh the start more in a short run.
@@ -128,8 +128,9 @@ public final class ScenarioGenerator {
       return Healing.NONE;
     }
     boolean alone = base.recovery() == Healing.CORE || random.at("core").chance(0.5);
-    boolean uncertain = pinned.includes(Kept.FAULTS) && CoreRecovery.isUncertain(base.faults());
-    return alone && !uncertain && CoreRecovery.suffices(system, protocols)
+    boolean uncertain =
+        pinned.includes(Kept.FAULTS) && QuorumOnlyRecoveryValidator.isUncertain(base.faults());
+    return alone && !uncertain && QuorumOnlyRecoveryValidator.suffices(system, protocols)
         ? Healing.CORE
         : Healing.ALL;
   }
@@ -198,8 +199,8 @@ public final class ScenarioGenerator {
   /** Kept traitors would raise false alarms in a drawn system that tolerates fewer. */
   private boolean toleratesKeptTraitors(SystemSection system) {
     return !keepsTraitors()
-        || TraitorSupport.toleratedBy(protocols.deploy(system))
-            >= TraitorSupport.toleratedBy(protocols.deploy(base.system()));
+        || ByzantineFaultSupport.toleratedBy(protocols.deploy(system))
+            >= ByzantineFaultSupport.toleratedBy(protocols.deploy(base.system()));
   }
 
   private boolean fitsNetwork(SystemSection system) {
@@ -221,8 +222,8 @@ public final class ScenarioGenerator {
     if (!pinned.includes(Kept.CHECKS) || base.workload().isEmpty()) {
       return true;
     }
-    GuaranteedModels guaranteed =
-        GuaranteedModels.of(protocols.deploy(system), base.workload().get().service());
+    GuaranteedConsistencyModels guaranteed =
+        GuaranteedConsistencyModels.of(protocols.deploy(system), base.workload().get().service());
     return base.checks().stream()
         .flatMap(check -> check.consistencyModel().stream())
         .allMatch(guaranteed::includes);
@@ -252,7 +253,7 @@ public final class ScenarioGenerator {
 
   private void fillEnvironment(
       ScenarioDraft draft,
-      EnvironmentGenerator world,
+      SimulatedEnvironmentGenerator world,
       Deployment<?> deployment,
       TimingAssumptionLimiter limiter) {
     if (!pinned.includes(Kept.NETWORK)) {
@@ -313,7 +314,7 @@ public final class ScenarioGenerator {
   }
 
   private List<Fault> faults(
-      ScenarioDraft draft, EnvironmentGenerator world, Deployment<?> deployment) {
+      ScenarioDraft draft, SimulatedEnvironmentGenerator world, Deployment<?> deployment) {
     Scene scene = scene(draft, deployment);
     boolean upgradable = draft.system.upgrade().isPresent();
     Optional<Rate> load = draft.workload.flatMap(WorkloadSettings::rate);
@@ -332,7 +333,7 @@ public final class ScenarioGenerator {
       faults.addAll(worstCaseDrift(draw, deployment.budget().clocks()));
     }
     if (kinds.contains(FaultKind.TRAITOR) && !keepsTraitors()) {
-      TraitorSupport support = TraitorSupport.of(deployment).orElseThrow();
+      ByzantineFaultSupport support = ByzantineFaultSupport.of(deployment).orElseThrow();
       faults.addAll(
           new TraitorGenerator(scene, support, DefaultFuzzRanges.of(draft.system.config()))
               .draw(random.at("traitors")));
@@ -364,7 +365,7 @@ public final class ScenarioGenerator {
   /** Draws the faults, and redraws them without {@code remove} if no voter might remain. */
   private List<Fault> drawn(FaultGenerator draw, List<FaultKind> kinds, Scene scene) {
     List<Fault> drawn = draw.draw(kinds, random.at("faults"));
-    if (LastVoter.removal(scene.members(), drawn).isEmpty()) {
+    if (LastVoterRemovalPrecheck.removal(scene.members(), drawn).isEmpty()) {
       return drawn;
     }
     return draw.draw(

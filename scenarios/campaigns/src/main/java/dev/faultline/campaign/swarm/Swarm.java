@@ -66,10 +66,10 @@ public final class Swarm {
                     + " is drawn: "
                     + kind.descriptor().whyNever(base.system().protocol()));
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
-    StatedFaults stated = StatedFaults.of(pinned, protocols);
+    ExplicitScenarioFaults stated = ExplicitScenarioFaults.of(pinned, protocols);
     Optional<String> unused = stated.describeUnused(seed -> withStatedFaults(stated, pinned, seed));
-    RejectedSettingFinder settings =
-        new RejectedSettingFinder(base, protocols, seed -> drawOrKeep(pinned, seed));
+    UnusableFuzzValueFinder settings =
+        new UnusableFuzzValueFinder(base, protocols, seed -> drawOrKeep(pinned, seed));
     return Stream.of(faults, settings.find(), invalidDraws(pinned).stream(), unused.stream())
         .flatMap(each -> each)
         .toList();
@@ -86,7 +86,7 @@ public final class Swarm {
   /** Returns the {@link #scenario} of each seed, and analyzes the base only once. */
   public LongFunction<Scenario> scenarios(Scenario base) {
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
-    StatedFaults stated = StatedFaults.of(pinned, protocols);
+    ExplicitScenarioFaults stated = ExplicitScenarioFaults.of(pinned, protocols);
     return seed -> {
       Scenario scenario =
           UnmodifiedSeedSelector.includes(base, seed)
@@ -100,8 +100,8 @@ public final class Swarm {
 
   /** Returns the scenario of a seed that gets stated faults; empty for other seeds. */
   private Optional<Scenario> withStatedFaults(
-      StatedFaults stated, PinnedScenarioSections pinned, long seed) {
-    return new StatedFaultScenarioGenerator(
+      ExplicitScenarioFaults stated, PinnedScenarioSections pinned, long seed) {
+    return new ExplicitFaultScenarioGenerator(
             stated, pinned, protocols, seed, kept -> generate(kept, seed))
         .scenario();
   }

@@ -10,10 +10,10 @@ import dev.faultline.scenario.SystemSection;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Timeout;
-import dev.faultline.values.DrawnEvenly;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
+import dev.faultline.values.UniformlySampled;
 import dev.faultline.values.Varied;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
@@ -278,7 +278,7 @@ public record SystemConfigGenerator(
           && shape.sectionDefaults(i).orElse(null) instanceof Varied defaults) {
         proposedValues.put(i, usually.drawSection(defaults, own));
       } else if (value instanceof Enum<?> constant
-          && constant.getDeclaringClass().isAnnotationPresent(DrawnEvenly.class)
+          && constant.getDeclaringClass().isAnnotationPresent(UniformlySampled.class)
           && constant.equals(shape.read(protocols.guarded(base.protocol()).defaults(), i))) {
         proposedValues.put(i, SettingValueGenerator.anyConstant(constant, own));
       } else if (value != null && shape.isListOf(NodeId.class, i)) {

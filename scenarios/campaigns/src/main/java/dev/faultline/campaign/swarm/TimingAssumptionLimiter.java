@@ -6,7 +6,7 @@ import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.network.Geography;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Draws;
+import dev.faultline.random.RandomValues;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.SystemSection;
@@ -104,7 +104,8 @@ final class TimingAssumptionLimiter {
     if (drawn.longest().compareTo(most) <= 0) {
       return drawn;
     }
-    return upTo(min(most, ValueRangeSampler.duration(2.0 * drawn.sample(Draws.atQuantile(0.5)))));
+    return upTo(
+        min(most, ValueRangeSampler.duration(2.0 * drawn.sample(RandomValues.atQuantile(0.5)))));
   }
 
   private static Distribution upTo(Duration most) {

@@ -8,7 +8,7 @@ import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.fault.Scene;
-import dev.faultline.simulation.TraitorSupport;
+import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Draws the traitors of a scenario and their lies, within the system's budget. */
-record TraitorGenerator(Scene scene, TraitorSupport support, DefaultFuzzRanges usual) {
+record TraitorGenerator(Scene scene, ByzantineFaultSupport support, DefaultFuzzRanges usual) {
   /** High, because traitors are what a system that supports them is built for. */
   private static final double PROBABILITY = 0.85;
 

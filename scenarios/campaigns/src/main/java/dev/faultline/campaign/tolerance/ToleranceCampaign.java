@@ -67,7 +67,7 @@ public final class ToleranceCampaign {
    * @return one row per assumption, omitting those whose runs were interrupted
    * @throws HangException when a run never ends
    */
-  public List<Row> rows(Trials trials) {
+  public List<Row> rows(FaultToleranceTester trials) {
     List<Assumption> assumptions = trials.assumptions();
     List<Function<SimulationListener, Cell>> work = new ArrayList<>();
     for (Assumption each : assumptions) {

@@ -92,7 +92,7 @@ class FuzzCampaignTest {
       Optional<CampaignDeterminismChecker> canary) {
     Duration ample = Duration.ofMinutes(10);
     FuzzPlan.Shrinking shrinking =
-        new FuzzPlan.Shrinking("9.9", new Effort(100, ample), new ShrinkBudget(ample, 1, 1));
+        new FuzzPlan.Shrinking("9.9", new Effort(100, ample), new ShrinkCpuBudget(ample, 1, 1));
     return FuzzCampaign.run(
         new FuzzPlan(
             scenario,

@@ -9,7 +9,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.testkit.GroupedProtocol;
+import dev.faultline.testkit.GroupedServersTestProtocol;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /** Failures that need a fault of a client. */
 class ClientFaultsTest {
-  private static final Protocols PROTOCOLS = Protocols.of(List.of(new GroupedProtocol()));
+  private static final Protocols PROTOCOLS =
+      Protocols.of(List.of(new GroupedServersTestProtocol()));
 
   private static Scenario load(String text) {
     return new ScenarioLoader(PROTOCOLS).parse(text, "clients.yaml", List.of());

@@ -40,17 +40,17 @@ class FailureWitnessBuilderTest {
   @DisplayName("who comes to lead between the facts that contradict each other is not asked for")
   void theLastFactsMayBeDueToTheBug() {
     Scenario scenario = Failing.text(LOST_ENTRY);
-    CandidateRunner runner =
-        new CandidateRunner(
+    ShrinkCandidateRunner runner =
+        new ShrinkCandidateRunner(
             Failing.PROTOCOLS,
-            new TargetFailure("raft/leader-completeness", "", Optional.empty(), false),
+            new ShrinkTargetFailure("raft/leader-completeness", "", Optional.empty(), false),
             candidate -> true,
             candidate -> true,
             Failing.EFFORT,
             Progress.NONE,
             SimulationListener.NONE,
             () -> false,
-            ProcessorTime::ofThread);
+            CpuTimeClock::ofThread);
     ScenarioWithResult sample =
         new ScenarioWithResult(scenario, runner.run(scenario, Options.DEFAULT));
 

@@ -42,7 +42,7 @@ class LoadShrinkerTest {
 
   /** The text of its file, which loads and gives the same run. */
   private static String replayed(Minimal minimal) {
-    String text = MinimalText.of(minimal, Failing.PROTOCOLS, "replay");
+    String text = MinimalScenarioFormatter.of(minimal, Failing.PROTOCOLS, "replay");
     RunResult again = new SeedRunner(Failing.PROTOCOLS).run(Failing.text(text)).result();
     assertThat(again.fingerprint()).isEqualTo(minimal.result().fingerprint());
     assertThat(again.violations().getFirst().check()).isEqualTo(minimal.violation().check());

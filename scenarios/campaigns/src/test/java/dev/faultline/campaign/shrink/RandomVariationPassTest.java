@@ -41,9 +41,9 @@ class RandomVariationPassTest {
     AtomicInteger proposed = new AtomicInteger();
     pass.shrink(
         sample,
-        new CandidateRunner(
+        new ShrinkCandidateRunner(
             Failing.PROTOCOLS,
-            TargetFailure.of(sample.result()).orElseThrow(),
+            ShrinkTargetFailure.of(sample.result()).orElseThrow(),
             candidate -> {
               proposed.incrementAndGet();
               return false;
@@ -53,7 +53,7 @@ class RandomVariationPassTest {
             Progress.NONE,
             SimulationListener.NONE,
             () -> false,
-            ProcessorTime::ofThread));
+            CpuTimeClock::ofThread));
     return proposed.get();
   }
 }

@@ -8,11 +8,11 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
-import dev.faultline.testkit.LocksProtocol;
+import dev.faultline.testkit.LockingTestProtocol;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,10 +46,11 @@ class ShrinkerTest {
     assertThat(minimal.violation().check()).isEqualTo(check);
     assertThat(minimal.steps()).hasSizeLessThanOrEqualTo(steps);
     assertThat(scenario.faults().size() + scenario.operations().size()).isLessThanOrEqualTo(4);
-    assertThat(Tolerance.permits(scenario, Failing.PROTOCOLS)).isTrue();
+    assertThat(FaultBudgetCheck.permits(scenario, Failing.PROTOCOLS)).isTrue();
     assertThat(minimal.end()).isEqualTo(Minimal.End.SMALLEST);
 
-    String text = MinimalText.of(minimal, Failing.PROTOCOLS, "./faultline replay minimal.yaml");
+    String text =
+        MinimalScenarioFormatter.of(minimal, Failing.PROTOCOLS, "./faultline replay minimal.yaml");
     assertThat(Failing.text(text)).as(text).isEqualTo(scenario);
     assertThat(run(scenario).violations().getFirst().check()).isEqualTo(check);
     assertThat(run(withoutFlaw(scenario)).verdict()).as(text).isEqualTo(Verdict.PASS);
@@ -99,7 +100,7 @@ class ShrinkerTest {
   @Test
   @DisplayName("what is wrong only when the system has come to rest stays so when it is shrunk")
   void whatIsLeftAtRest() {
-    Protocols locks = Protocols.of(List.of(new LocksProtocol()));
+    Protocols locks = Protocols.of(List.of(new LockingTestProtocol()));
     Scenario failing =
         new ScenarioLoader(locks)
             .parse(
@@ -115,7 +116,7 @@ class ShrinkerTest {
         new Shrinker(locks, "9.9", new Effort(4_000, Duration.ofMinutes(10)))
             .shrink(failing)
             .orElseThrow();
-    String text = MinimalText.of(minimal, locks, "./faultline replay minimal.yaml");
+    String text = MinimalScenarioFormatter.of(minimal, locks, "./faultline replay minimal.yaml");
 
     assertThat(minimal.violation().check()).isEqualTo("locks/nothing-held");
     assertThat(minimal.scenario().recovery()).isEqualTo(Healing.ALL);

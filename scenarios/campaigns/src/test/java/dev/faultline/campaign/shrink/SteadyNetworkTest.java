@@ -19,7 +19,7 @@ class SteadyNetworkTest {
   void aConstantLatencyKeepsTheBandwidthAndReplacesTheDelays() {
     NetworkSection slow =
         network("nodeBandwidth: 1MB/s, delays: [{messages: [AppendEntries], by: 9ms}]");
-    assertThat(CandidateSettingsGenerator.steady(slow, Duration.ofMillis(5)))
+    assertThat(ShrinkCandidateSettingsGenerator.steady(slow, Duration.ofMillis(5)))
         .isEqualTo(network("nodeBandwidth: 1MB/s, latency: 5ms"));
   }
 }

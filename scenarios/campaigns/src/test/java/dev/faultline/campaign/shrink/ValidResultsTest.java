@@ -38,7 +38,7 @@ class ValidResultsTest {
   }
 
   private static Scenario reloaded(Minimal minimal, String command) {
-    return Failing.text(MinimalText.of(minimal, Failing.PROTOCOLS, command));
+    return Failing.text(MinimalScenarioFormatter.of(minimal, Failing.PROTOCOLS, command));
   }
 
   @Test
@@ -67,8 +67,9 @@ class ValidResultsTest {
     Scenario far = Failing.text("system: { protocol: raft }\nnetwork: { latency: 100ms }");
     Scenario conflicting = fitting.edited(draft -> draft.network = far.network());
 
-    assertThat(new CandidateValidator(fitting, Failing.PROTOCOLS).accepts(conflicting)).isFalse();
-    assertThat(new CandidateValidator(conflicting, Failing.PROTOCOLS).accepts(conflicting))
+    assertThat(new ShrinkCandidateValidator(fitting, Failing.PROTOCOLS).accepts(conflicting))
+        .isFalse();
+    assertThat(new ShrinkCandidateValidator(conflicting, Failing.PROTOCOLS).accepts(conflicting))
         .isTrue();
   }
 
@@ -100,17 +101,17 @@ class ValidResultsTest {
     ScenarioWithResult sample =
         new ScenarioWithResult(
             FAST_ELECTIONS, new SeedRunner(Failing.PROTOCOLS).run(FAST_ELECTIONS).result());
-    CandidateRunner runner =
-        new CandidateRunner(
+    ShrinkCandidateRunner runner =
+        new ShrinkCandidateRunner(
             Failing.PROTOCOLS,
-            TargetFailure.of(sample.result()).orElseThrow(),
+            ShrinkTargetFailure.of(sample.result()).orElseThrow(),
             candidate -> true,
-            new CandidateValidator(FAST_ELECTIONS, Failing.PROTOCOLS)::accepts,
+            new ShrinkCandidateValidator(FAST_ELECTIONS, Failing.PROTOCOLS)::accepts,
             Failing.EFFORT,
             Progress.NONE,
             SimulationListener.NONE,
             () -> false,
-            ProcessorTime::ofThread);
+            CpuTimeClock::ofThread);
     ShrinkPass renaming =
         (start, same) ->
             Stream.of("not a name", "a-name")

@@ -84,17 +84,17 @@ class ViolationStepListerTest {
 
   private static List<Step> steps(String text) {
     Scenario scenario = Failing.text(text);
-    CandidateRunner runner =
-        new CandidateRunner(
+    ShrinkCandidateRunner runner =
+        new ShrinkCandidateRunner(
             Failing.PROTOCOLS,
-            new TargetFailure("linearizable", "", Optional.empty(), false),
+            new ShrinkTargetFailure("linearizable", "", Optional.empty(), false),
             candidate -> true,
             candidate -> true,
             Failing.EFFORT,
             Progress.NONE,
             SimulationListener.NONE,
             () -> false,
-            ProcessorTime::ofThread);
+            CpuTimeClock::ofThread);
     return ViolationStepLister.of(
             new ScenarioWithResult(scenario, runner.run(scenario, Options.DEFAULT)), runner)
         .steps();

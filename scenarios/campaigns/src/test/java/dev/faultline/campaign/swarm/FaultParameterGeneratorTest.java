@@ -54,6 +54,6 @@ class FaultParameterGeneratorTest {
             List.of(NodeId.of("api")));
     DefaultFuzzRanges usual = new DefaultFuzzRanges(1e8);
     return new FaultParameterGenerator(
-        scene, new EnvironmentGenerator(FuzzSection.USUAL, usual), usual, false);
+        scene, new SimulatedEnvironmentGenerator(FuzzSection.USUAL, usual), usual, false);
   }
 }

@@ -8,8 +8,8 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.budget.Tolerance;
-import dev.faultline.testkit.GroupedProtocol;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
+import dev.faultline.testkit.GroupedServersTestProtocol;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 /** What a swarm draws for a system whose servers do different things. */
 @Tag("system")
 class GroupsInSwarmsTest {
-  private static final Protocols PROTOCOLS = Protocols.of(List.of(new GroupedProtocol()));
+  private static final Protocols PROTOCOLS =
+      Protocols.of(List.of(new GroupedServersTestProtocol()));
   private static final ScenarioLoader LOADER = new ScenarioLoader(PROTOCOLS);
 
   private static List<Scenario> drawn(int servers) {
@@ -56,7 +57,7 @@ class GroupsInSwarmsTest {
   void whatIsDrawnIsWithinTheBudgetOfEachGroupAndReadsBackEqual() {
     ScenarioWriter writer = new ScenarioWriter(PROTOCOLS);
     List<Scenario> drawn = drawn(4);
-    assertThat(drawn).allMatch(scenario -> Tolerance.permits(scenario, PROTOCOLS));
+    assertThat(drawn).allMatch(scenario -> FaultBudgetCheck.permits(scenario, PROTOCOLS));
     assertThat(drawn)
         .allSatisfy(scenario ->
             assertThat(load(writer.print(scenario, Optional.empty()))).isEqualTo(scenario));

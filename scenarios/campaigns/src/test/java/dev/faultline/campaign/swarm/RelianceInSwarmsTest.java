@@ -10,11 +10,11 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.simulation.TimingAssumption;
-import dev.faultline.testkit.GroupedProtocol;
+import dev.faultline.testkit.GroupedServersTestProtocol;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.DurationRange;
@@ -35,7 +35,7 @@ class RelianceInSwarmsTest {
   private static final Duration BOUND = Duration.ofMillis(20);
 
   private static Protocols relyingOn(TimingAssumption everywhere, TimingAssumption participants) {
-    return Protocols.of(List.of(new GroupedProtocol(everywhere, participants)));
+    return Protocols.of(List.of(new GroupedServersTestProtocol(everywhere, participants)));
   }
 
   private static Scenario load(Protocols protocols, String text) {
@@ -54,7 +54,7 @@ class RelianceInSwarmsTest {
   private static List<Scenario> drawn(TimingAssumption everywhere, TimingAssumption participants) {
     Protocols protocols = relyingOn(everywhere, participants);
     List<Scenario> drawn = drawn(new Swarm(protocols), protocols);
-    assertThat(drawn).allMatch(scenario -> Tolerance.permits(scenario, protocols));
+    assertThat(drawn).allMatch(scenario -> FaultBudgetCheck.permits(scenario, protocols));
     return drawn;
   }
 

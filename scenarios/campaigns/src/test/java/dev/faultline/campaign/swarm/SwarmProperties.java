@@ -7,7 +7,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ class SwarmProperties {
   @Property(tries = 200, seed = "20261121", edgeCases = EdgeCasesMode.NONE)
   @Label("a violation in what is drawn is a bug: the protocol tolerates all of it")
   void staysWithinTheBudget(@ForAll("bases") String base, @ForAll long seed) throws IOException {
-    assertThat(Tolerance.permits(swarm.draw(load(base), seed), PROTOCOLS)).isTrue();
+    assertThat(FaultBudgetCheck.permits(swarm.draw(load(base), seed), PROTOCOLS)).isTrue();
   }
 
   @Property(tries = 100, seed = "20261121", edgeCases = EdgeCasesMode.NONE)

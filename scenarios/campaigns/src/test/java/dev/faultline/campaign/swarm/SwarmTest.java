@@ -20,7 +20,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Protocol;
@@ -211,7 +211,7 @@ class SwarmTest {
           .filteredOn(Effect.ClockDrift.class::isInstance)
           .extracting(effect -> ((Effect.ClockDrift) effect).drift())
           .contains(new Drift(-error.partsPerBillion()));
-      assertThat(Tolerance.permits(drawn, Protocols.installed())).isTrue();
+      assertThat(FaultBudgetCheck.permits(drawn, Protocols.installed())).isTrue();
     }
   }
 
@@ -394,7 +394,7 @@ class SwarmTest {
   void beyondTheBudgetServersStopForGoodAndOnlySafetyIsJudged() throws IOException {
     List<Scenario> drawn = swarmOf(swarm.beyondBudget(), FIVE);
     assertThat(drawn).allMatch(each -> each.recovery() == Healing.NONE);
-    assertThat(drawn).anyMatch(each -> !Tolerance.permits(each, Protocols.installed()));
+    assertThat(drawn).anyMatch(each -> !FaultBudgetCheck.permits(each, Protocols.installed()));
   }
 
   /** The probe, without anything for clients. */

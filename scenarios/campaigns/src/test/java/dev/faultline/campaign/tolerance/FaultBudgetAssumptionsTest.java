@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.budget.Budgets;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.TimingAssumption;
-import dev.faultline.testkit.GroupedProtocol;
+import dev.faultline.testkit.GroupedServersTestProtocol;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +49,8 @@ class FaultBudgetAssumptionsTest {
   @DisplayName("servers of groups that tolerate different things fail group by group")
   void groups() {
     List<Assumption> assumptions =
-        new Trials("grouped", 4, List.of(), Protocols.of(List.of(new GroupedProtocol())), 1)
+        new FaultToleranceTester(
+                "grouped", 4, List.of(), Protocols.of(List.of(new GroupedServersTestProtocol())), 1)
             .assumptions();
     assertThat(assumptions)
         .extracting(Assumption::name)
@@ -76,8 +77,8 @@ class FaultBudgetAssumptionsTest {
   private static final TimingAssumption NONE = TimingAssumption.NONE;
 
   private static Assumption named(String name, TimingAssumption all, TimingAssumption some) {
-    Protocols protocols = Protocols.of(List.of(new GroupedProtocol(all, some)));
-    return new Trials("grouped", 4, List.of(), protocols, 1)
+    Protocols protocols = Protocols.of(List.of(new GroupedServersTestProtocol(all, some)));
+    return new FaultToleranceTester("grouped", 4, List.of(), protocols, 1)
         .assumptions().stream()
             .filter(assumption -> assumption.name().equals(name))
             .findFirst()
@@ -129,8 +130,8 @@ class FaultBudgetAssumptionsTest {
         picky
             ? NONE.messagesWithin(bound).pausesWithin(bound).withoutPartitions().withoutClockJumps()
             : NONE;
-    Protocols protocols = Protocols.of(List.of(new GroupedProtocol(all, NONE)));
-    Trials trials = new Trials("grouped", 4, List.of(), protocols, 1);
+    Protocols protocols = Protocols.of(List.of(new GroupedServersTestProtocol(all, NONE)));
+    FaultToleranceTester trials = new FaultToleranceTester("grouped", 4, List.of(), protocols, 1);
     for (Assumption assumption : trials.assumptions()) {
       assumption
           .inside()
@@ -144,7 +145,8 @@ class FaultBudgetAssumptionsTest {
     }
   }
 
-  private static boolean permits(Trials trials, Condition condition, Protocols protocols) {
-    return Tolerance.permits(trials.scenario(condition), protocols);
+  private static boolean permits(
+      FaultToleranceTester trials, Condition condition, Protocols protocols) {
+    return FaultBudgetCheck.permits(trials.scenario(condition), protocols);
   }
 }

@@ -5,8 +5,8 @@ import dev.faultline.cli.support.ExitCode;
 import java.util.Optional;
 
 /**
- * A seed that cannot be run to its end on a {@link Cluster}: it hangs, exhausts the heap or ends
- * its JVM. The other seeds are still run.
+ * A seed that cannot be run to its end on a {@link RemoteExecutionCluster}: it hangs, exhausts the
+ * heap or ends its JVM. The other seeds are still run.
  *
  * @param message says what happened and names the seed
  * @param isViolation whether the system under test is known to be the cause

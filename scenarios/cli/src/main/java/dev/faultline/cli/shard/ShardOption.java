@@ -30,7 +30,7 @@ public final class ShardOption {
   private CommandSpec spec;
 
   /** Returns the shard, if any. Throws {@link ParameterException} for a misuse of the option. */
-  public Optional<Shard> shard() {
+  public Optional<WorkShard> shard() {
     if (text == null) {
       return Optional.empty();
     }
@@ -39,7 +39,7 @@ public final class ShardOption {
     refuse("--no-files", "a shard's only result is a file");
     refuse("--stop-after", "a shard does not know the failures of the others");
     try {
-      return Optional.of(Shard.parse(text));
+      return Optional.of(WorkShard.parse(text));
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), "--shard: " + e.getMessage(), e);
     }
@@ -64,7 +64,7 @@ public final class ShardOption {
     }
   }
 
-  /** Returns the error for an option that cannot be used on a {@link Cluster}. */
+  /** Returns the error for an option that cannot be used on a {@link RemoteExecutionCluster}. */
   public ParameterException conflictOnCluster(String option, String reason) {
     return new ParameterException(
         spec.commandLine(), option + " cannot be used on a cluster: " + reason);

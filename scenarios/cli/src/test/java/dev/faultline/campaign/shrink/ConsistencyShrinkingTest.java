@@ -97,10 +97,10 @@ class ConsistencyShrinkingTest {
             recovery: false
             """);
     RunResult writeSkew =
-        run(ScenarioEdits.withOperations(failing, failing.operations().subList(0, 2)));
+        run(ScenarioEditor.withOperations(failing, failing.operations().subList(0, 2)));
     RunResult lostUpdate =
-        run(ScenarioEdits.withOperations(failing, failing.operations().subList(2, 4)));
-    TargetFailure target = TargetFailure.of(run(failing)).orElseThrow();
+        run(ScenarioEditor.withOperations(failing, failing.operations().subList(2, 4)));
+    ShrinkTargetFailure target = ShrinkTargetFailure.of(run(failing)).orElseThrow();
 
     assertThat(writeSkew.violations()).map(Violation::check).containsExactly("serializable");
     assertThat(target.isMetBy(writeSkew, 3)).isFalse();

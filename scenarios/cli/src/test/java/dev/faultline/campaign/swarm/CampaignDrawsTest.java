@@ -80,23 +80,23 @@ class CampaignDrawsTest {
   void thePlanMentionsOwnFaultsOnlyIfThereAreAny() {
     Scenario faultless = load(PAUSES).edited(draft -> draft.faults = List.of());
 
-    assertThat(CampaignPlan.of(load(PAUSES), PROTOCOLS, 1, 1).get("as written"))
+    assertThat(CampaignPlanDescriber.of(load(PAUSES), PROTOCOLS, 1, 1).get("as written"))
         .endsWith("own faults and workload");
-    assertThat(CampaignPlan.of(faultless, PROTOCOLS, 1, 1).get("as written"))
+    assertThat(CampaignPlanDescriber.of(faultless, PROTOCOLS, 1, 1).get("as written"))
         .endsWith("own workload, without faults");
   }
 
   @Test
   void thePlanSaysWhatIsKeptDrawnAndNotJudged() {
-    Map<String, String> plan = CampaignPlan.of(load(PAUSES), PROTOCOLS, 1, 101);
+    Map<String, String> plan = CampaignPlanDescriber.of(load(PAUSES), PROTOCOLS, 1, 101);
     assertThat(plan.get("as written")).startsWith("3 seeds, every 50th from 1, run");
     assertThat(plan.get("drawn")).contains("workload (hold), faults");
     assertThat(plan.get("judged")).startsWith("the rules of redlock; not availability");
-    assertThat(CampaignPlan.of(load(PAUSES), PROTOCOLS, 2, 49).get("as written"))
+    assertThat(CampaignPlanDescriber.of(load(PAUSES), PROTOCOLS, 2, 49).get("as written"))
         .startsWith("none of these seeds; seed 51");
 
     Scenario keeping = load(PAUSES + "fuzz: { keep: [workload, faults, checks] }");
-    assertThat(CampaignPlan.of(keeping, PROTOCOLS, 1, 101))
+    assertThat(CampaignPlanDescriber.of(keeping, PROTOCOLS, 1, 101))
         .doesNotContainKey("as written")
         .containsEntry("kept", "workload, faults")
         .containsEntry("judged", "the rules of redlock, availability");

@@ -98,7 +98,10 @@ class ReportPageTest {
     Protocols protocols = Protocols.installed();
     CompletedRun whole = new Execution(told.run().scenario(), protocols, true).run(Progress.NONE);
     JsonNode page =
-        written(PageRuns.of(whole, told.recording(), protocols, "9.9", "./faultline run it")).run();
+        written(
+                ReportPageDataAssembler.of(
+                    whole, told.recording(), protocols, "9.9", "./faultline run it"))
+            .run();
 
     long end = told.run().result().end() / 1_000;
     assertThat(page.get("notes").get(0).asString()).startsWith("The run went on");

@@ -43,7 +43,9 @@ record Told(CompletedRun run, Recording recording, PageRun page) {
   private static Told of(Path file) {
     RunRecording recorded = execution(file).record(Progress.NONE);
     return new Told(
-        recorded.run(), recorded.recording(), PageRuns.of(recorded, "9.9", "./faultline run it"));
+        recorded.run(),
+        recorded.recording(),
+        ReportPageDataAssembler.of(recorded, "9.9", "./faultline run it"));
   }
 
   private static Execution execution(Path file) {

@@ -139,9 +139,9 @@ final class DebuggedRun implements AutoCloseable {
   }
 
   /** Parses a message number and returns that message, which must be in flight. */
-  Flight flight(CommandArguments words) {
+  Flight flight(DebuggerCommandArguments words) {
     String what = "the number of a message; 'inflight' lists them";
-    long number = CommandArguments.count(words.next(what), what);
+    long number = DebuggerCommandArguments.count(words.next(what), what);
     words.end();
     return inFlight().stream()
         .filter(flight -> flight.sent() == number)
@@ -154,8 +154,8 @@ final class DebuggedRun implements AutoCloseable {
   /** Returns the retained steps up to an event, without moving the cursor. */
   List<DebuggerStep> stepsUpTo(long event) {
     return cursor.inspectAt(
-        event - StepLog.MAX_STEPS,
-        StopCondition.atEvent(event, StepLog.MAX_STEPS),
+        event - RecentStepBuffer.MAX_STEPS,
+        StopCondition.atEvent(event, RecentStepBuffer.MAX_STEPS),
         PausableRun::steps);
   }
 

@@ -4,7 +4,7 @@ import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
-import dev.faultline.execution.StepText;
+import dev.faultline.execution.TraceStepFormatter;
 import dev.faultline.network.Envelope;
 import dev.faultline.simulation.Flight;
 import dev.faultline.simulation.RunResult;
@@ -77,7 +77,8 @@ final class EventPrinter {
   void printLost(DebuggerStep step) {
     for (Lost lost : step.all(Lost.class)) {
       if (!isOfStep(lost, step)) {
-        println("", NumberFormats.moment(lost.time()) + "  " + StepText.of(lost), ink::faint);
+        println(
+            "", NumberFormats.moment(lost.time()) + "  " + TraceStepFormatter.of(lost), ink::faint);
       }
     }
   }
@@ -117,7 +118,12 @@ final class EventPrinter {
             "",
             event.cause(),
             event.message());
-    return "#" + event.id() + "  " + NumberFormats.moment(event.time()) + "  " + StepText.of(bare);
+    return "#"
+        + event.id()
+        + "  "
+        + NumberFormats.moment(event.time())
+        + "  "
+        + TraceStepFormatter.of(bare);
   }
 
   /** Returns a line for each type of message that an event sent. */

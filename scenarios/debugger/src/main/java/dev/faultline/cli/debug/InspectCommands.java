@@ -1,6 +1,6 @@
 package dev.faultline.cli.debug;
 
-import dev.faultline.execution.StepText;
+import dev.faultline.execution.TraceStepFormatter;
 import dev.faultline.simulation.Flight;
 import dev.faultline.values.NodeId;
 import java.util.LinkedHashMap;
@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 final class InspectCommands {
   private final DebuggedRun debugged;
   private final EventPrinter printer;
-  private final NodeAndFactNames runNames;
+  private final DebuggerNameIndex runNames;
   private Map<NodeId, NodeState> before;
   private Map<NodeId, NodeState> now;
   private String place;
 
-  InspectCommands(DebuggedRun debugged, EventPrinter printer, NodeAndFactNames runNames) {
+  InspectCommands(DebuggedRun debugged, EventPrinter printer, DebuggerNameIndex runNames) {
     this.debugged = debugged;
     this.printer = printer;
     this.runNames = runNames;
@@ -27,13 +27,14 @@ final class InspectCommands {
     this.place = place();
   }
 
-  List<Command> commands() {
+  List<DebuggerCommand> commands() {
     return List.of(
-        new Command("view [NODE]", "shows the state of a node, or of all servers", this::view),
-        new Command("diff", "shows how the last move changed that state", this::diff),
-        new Command(
+        new DebuggerCommand(
+            "view [NODE]", "shows the state of a node, or of all servers", this::view),
+        new DebuggerCommand("diff", "shows how the last move changed that state", this::diff),
+        new DebuggerCommand(
             "show [MESSAGE]", "prints the last event, or a message in flight, in full", this::show),
-        new Command(
+        new DebuggerCommand(
             "why [#EVENT]", "shows the causes of the last event, or of another", this::why));
   }
 
@@ -61,7 +62,7 @@ final class InspectCommands {
     return debugged.here().query(run -> NodeState.of(node, run));
   }
 
-  private void view(CommandArguments words) {
+  private void view(DebuggerCommandArguments words) {
     Optional<String> name = words.next();
     words.end();
     if (name.isEmpty()) {
@@ -89,7 +90,7 @@ final class InspectCommands {
     }
   }
 
-  private void diff(CommandArguments words) {
+  private void diff(DebuggerCommandArguments words) {
     words.end();
     boolean any = false;
     for (Map.Entry<NodeId, NodeState> each : now.entrySet()) {
@@ -103,23 +104,23 @@ final class InspectCommands {
     }
   }
 
-  private void show(CommandArguments words) {
+  private void show(DebuggerCommandArguments words) {
     if (words.isEmpty()) {
       DebuggerStep last = debugged.here().steps().getLast();
-      last.entries().forEach(entry -> printer.println(StepText.of(entry)));
+      last.entries().forEach(entry -> printer.println(TraceStepFormatter.of(entry)));
     } else {
       Flight flight = debugged.flight(words);
       printer.println(flight.message().toString());
     }
   }
 
-  private void why(CommandArguments words) {
-    long event = words.next().map(CommandArguments::event).orElse(debugged.here().events());
+  private void why(DebuggerCommandArguments words) {
+    long event = words.next().map(DebuggerCommandArguments::event).orElse(debugged.here().events());
     words.end();
     if (event > debugged.here().events()) {
       throw new CommandException(
           "there is no event " + event + " so far; the last one is " + debugged.here().events());
     }
-    new CausalChain(debugged, printer).print(event);
+    new CausalChainPrinter(debugged, printer).print(event);
   }
 }

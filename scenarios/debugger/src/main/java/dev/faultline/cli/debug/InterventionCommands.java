@@ -12,25 +12,28 @@ import java.util.function.Consumer;
 
 /** The debugger commands that change a run, list its messages in flight, or save it. */
 record InterventionCommands(
-    DebuggedRun debugged, EventPrinter printer, NodeAndFactNames runNames, Archive archive) {
+    DebuggedRun debugged, EventPrinter printer, DebuggerNameIndex runNames, Archive archive) {
 
-  List<Command> commands() {
+  List<DebuggerCommand> commands() {
     return List.of(
-        new Command("inflight", "lists the messages in flight, with their numbers", this::inFlight),
-        new Command(
+        new DebuggerCommand(
+            "inflight", "lists the messages in flight, with their numbers", this::inFlight),
+        new DebuggerCommand(
             "deliver MESSAGE", "delivers a message now", words -> deliver(debugged.flight(words))),
-        new Command("drop MESSAGE", "drops a message", words -> drop(debugged.flight(words))),
-        new Command(
+        new DebuggerCommand(
+            "drop MESSAGE", "drops a message", words -> drop(debugged.flight(words))),
+        new DebuggerCommand(
             "crash NODE", "crashes a node now", words -> applyToNode(words, debugged::crash)),
-        new Command(
+        new DebuggerCommand(
             "restart NODE",
             "starts a node that is down",
             words -> applyToNode(words, debugged::restart)),
-        new Command("undo", "undoes the last deliver, drop, crash or restart", this::undo),
-        new Command("save FILE", "saves the scenario with your changes as faults", this::save));
+        new DebuggerCommand("undo", "undoes the last deliver, drop, crash or restart", this::undo),
+        new DebuggerCommand(
+            "save FILE", "saves the scenario with your changes as faults", this::save));
   }
 
-  private void inFlight(CommandArguments words) {
+  private void inFlight(DebuggerCommandArguments words) {
     words.end();
     List<Flight> flights = debugged.inFlight();
     if (flights.isEmpty()) {
@@ -81,21 +84,21 @@ record InterventionCommands(
     };
   }
 
-  private void applyToNode(CommandArguments words, Consumer<NodeId> edit) {
+  private void applyToNode(DebuggerCommandArguments words, Consumer<NodeId> edit) {
     NodeId node = runNames.node(words.next("a node such as " + runNames.servers().getFirst()));
     words.end();
     edit.accept(node);
     print();
   }
 
-  private void undo(CommandArguments words) {
+  private void undo(DebuggerCommandArguments words) {
     words.end();
     debugged.undo();
     printer.println("undone");
     printer.print(debugged.here().steps().getLast());
   }
 
-  private void save(CommandArguments words) {
+  private void save(DebuggerCommandArguments words) {
     String file = words.next("the name of a file");
     words.end();
     RunResult end = debugged.finalResult();

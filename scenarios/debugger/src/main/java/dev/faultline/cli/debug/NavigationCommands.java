@@ -12,32 +12,33 @@ import java.util.Optional;
 final class NavigationCommands {
   private final DebuggedRun debugged;
   private final EventPrinter printer;
-  private final NodeAndFactNames runNames;
+  private final DebuggerNameIndex runNames;
   private final List<FactBreakpoint> breakpoints = new ArrayList<>();
 
-  NavigationCommands(DebuggedRun debugged, EventPrinter printer, NodeAndFactNames runNames) {
+  NavigationCommands(DebuggedRun debugged, EventPrinter printer, DebuggerNameIndex runNames) {
     this.debugged = debugged;
     this.printer = printer;
     this.runNames = runNames;
   }
 
-  List<Command> commands() {
+  List<DebuggerCommand> commands() {
     return List.of(
-        new Command("step [N]", "advances one event, or N", this::step),
-        new Command(
+        new DebuggerCommand("step [N]", "advances one event, or N", this::step),
+        new DebuggerCommand(
             "next [NODE] FACT|violation",
             "runs until that fact is reported, or to a violation",
             this::next),
-        new Command("back [N]", "goes back one event, or N", this::back),
-        new Command("goto T|#EVENT", "goes to a time such as 12.4s, or to an event", this::goTo),
-        new Command(
+        new DebuggerCommand("back [N]", "goes back one event, or N", this::back),
+        new DebuggerCommand(
+            "goto T|#EVENT", "goes to a time such as 12.4s, or to an event", this::goTo),
+        new DebuggerCommand(
             "break when [NODE] FACT",
             "sets a breakpoint; 'break' alone clears them all",
             this::breakAt),
-        new Command("run", "runs to the next breakpoint, or to the end", this::run));
+        new DebuggerCommand("run", "runs to the next breakpoint, or to the end", this::run));
   }
 
-  private void step(CommandArguments words) {
+  private void step(DebuggerCommandArguments words) {
     long count = count(words);
     debugged.cursor().resume(StopCondition.atEvent(debugged.here().events() + count));
     List<DebuggerStep> steps = debugged.here().steps();
@@ -52,22 +53,25 @@ final class NavigationCommands {
     end();
   }
 
-  private void back(CommandArguments words) {
+  private void back(DebuggerCommandArguments words) {
     debugged.cursor().back(count(words));
     print();
   }
 
-  private static long count(CommandArguments words) {
+  private static long count(DebuggerCommandArguments words) {
     long count =
-        words.next().map(word -> CommandArguments.count(word, "a number of events")).orElse(1L);
+        words
+            .next()
+            .map(word -> DebuggerCommandArguments.count(word, "a number of events"))
+            .orElse(1L);
     words.end();
     return count;
   }
 
-  private void next(CommandArguments words) {
+  private void next(DebuggerCommandArguments words) {
     String first = words.next("a fact such as BecameLeader, or 'violation'");
     boolean toTheEnd =
-        words.isEmpty() && runNames.factOrViolation(first).equals(NodeAndFactNames.VIOLATION);
+        words.isEmpty() && runNames.factOrViolation(first).equals(DebuggerNameIndex.VIOLATION);
     if (toTheEnd) {
       nextViolation();
     } else {
@@ -98,25 +102,25 @@ final class NavigationCommands {
   }
 
   /** Parses {@code [NODE] FACT}. */
-  private FactBreakpoint breakpoint(String first, CommandArguments words) {
+  private FactBreakpoint breakpoint(String first, DebuggerCommandArguments words) {
     Optional<NodeId> node = words.isEmpty() ? Optional.empty() : Optional.of(runNames.node(first));
     FactBreakpoint breakpoint = new FactBreakpoint(runNames.fact(words.next().orElse(first)), node);
     words.end();
     return breakpoint;
   }
 
-  private void goTo(CommandArguments words) {
+  private void goTo(DebuggerCommandArguments words) {
     String place = words.next("a time such as 12.4s or an event such as #905");
     words.end();
     if (place.startsWith("#")) {
-      debugged.cursor().goTo(CommandArguments.event(place));
+      debugged.cursor().goTo(DebuggerCommandArguments.event(place));
     } else {
-      debugged.cursor().goToTime(CommandArguments.moment(place));
+      debugged.cursor().goToTime(DebuggerCommandArguments.moment(place));
     }
     print();
   }
 
-  private void breakAt(CommandArguments words) {
+  private void breakAt(DebuggerCommandArguments words) {
     if (words.isEmpty()) {
       printer.println(
           breakpoints.isEmpty() ? "no breakpoints" : "cleared the breakpoints " + breakpoints);
@@ -130,7 +134,7 @@ final class NavigationCommands {
     printer.println("'run' stops when " + breakpoint);
   }
 
-  private void run(CommandArguments words) {
+  private void run(DebuggerCommandArguments words) {
     words.end();
     StopCondition stop =
         breakpoints.isEmpty() ? StopCondition.NEVER : StopCondition.atFact(breakpoints);

@@ -4,7 +4,7 @@ import dev.faultline.campaign.CampaignThreadPool;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.campaign.WatchedFuture;
-import dev.faultline.execution.RunSetup;
+import dev.faultline.execution.SimulationFactory;
 import dev.faultline.execution.SimulationListener;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -41,7 +41,7 @@ final class PausableRun implements AutoCloseable {
   private final CampaignThreadPool pool = new CampaignThreadPool(1);
   private final WatchedFuture<RunResult> task;
   private final BlockingQueue<Runnable> requests = new LinkedBlockingQueue<>();
-  private final StepLog log = new StepLog();
+  private final RecentStepBuffer log = new RecentStepBuffer();
   private volatile CompletableFuture<Boolean> paused = new CompletableFuture<>();
   private volatile boolean interrupted;
 
@@ -67,7 +67,7 @@ final class PausableRun implements AutoCloseable {
 
   private RunResult runLoop(SimulationListener listener) {
     Simulation run =
-        new RunSetup(scenario, protocols, listener)
+        new SimulationFactory(scenario, protocols, listener)
             .start(
                 Options.DEFAULT.taping(log),
                 List.of((fact, node, at, event) -> stop.on(fact, node)));
@@ -201,12 +201,12 @@ final class PausableRun implements AutoCloseable {
     return Optional.ofNullable(result);
   }
 
-  /** See {@link StepLog#newSteps}. */
+  /** See {@link RecentStepBuffer#newSteps}. */
   List<DebuggerStep> newSteps() {
     return log.newSteps();
   }
 
-  /** See {@link StepLog#steps}. */
+  /** See {@link RecentStepBuffer#steps}. */
   List<DebuggerStep> steps() {
     return log.steps();
   }

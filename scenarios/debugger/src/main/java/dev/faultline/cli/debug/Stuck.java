@@ -1,7 +1,7 @@
 package dev.faultline.cli.debug;
 
 import dev.faultline.campaign.Hang;
-import dev.faultline.cli.fuzz.FailureText;
+import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 
 /** Thrown when code of the system under test hangs, so that the run cannot continue. */
 public final class Stuck extends CommandException {
@@ -10,7 +10,7 @@ public final class Stuck extends CommandException {
   private final transient Hang hang;
 
   Stuck(Hang hang) {
-    super(FailureText.message(hang));
+    super(FuzzFailureFormatter.message(hang));
     this.hang = hang;
   }
 

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Tab completion, derived from each command's usage string. */
-record TabCompleter(List<Command> commands, DebuggedRun debugged, NodeAndFactNames runNames)
+record TabCompleter(
+    List<DebuggerCommand> commands, DebuggedRun debugged, DebuggerNameIndex runNames)
     implements Prompt.Choices {
 
   @Override
@@ -31,8 +32,8 @@ record TabCompleter(List<Command> commands, DebuggedRun debugged, NodeAndFactNam
     if (usage.contains("FACT")) {
       runNames.facts().forEach(fact -> choices.put(fact, ""));
     }
-    if (usage.contains(NodeAndFactNames.VIOLATION)) {
-      choices.put(NodeAndFactNames.VIOLATION, "");
+    if (usage.contains(DebuggerNameIndex.VIOLATION)) {
+      choices.put(DebuggerNameIndex.VIOLATION, "");
     }
     if (usage.contains("MESSAGE")) {
       debugged

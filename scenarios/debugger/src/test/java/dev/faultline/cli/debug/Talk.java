@@ -67,8 +67,8 @@ record Talk(Scenario scenario, Ink ink, int width) {
   String answerTo(String... lines) {
     StringWriter out = new StringWriter();
     Queue<String> left = new ArrayDeque<>(List.of(lines));
-    try (Session session =
-        new Session(
+    try (DebuggerSession session =
+        new DebuggerSession(
             scenario,
             PROTOCOLS,
             Duration.ofSeconds(10),

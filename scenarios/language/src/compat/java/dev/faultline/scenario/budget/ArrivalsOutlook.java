@@ -1,9 +1,9 @@
 package dev.faultline.scenario.budget;
 
 /**
- * @deprecated Use {@link ArrivalsPrecheck}.
+ * @deprecated Use {@link ArrivalTimesPrecheck}.
  */
 @Deprecated
-public final class ArrivalsOutlook extends ArrivalsPrecheck {
+public final class ArrivalsOutlook extends ArrivalTimesPrecheck {
   private ArrivalsOutlook() {}
 }

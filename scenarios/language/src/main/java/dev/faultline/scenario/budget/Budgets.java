@@ -76,7 +76,7 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
         && groups.values().stream()
             .anyMatch(group ->
                 !group.budget().diskDamage()
-                    && new TargetOverlap(group.servers(), this::serversOf).with(effect));
+                    && new FaultTargetOverlap(group.servers(), this::serversOf).with(effect));
   }
 
   /** Returns the timing assumptions for some links; an empty side means all nodes. */
@@ -84,10 +84,10 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
     return timing(overlap -> overlap.with(from, to));
   }
 
-  private TimingAssumption timing(Predicate<TargetOverlap> touched) {
+  private TimingAssumption timing(Predicate<FaultTargetOverlap> touched) {
     TimingAssumption all = whole.timing();
     for (Group group : groups.values()) {
-      if (touched.test(new TargetOverlap(group.servers(), this::serversOf))) {
+      if (touched.test(new FaultTargetOverlap(group.servers(), this::serversOf))) {
         all = all.and(group.budget().timing());
       }
     }

@@ -33,7 +33,7 @@ public final class FaultBudgetPrecheck {
   private final List<NodeId> servers;
   private final List<NodeId> spares;
   private final List<FaultWindow> windows;
-  private final FaultStartText startText;
+  private final FaultStartFormatter startText;
   private final MembershipPredictor membership;
   private final Drift drift;
   private final List<TimingAssumptionCheck.BrokenAssumption> brokenAssumptions;
@@ -53,7 +53,7 @@ public final class FaultBudgetPrecheck {
     this.budget = budgets.whole();
     this.drift = settings.clock().drift();
     this.windows = FaultWindow.of(settings, budgets);
-    this.startText = new FaultStartText(settings, budgets);
+    this.startText = new FaultStartFormatter(settings, budgets);
     this.membership = new MembershipPredictor(servers, windows);
     this.brokenAssumptions = TimingAssumptionCheck.brokenAssumptions(settings, budgets, windows);
   }
@@ -106,7 +106,7 @@ public final class FaultBudgetPrecheck {
           .ifPresent(
               window -> warn("corrupt data on disks" + at(window) + " does not tolerate that"));
     } else {
-      for (BudgetScope scope : BudgetScope.of(budgets, servers, spares)) {
+      for (FaultBudgetScope scope : FaultBudgetScope.of(budgets, servers, spares)) {
         first(effect -> !scope.budget().diskDamage() && scope.mayCorrupt(effect))
             .ifPresent(window ->
                 warn(
@@ -191,7 +191,7 @@ public final class FaultBudgetPrecheck {
      * Returns whether this counts all nodes, and a group has the same count and no larger budget.
      */
     boolean isExplainedBy(StoppedCount group) {
-      return of.equals(BudgetScope.WHOLE)
+      return of.equals(FaultBudgetScope.WHOLE)
           && !group.of.equals(of)
           && group.begun.equals(begun)
           && group.stopped == stopped
@@ -206,9 +206,9 @@ public final class FaultBudgetPrecheck {
     ServerConnectivityTracker connectivity = new ServerConnectivityTracker(members);
     active.counts().keySet().forEach(injection -> stopNamed(injection.effect(), connectivity));
     List<NodeId> unavailable = connectivity.unavailable();
-    ToIntFunction<BudgetScope> stopped =
+    ToIntFunction<FaultBudgetScope> stopped =
         scope -> Math.min(scope.size(), scope.among(unavailable).size() + drawn(active, scope));
-    return BudgetScope.of(tolerated, members, List.of()).stream()
+    return FaultBudgetScope.of(tolerated, members, List.of()).stream()
         .filter(scope -> !survivesByPlacement(scope, tolerated, stopped))
         .map(scope ->
             new StoppedCount(
@@ -222,7 +222,7 @@ public final class FaultBudgetPrecheck {
 
   /** Returns whether each replica set tolerates its share of the servers stopped in a scope. */
   private boolean survivesByPlacement(
-      BudgetScope scope, Budgets budgets, ToIntFunction<BudgetScope> stopped) {
+      FaultBudgetScope scope, Budgets budgets, ToIntFunction<FaultBudgetScope> stopped) {
     return !replicaSets.isEmpty()
         && replicaSets.stream()
             .allMatch(set -> stopped.applyAsInt(scope.narrowedTo(set, budgets)) <= set.tolerated());
@@ -239,7 +239,7 @@ public final class FaultBudgetPrecheck {
   }
 
   /** Counts the servers that effects with random targets can stop. */
-  private static int drawn(ActiveFaults active, BudgetScope scope) {
+  private static int drawn(ActiveFaults active, FaultBudgetScope scope) {
     int drawn = 0;
     for (Map.Entry<ActiveFaults.Injection, Integer> same : active.counts().entrySet()) {
       Effect effect = same.getKey().effect();
@@ -248,7 +248,7 @@ public final class FaultBudgetPrecheck {
     return drawn;
   }
 
-  private static int drawn(Effect effect, BudgetScope scope) {
+  private static int drawn(Effect effect, FaultBudgetScope scope) {
     Target target = effect.aim().orElseThrow();
     if (effect instanceof Effect.Partition(Cut cut)) {
       return switch (cut) {
@@ -266,9 +266,9 @@ public final class FaultBudgetPrecheck {
   }
 
   private void checkWipes() {
-    List<BudgetScope> scopes = BudgetScope.of(budgets, servers, spares);
+    List<FaultBudgetScope> scopes = FaultBudgetScope.of(budgets, servers, spares);
     int total = MaxAffectedServers.wiped(windows, scopes.getFirst());
-    for (BudgetScope scope : scopes) {
+    for (FaultBudgetScope scope : scopes) {
       int wiped = MaxAffectedServers.wiped(windows, scope);
       boolean repeatsWhole =
           !scope.isWhole() && wiped == total && scope.budget().wiped() == budget.wiped();

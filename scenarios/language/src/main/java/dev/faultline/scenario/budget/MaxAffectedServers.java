@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Computes the maximum number of servers in a {@link BudgetScope} that faults can affect. It
+ * Computes the maximum number of servers in a {@link FaultBudgetScope} that faults can affect. It
  * assumes the worst case, in which random targets always select different servers.
  */
 final class MaxAffectedServers {
-  private final BudgetScope scope;
+  private final FaultBudgetScope scope;
   private final TreeSet<NodeId> named = new TreeSet<>();
   private int drawn;
 
-  MaxAffectedServers(BudgetScope scope) {
+  MaxAffectedServers(FaultBudgetScope scope) {
     this.scope = scope;
   }
 
@@ -25,7 +25,7 @@ final class MaxAffectedServers {
    *
    * @param windows the fault windows, sorted by start time
    */
-  static int wiped(List<FaultWindow> windows, BudgetScope scope) {
+  static int wiped(List<FaultWindow> windows, FaultBudgetScope scope) {
     ActiveFaults lost = new ActiveFaults();
     int most = 0;
     for (FaultWindow window : windows) {
@@ -37,7 +37,7 @@ final class MaxAffectedServers {
     return most;
   }
 
-  private static int of(ActiveFaults lost, BudgetScope scope) {
+  private static int of(ActiveFaults lost, FaultBudgetScope scope) {
     MaxAffectedServers affected = new MaxAffectedServers(scope);
     lost.counts()
         .forEach((injection, times) ->

@@ -8,7 +8,7 @@ import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.RoundTrips;
-import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.RunSettings;
@@ -39,7 +39,7 @@ public final class TimeoutPrecheck {
 
   public static List<String> warnings(RunSettings settings, Deployment<?> deployment) {
     TimeoutPrecheck precheck = new TimeoutPrecheck(settings);
-    RenamedKeys renamed = RenamedKeys.of(GuardedDeployment.typeOf(deployment));
+    RenamedScenarioKeys renamed = RenamedScenarioKeys.of(GuardedDeployment.typeOf(deployment));
     return Stream.of(
             precheck.implausibleDistance().stream(),
             precheck.ignoredByTcp(),
@@ -96,7 +96,7 @@ public final class TimeoutPrecheck {
                 + ", less than between any real regions; check the figure and its unit");
   }
 
-  private Optional<String> warning(Timeout timeout, RenamedKeys renamed) {
+  private Optional<String> warning(Timeout timeout, RenamedScenarioKeys renamed) {
     List<NodeId> waiting = waiting(timeout);
     if (waiting.isEmpty()) {
       return Optional.empty();
@@ -107,7 +107,7 @@ public final class TimeoutPrecheck {
         : Optional.of(sentence(timeout, soonest, renamed));
   }
 
-  private static String sentence(Timeout timeout, Duration soonest, RenamedKeys renamed) {
+  private static String sentence(Timeout timeout, Duration soonest, RenamedScenarioKeys renamed) {
     return "a round trip takes "
         + Durations.format(soonest)
         + ", "

@@ -23,7 +23,7 @@ final class TimingAssumptionCheck {
   private final RunSettings settings;
   private final Budgets budgets;
   private final List<FaultWindow> windows;
-  private final FaultStartText startText;
+  private final FaultStartFormatter startText;
   private final Norm baseline;
   private final Duration farthest;
 
@@ -31,7 +31,7 @@ final class TimingAssumptionCheck {
     this.settings = settings;
     this.budgets = budgets;
     this.windows = windows;
-    this.startText = new FaultStartText(settings, budgets);
+    this.startText = new FaultStartFormatter(settings, budgets);
     this.farthest = settings.network().geography().farthest().plus(longestDelayByType(settings));
     this.baseline =
         new Norm(

@@ -15,19 +15,19 @@ import java.util.stream.Stream;
 
 /** The kinds of fault; each is named like the key of its effect in a scenario. */
 public enum FaultKind {
-  PARTITION(new PartitionDescriptor()),
-  CLOG(new ClogDescriptor()),
+  PARTITION(new PartitionFaultDescriptor()),
+  CLOG(new ClogFaultDescriptor()),
   NETWORK(new NetworkFaultDescriptor()),
-  CRASH(new CrashDescriptor(false)),
-  WIPE(new CrashDescriptor(true)),
-  KILL(new KillDescriptor()),
-  STOP(new StopDescriptor()),
+  CRASH(new CrashFaultDescriptor(false)),
+  WIPE(new CrashFaultDescriptor(true)),
+  KILL(new KillFaultDescriptor()),
+  STOP(new StopFaultDescriptor()),
   ROLLING_RESTART(new RollingRestartDescriptor()),
-  PAUSE(new PauseDescriptor()),
-  SLOW(new SlowNodeDescriptor()),
+  PAUSE(new PauseFaultDescriptor()),
+  SLOW(new SlowNodeFaultDescriptor()),
   DISK(new DiskFaultDescriptor()),
   CLOCK(new ClockFaultDescriptor()),
-  UPGRADE(new UpgradeDescriptor()),
+  UPGRADE(new UpgradeFaultDescriptor()),
   ADD(AdminCommandDescriptor.ADD),
   REMOVE(AdminCommandDescriptor.REMOVE),
   REPLACE(AdminCommandDescriptor.REPLACE),
@@ -38,7 +38,7 @@ public enum FaultKind {
   DUPLICATE(MessageFaultDescriptor.DUPLICATE),
   CORRUPT(MessageFaultDescriptor.CORRUPT),
   ROLLOUT(new RolloutDescriptor()),
-  DRAIN(new DrainDescriptor()),
+  DRAIN(new DrainFaultDescriptor()),
   ERRORS(new ErrorsDescriptor()),
   TRAITOR(new TraitorDescriptor());
 

@@ -27,7 +27,8 @@ record NodeSetsCodec(Codecs codecs) implements Codec<List<List<NodeId>>> {
     List<List<NodeId>> sets = new ArrayList<>();
     Set<NodeId> named = new HashSet<>();
     for (Value item : value.items(this)) {
-      List<NodeId> nodes = NodeLists.distinct(bracketed(item), set(), codecs.nodeRange(), named);
+      List<NodeId> nodes =
+          NodeListReader.distinct(bracketed(item), set(), codecs.nodeRange(), named);
       sets.add(nodes);
       named.addAll(nodes);
     }

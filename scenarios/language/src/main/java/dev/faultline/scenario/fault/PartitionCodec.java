@@ -149,7 +149,7 @@ final class PartitionCodec implements Codec<Cut> {
       List<Link> links = new ArrayList<>();
       for (Value link : value.items(this)) {
         List<NodeId> ends =
-            NodeLists.distinct(link, this, codecs.node().as(List::of, List::getFirst));
+            NodeListReader.distinct(link, this, codecs.node().as(List::of, List::getFirst));
         if (ends.size() != 2) {
           throw link.error("expected the two ends of a link, got " + ends.size());
         }

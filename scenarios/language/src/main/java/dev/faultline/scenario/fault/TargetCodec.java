@@ -105,7 +105,7 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
   public Target read(Value value) {
     return switch (value.tree()) {
       case Scalar scalar -> word(value, scalar.text());
-      case Sequence sequence -> new Named(NodeLists.distinct(value, this, codecs.nodeRange()));
+      case Sequence sequence -> new Named(NodeListReader.distinct(value, this, codecs.nodeRange()));
       case Mapping mapping when sets().fits(value) -> sets().read(value);
       case Mapping mapping -> drawn(candidateCount(value)).read(value).target();
     };

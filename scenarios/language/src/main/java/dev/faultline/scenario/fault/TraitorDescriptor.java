@@ -7,8 +7,8 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
+import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
@@ -81,7 +81,7 @@ record TraitorDescriptor() implements FaultDescriptor<Effect.Traitor> {
 
   @Override
   public boolean isPossible(Deployment<?> system, boolean upgradable) {
-    return TraitorSupport.toleratedBy(system) > 0;
+    return ByzantineFaultSupport.toleratedBy(system) > 0;
   }
 
   @Override

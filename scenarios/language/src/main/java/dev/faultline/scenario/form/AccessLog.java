@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  *
  * @param timeField the zero-based index of the time in the first line
  */
-record AccessLog(TableText text, List<String> headings, int timeField) implements Table {
+record AccessLog(DataFileText text, List<String> headings, int timeField) implements DataFileTable {
   private static final Pattern FIELD =
       Pattern.compile("\\[[^\\]]*+\\](?= |$)|(?:\"(?:[^\"\\\\]++|\\\\.)*+\"|[^ ])++");
   private static final Pattern TIME =
@@ -28,7 +28,7 @@ record AccessLog(TableText text, List<String> headings, int timeField) implement
   private static final Pattern KEY = Pattern.compile("([A-Za-z_]+)=");
 
   /** Returns the log if the text begins like an access log. */
-  static Optional<Table> of(TableText text, String start) {
+  static Optional<DataFileTable> of(DataFileText text, String start) {
     List<String> fields = fields(start.lines().filter(AccessLog::isEntry).findFirst().orElse(""));
     int time = timeField(fields);
     if (time < 0) {
@@ -73,12 +73,12 @@ record AccessLog(TableText text, List<String> headings, int timeField) implement
   }
 
   @Override
-  public List<Row> titles() {
+  public List<DataFileRow> titles() {
     return List.of();
   }
 
   @Override
-  public List<Row> sample() {
+  public List<DataFileRow> sample() {
     return List.of();
   }
 
@@ -88,7 +88,7 @@ record AccessLog(TableText text, List<String> headings, int timeField) implement
   }
 
   @Override
-  public void read(Predicate<Row> visitor) throws IOException {
+  public void read(Predicate<DataFileRow> visitor) throws IOException {
     try (BufferedReader in = text.open()) {
       long number = 1;
       for (String line = in.readLine(); line != null; line = in.readLine(), number++) {
@@ -103,7 +103,7 @@ record AccessLog(TableText text, List<String> headings, int timeField) implement
    * Parses one log line into a row. Fields are matched to columns relative to the timestamp,
    * because a user name before it may contain spaces.
    */
-  private Row row(long number, String line) {
+  private DataFileRow row(long number, String line) {
     List<String> fields = fields(line);
     int time = timeField(fields);
     if (time < 0) {
@@ -119,7 +119,7 @@ record AccessLog(TableText text, List<String> headings, int timeField) implement
     String[] parts = (request < 0 ? "" : cells.get(request)).split(" ", 3);
     cells.add(parts[0]);
     cells.add(parts.length > 1 ? parts[1] : "");
-    return Row.of(number, cells);
+    return DataFileRow.of(number, cells);
   }
 
   private String bare(String field, int column) {

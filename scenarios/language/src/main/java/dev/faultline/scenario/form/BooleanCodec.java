@@ -13,7 +13,7 @@ record BooleanCodec(List<Boolean> allowed) implements Codec<Boolean> {
 
   @Override
   public String what() {
-    return Words.either(allowed.stream().map(String::valueOf).toList());
+    return WordListFormatter.either(allowed.stream().map(String::valueOf).toList());
   }
 
   @Override

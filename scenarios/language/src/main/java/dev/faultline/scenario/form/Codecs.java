@@ -280,7 +280,7 @@ public final class Codecs {
       return distribution;
     }
     if (type == Arrivals.class) {
-      return ArrivalsCodec.of(folder, this);
+      return ArrivalProcessCodec.of(folder, this);
     }
     if (type == BurstLoss.class) {
       return record(BurstSection.class).as(BurstSection::burst, BurstSection::of);

@@ -22,7 +22,7 @@ record ColumnSelection(
     List<Integer> alternatives) {
 
   /** Selects the column, unit and rows, or throws {@link IllegalArgumentException}. */
-  static ColumnSelection of(Table table, FileOptions options, TimeColumnKind kind) {
+  static ColumnSelection of(DataFileTable table, DataFileOptions options, TimeColumnKind kind) {
     TableColumns columns = TableColumns.of(table);
     Optional<LoadToolExport> export = LoadToolExport.of(columns, kind);
     List<Integer> candidates =
@@ -57,7 +57,7 @@ record ColumnSelection(
    * Returns the unit that a heading names. In an access log, nginx's {@code msec} is no unit: it
    * holds seconds.
    */
-  private static Optional<DataFileTimeUnit> unitOf(String heading, Table table) {
+  private static Optional<DataFileTimeUnit> unitOf(String heading, DataFileTable table) {
     return table instanceof AccessLog && heading.equals("msec")
         ? Optional.empty()
         : DataFileTimeUnit.ofHeading(heading);
@@ -76,14 +76,14 @@ record ColumnSelection(
     return candidates;
   }
 
-  private static OptionalInt dateColumn(Table table, TableColumns columns, int column) {
+  private static OptionalInt dateColumn(DataFileTable table, TableColumns columns, int column) {
     boolean timeOfDay =
         table.sample().stream().anyMatch(row -> row.cell(column).matches("[0-9]{1,2}:.*"));
     return timeOfDay ? columns.find("date") : OptionalInt.empty();
   }
 
   private static RowFilter filter(
-      Table table, TableColumns columns, FileOptions options, Optional<String> metric) {
+      DataFileTable table, TableColumns columns, DataFileOptions options, Optional<String> metric) {
     RowFilter filter = new RowFilter();
     options
         .where()
@@ -103,7 +103,7 @@ record ColumnSelection(
   }
 
   /** Returns the unparsed time of a row. */
-  String cell(Row row) {
+  String cell(DataFileRow row) {
     return dateColumn.isPresent()
         ? row.cell(dateColumn.getAsInt()) + " " + row.cell(column)
         : row.cell(column);

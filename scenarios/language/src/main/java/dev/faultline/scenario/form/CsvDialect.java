@@ -34,12 +34,12 @@ record CsvDialect(char separator, boolean padded) {
    *     last cell means that a quote was never closed
    * @throws IllegalArgumentException with the line number, when quotes do not match
    */
-  void read(Reader text, boolean endsWithQuote, Predicate<Row> visitor) throws IOException {
+  void read(Reader text, boolean endsWithQuote, Predicate<DataFileRow> visitor) throws IOException {
     CsvRecord last = null;
     try (CsvReader<CsvRecord> records =
         builder().commentStrategy(CommentStrategy.READ).ofCsvRecord(text)) {
       for (CsvRecord record : records) {
-        Row row = Row.of(record.getStartingLineNumber(), fields(record));
+        DataFileRow row = DataFileRow.of(record.getStartingLineNumber(), fields(record));
         if (!row.cells().isEmpty() && !row.visit(visitor)) {
           return;
         }

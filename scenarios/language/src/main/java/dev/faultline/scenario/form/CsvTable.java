@@ -15,21 +15,26 @@ import java.util.regex.Pattern;
  *
  * @param heading the header row; if there is none, a row without cells at line 0
  */
-record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row heading, List<Row> sample)
-    implements Table {
+record CsvTable(
+    DataFileText text,
+    CsvDialect dialect,
+    List<DataFileRow> titles,
+    DataFileRow heading,
+    List<DataFileRow> sample)
+    implements DataFileTable {
   /** The separators to try, in order; the comma is last because numbers and text contain it. */
   private static final String SEPARATORS = "\t;|,";
 
   private static final int SAMPLE_ROWS = 200;
   private static final int MAX_TITLES = 20;
-  private static final Row NO_HEADING = new Row(0, List.of(), 0);
+  private static final DataFileRow NO_HEADING = new DataFileRow(0, List.of(), 0);
   private static final Pattern NO_NAME = Pattern.compile("(?i)[^\\p{L}]*|#.*|n/?a|nan|null|none");
 
   private static final List<String> QUANTITIES =
       List.of("latency", "duration", "elapsed", "rtt", "time", "timestamp", "arrival");
 
   /** Tries each separator on the start of a text, and takes the one that fits most rows. */
-  static CsvTable of(TableText text, String start) throws IOException {
+  static CsvTable of(DataFileText text, String start) throws IOException {
     CsvTable best = split(text, CsvDialect.of(',', start), start);
     long bestScore = 0;
     for (int i = 0; i < SEPARATORS.length(); i++) {
@@ -53,13 +58,17 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
   }
 
   private int widthOfData() {
-    return sample.stream().filter(Row::hasValue).findFirst().map(Row::width).orElse(0);
+    return sample.stream()
+        .filter(DataFileRow::hasValue)
+        .findFirst()
+        .map(DataFileRow::width)
+        .orElse(0);
   }
 
-  private static CsvTable split(TableText text, CsvDialect dialect, String start)
+  private static CsvTable split(DataFileText text, CsvDialect dialect, String start)
       throws IOException {
-    List<Row> rows = firstRows(dialect, start);
-    Row heading = heading(rows).or(() -> commentedHeading(rows)).orElse(NO_HEADING);
+    List<DataFileRow> rows = firstRows(dialect, start);
+    DataFileRow heading = heading(rows).or(() -> commentedHeading(rows)).orElse(NO_HEADING);
     return new CsvTable(
         text,
         dialect,
@@ -68,8 +77,8 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
         rows.stream().filter(row -> row.line() > heading.line()).toList());
   }
 
-  private static List<Row> firstRows(CsvDialect dialect, String start) throws IOException {
-    List<Row> rows = new ArrayList<>();
+  private static List<DataFileRow> firstRows(CsvDialect dialect, String start) throws IOException {
+    List<DataFileRow> rows = new ArrayList<>();
     try {
       dialect.read(
           new StringReader(start), true, row -> rows.add(row) && rows.size() < SAMPLE_ROWS);
@@ -84,12 +93,13 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
    * Finds the header row: the widest row of names above the data, the first one on a tie. In a
    * one-column table it takes the last such row, because a title looks like a header there.
    */
-  private static Optional<Row> heading(List<Row> rows) {
-    Row best = NO_HEADING;
+  private static Optional<DataFileRow> heading(List<DataFileRow> rows) {
+    DataFileRow best = NO_HEADING;
     boolean belowValues = false;
-    for (Row row : rows.stream().filter(row -> !isComment(row)).limit(MAX_TITLES).toList()) {
+    for (DataFileRow row :
+        rows.stream().filter(row -> !isComment(row)).limit(MAX_TITLES).toList()) {
       int width = row.cells().size();
-      if (Row.isValue(row.cell(0))) {
+      if (DataFileRow.isValue(row.cell(0))) {
         break;
       }
       if (row.hasValue()) {
@@ -110,7 +120,7 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
    * Returns whether the header names a quantity such as "latency" and the next row does not. A next
    * row such as "timeout" is then bad data, not the header.
    */
-  private static boolean namesQuantity(Row heading, Row next) {
+  private static boolean namesQuantity(DataFileRow heading, DataFileRow next) {
     return isQuantity(heading.cell(0)) && !isQuantity(next.cell(0));
   }
 
@@ -123,21 +133,21 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
    * Returns whether a row is a comment, or Excel's separator directive such as {@code sep=;}. A
    * first cell of just {@code #} is a column name, not a comment.
    */
-  private static boolean isComment(Row row) {
+  private static boolean isComment(DataFileRow row) {
     return (row.beginsWithHash() && !row.cell(0).equals("#")) || row.cell(0).startsWith("sep=");
   }
 
   /** Returns the last comment above the data, where NumPy and gnuplot put the header row. */
-  private static Optional<Row> commentedHeading(List<Row> rows) {
+  private static Optional<DataFileRow> commentedHeading(List<DataFileRow> rows) {
     int data = (int) rows.stream().takeWhile(row -> isComment(row) && !row.hasValue()).count();
     if (data == 0 || data == rows.size()) {
       return Optional.empty();
     }
-    Row comment = rows.get(data - 1);
+    DataFileRow comment = rows.get(data - 1);
     List<String> names = new ArrayList<>(comment.cells());
     names.set(0, comment.cell(0).substring(1).strip());
     return comment.beginsWithHash() && comment.width() == rows.get(data).width()
-        ? Optional.of(new Row(comment.line(), names, comment.width()))
+        ? Optional.of(new DataFileRow(comment.line(), names, comment.width()))
         : Optional.empty();
   }
 
@@ -153,7 +163,7 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
 
   /** Skips repeated headings, which occur in concatenated files. */
   @Override
-  public void read(Predicate<Row> visitor) throws IOException {
+  public void read(Predicate<DataFileRow> visitor) throws IOException {
     try (Reader in = text.open()) {
       dialect.read(
           in,
@@ -169,9 +179,9 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
    * Rejoins a row of a one-column table that was split at a decimal comma. Spreadsheets do not
    * quote the comma in such a table.
    */
-  private Row rejoined(Row row) {
+  private DataFileRow rejoined(DataFileRow row) {
     return headings().size() == 1 && separator() == ',' && row.cells().size() > 1
-        ? new Row(row.line(), List.of(String.join(",", row.cells())), 1)
+        ? new DataFileRow(row.line(), List.of(String.join(",", row.cells())), 1)
         : row;
   }
 }

@@ -28,11 +28,11 @@ record EmpiricalDistributionCodec(Path folder) implements Codec<Empirical> {
     if (value.tree() instanceof Sequence) {
       return new Empirical(LIST.read(value));
     }
-    if (Keys.of(value, FileOptions.OF_COLUMN, this).get("file").isEmpty()) {
+    if (Keys.of(value, DataFileOptions.OF_COLUMN, this).get("file").isEmpty()) {
       throw value.expected(what());
     }
     return new Empirical(
-        TimeColumnReader.read(new FileOptions(folder, value), TimeColumnKind.DURATIONS));
+        TimeColumnReader.read(new DataFileOptions(folder, value), TimeColumnKind.DURATIONS));
   }
 
   @Override
@@ -43,6 +43,6 @@ record EmpiricalDistributionCodec(Path folder) implements Codec<Empirical> {
   @Override
   public ObjectNode schema(Schemas schemas) {
     return schemas.anyOf(
-        List.of(LIST.schema(schemas), FileOptions.schema(FileOptions.OF_COLUMN, schemas)));
+        List.of(LIST.schema(schemas), DataFileOptions.schema(DataFileOptions.OF_COLUMN, schemas)));
   }
 }

@@ -46,7 +46,7 @@ public record EnumCodec<T>(SequencedMap<String, T> words) implements Codec<T> {
 
   @Override
   public String what() {
-    return Words.either(words.keySet());
+    return WordListFormatter.either(words.keySet());
   }
 
   @Override

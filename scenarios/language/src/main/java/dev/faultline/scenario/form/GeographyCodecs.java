@@ -51,6 +51,6 @@ public record GeographyCodecs(Path folder, Roster roster, Domains domains) {
       network.with(
           extent.plural(), codec(extent, roster, domains.of(Extent.ZONE), domains.of(Extent.RACK)));
     }
-    return network.with("matrix", new MatrixCodec(folder, names(domains.of(Extent.REGION))));
+    return network.with("matrix", new RttMatrixCodec(folder, names(domains.of(Extent.REGION))));
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.InputException;
-import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import java.util.Collection;
@@ -61,9 +61,11 @@ public final class Keys {
   }
 
   private static String advice(String key, Collection<String> known) {
-    String hint = Spelling.hint(key, known);
+    String hint = SpellingSuggester.hint(key, known);
     String all =
-        hint.isEmpty() || known.size() <= MAX_LISTED ? ", expected " + Words.either(known) : "";
+        hint.isEmpty() || known.size() <= MAX_LISTED
+            ? ", expected " + WordListFormatter.either(known)
+            : "";
     return all + hint;
   }
 

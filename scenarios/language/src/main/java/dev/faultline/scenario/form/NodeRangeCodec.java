@@ -21,7 +21,7 @@ record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups,
   public String what() {
     return groups.isEmpty()
         ? node.what()
-        : node.what() + " or a group (" + Words.either(groups.keySet()) + ")";
+        : node.what() + " or a group (" + WordListFormatter.either(groups.keySet()) + ")";
   }
 
   @Override

@@ -69,7 +69,11 @@ public final class OneOfCodec<T> implements Codec<T> {
         alternatives.stream().filter(one -> keys.get(one.key()).isPresent()).toList();
     if (present.size() != 1) {
       throw keys.mapping()
-          .error("expected exactly one of " + Words.either(keys()) + ", got " + named(present));
+          .error(
+              "expected exactly one of "
+                  + WordListFormatter.either(keys())
+                  + ", got "
+                  + named(present));
     }
     Alternative<T> only = present.getFirst();
     return keys.require(only.key(), only.codec());

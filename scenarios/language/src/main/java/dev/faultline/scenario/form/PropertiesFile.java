@@ -2,7 +2,7 @@ package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
-import dev.faultline.scenario.tree.TextBytes;
+import dev.faultline.scenario.tree.TextFileDecoder;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.scenario.tree.Tree.Scalar;
@@ -57,7 +57,7 @@ final class PropertiesFile {
 
   private static String decode(byte[] bytes) {
     try {
-      return TextBytes.decode(bytes);
+      return TextFileDecoder.decode(bytes);
     } catch (CharacterCodingException notUnicode) {
       return new String(bytes, StandardCharsets.ISO_8859_1);
     }

@@ -1,13 +1,13 @@
 package dev.faultline.scenario.form;
 
-import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
-import dev.faultline.values.DeclaredKeys;
-import dev.faultline.values.KeyHint;
+import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.RecordShape;
+import dev.faultline.values.UnknownKeyHint;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -26,9 +26,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Codec for a record: a mapping with a key for each component. The key is the component's name,
- * unless {@link dev.faultline.values.Spelled} or {@link RenamedKeys} gives another. Optional
- * components and those with a default can be omitted. An empty optional is not written, nor is an
- * empty list whose default is empty.
+ * unless {@link dev.faultline.values.Spelled} or {@link RenamedScenarioKeys} gives another.
+ * Optional components and those with a default can be omitted. An empty optional is not written,
+ * nor is an empty list whose default is empty.
  *
  * <p>A <em>section</em> is a component whose type has {@link dev.faultline.values.Defaults}. Its
  * omitted keys come from the enclosing record's default, if that enables the section. A disabled
@@ -54,9 +54,10 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   private final Map<String, Object> alreadyRead = new TreeMap<>();
 
   /** The components of a record class and their keys, which are slow to find by reflection. */
-  private record Layout(RenamedKeys renamed, List<RecordComponent> components, List<String> keys) {
+  private record Layout(
+      RenamedScenarioKeys renamed, List<RecordComponent> components, List<String> keys) {
     static Layout of(Class<?> type) {
-      RenamedKeys renamed = RenamedKeys.of(type);
+      RenamedScenarioKeys renamed = RenamedScenarioKeys.of(type);
       List<RecordComponent> components = RecordShape.of(type).components();
       return new Layout(
           renamed,
@@ -77,7 +78,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
     return layout.keys().get(layout.components().indexOf(component));
   }
 
-  public RenamedKeys renamed() {
+  public RenamedScenarioKeys renamed() {
     return layout.renamed();
   }
 
@@ -146,34 +147,36 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
     return PropertySection.class.isAssignableFrom(type);
   }
 
-  public DeclaredKeys declared() {
-    return DeclaredKeys.of(type);
+  public AcceptedConfigKeys declared() {
+    return AcceptedConfigKeys.of(type);
   }
 
   /** Returns the alias or unsimulated key that an unknown key is closer to than to any setting. */
   private Optional<String> nearestOtherKey(String key) {
     List<String> others = declared().otherKeys();
-    return Spelling.nearest(key, Stream.concat(names().stream(), others.stream()).toList())
+    return SpellingSuggester.nearest(key, Stream.concat(names().stream(), others.stream()).toList())
         .filter(others::contains);
   }
 
-  Optional<PropertyKeys> propertyKeys() {
+  Optional<PropertySectionReader> propertyKeys() {
     return isPropertySection()
         ? RecordShape.defaults(type)
             .map(usual ->
-                new PropertyKeys(
+                new PropertySectionReader(
                     names(), declared(), ((PropertySection) usual).catalog(), codecs.folder()))
         : Optional.empty();
   }
 
-  /** Returns the {@link KeyHint} of this record, or of an inlined one, for an unknown key. */
+  /**
+   * Returns the {@link UnknownKeyHint} of this record, or of an inlined one, for an unknown key.
+   */
   public Optional<String> hint(String key) {
     return layout.components().stream()
         .map(RecordComponent::getDeclaringRecord)
         .distinct()
-        .flatMap(declaring -> Stream.of(declaring.getAnnotationsByType(KeyHint.class)))
+        .flatMap(declaring -> Stream.of(declaring.getAnnotationsByType(UnknownKeyHint.class)))
         .filter(hint -> List.of(hint.keys()).contains(key))
-        .map(KeyHint::advice)
+        .map(UnknownKeyHint::advice)
         .findFirst();
   }
 
@@ -297,7 +300,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
     Codec<?> own = PropertyValueCodec.of(component, valueClass(component), typed);
     return RecordShape.defaults(type)
         .flatMap(usual -> ((PropertySection) usual).catalog().syntaxOf(valueClass(component)))
-        .<Codec<?>>map(syntax -> new TranslatingCodec<>(own, syntax))
+        .<Codec<?>>map(syntax -> new NativeSyntaxCodec<>(own, syntax))
         .orElse(own);
   }
 
@@ -316,7 +319,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
         unwrap(defaults.get(key(component))) instanceof Record inherited
             ? codecs.record(inherited)
             : (RecordCodec<?>) codec;
-    return isOptional(component) ? new SectionCodec<>(keys) : keys;
+    return isOptional(component) ? new OptionalSectionCodec<>(keys) : keys;
   }
 
   private boolean isSection(RecordComponent component) {

@@ -1,6 +1,6 @@
 package dev.faultline.scenario.form;
 
-import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.SpellingSuggester;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +21,7 @@ final class RowFilter {
    */
   private record Condition(
       int column, String name, List<String> wanted, Set<String> seen, Set<String> matched) {
-    boolean accepts(Row row) {
+    boolean accepts(DataFileRow row) {
       String cell = row.cell(column);
       boolean accepted = false;
       for (String pattern : wanted) {
@@ -51,7 +51,7 @@ final class RowFilter {
     return conditions.isEmpty();
   }
 
-  boolean accepts(Row row) {
+  boolean accepts(DataFileRow row) {
     boolean accepted = true;
     for (Condition condition : conditions) {
       accepted &= condition.accepts(row);
@@ -78,7 +78,7 @@ final class RowFilter {
     for (Condition condition : conditions) {
       for (String value : condition.wanted()) {
         if (!condition.matched().contains(value)) {
-          String hint = Spelling.hint(value, condition.seen());
+          String hint = SpellingSuggester.hint(value, condition.seen());
           List<String> others = condition.seen().stream().limit(5).map(v -> "'" + v + "'").toList();
           sentences.add(
               "no row has '"
@@ -86,7 +86,8 @@ final class RowFilter {
                   + "' in column "
                   + condition.name()
                   + (hint.isEmpty() && !others.isEmpty()
-                      ? "; select rows with where, by values such as " + Words.either(others)
+                      ? "; select rows with where, by values such as "
+                          + WordListFormatter.either(others)
                       : hint));
         }
       }
@@ -96,7 +97,7 @@ final class RowFilter {
 
   String description() {
     return conditions.stream()
-        .map(condition -> condition.name() + " is " + Words.either(condition.wanted()))
+        .map(condition -> condition.name() + " is " + WordListFormatter.either(condition.wanted()))
         .collect(Collectors.joining(" and "));
   }
 }

@@ -3,7 +3,7 @@ package dev.faultline.scenario.form;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.values.About;
-import dev.faultline.values.DeclaredKeys;
+import dev.faultline.values.AcceptedConfigKeys;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ public final class Schemas {
   }
 
   private void addAliases(ObjectNode schema, RecordCodec<?> record) {
-    for (DeclaredKeys.Spelling spelling : record.declared().aliases()) {
+    for (AcceptedConfigKeys.Spelling spelling : record.declared().aliases()) {
       List<String> steps = record.declared().steps(spelling.setting());
       if (!steps.isEmpty() && spelling.alias().matches("\\w+")) {
         RecordCodec<?> section = record;

@@ -2,7 +2,7 @@ package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
-import dev.faultline.values.SeedText;
+import dev.faultline.values.SeedParser;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,7 +16,7 @@ record SeedCodec() implements Codec<Long> {
   @Override
   public Long read(Value value) {
     try {
-      return SeedText.parse(value.scalar(this, Kind.NUMBER, Kind.TEXT));
+      return SeedParser.parse(value.scalar(this, Kind.NUMBER, Kind.TEXT));
     } catch (NumberFormatException e) {
       throw value.expected(what());
     }

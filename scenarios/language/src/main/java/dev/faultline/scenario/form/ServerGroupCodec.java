@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 record ServerGroupCodec(Roster roster) implements Codec<String> {
   @Override
   public String what() {
-    String names = Words.either(known());
+    String names = WordListFormatter.either(known());
     return roster.groups().isEmpty()
         ? (names.isEmpty() ? "no group" : names) + ", because the system has no groups of servers"
         : names;

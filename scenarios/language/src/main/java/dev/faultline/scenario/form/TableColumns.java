@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 record TableColumns(List<String> headings, int count) {
   private static final int MAX_LISTED = 20;
 
-  static TableColumns of(Table table) {
+  static TableColumns of(DataFileTable table) {
     int widest =
         table.sample().stream()
             .filter(row -> !row.beginsWithHash())
@@ -58,7 +58,7 @@ record TableColumns(List<String> headings, int count) {
     if (headings.isEmpty()) {
       return count == 1 ? "1" : "1 to " + count;
     }
-    return Words.either(
+    return WordListFormatter.either(
             IntStream.range(0, Math.min(count, MAX_LISTED)).mapToObj(this::name).toList())
         + (count > MAX_LISTED ? ", among others" : "");
   }

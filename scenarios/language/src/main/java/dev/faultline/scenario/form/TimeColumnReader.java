@@ -37,45 +37,46 @@ final class TimeColumnReader {
   /** The times in ascending order, with a note on how they were read and any warnings. */
   record Result(List<Duration> times, String note, List<String> warnings) {}
 
-  private final FileOptions options;
+  private final DataFileOptions options;
   private final TimeColumnKind kind;
-  private final TableText text;
-  private final Table table;
+  private final DataFileText text;
+  private final DataFileTable table;
   private final ColumnSelection selection;
   private final NumberParser numbers;
-  private final TimeCells cells;
+  private final TimeCellParser cells;
   private final AggregateRowDetector aggregates;
   private final List<String> details = new ArrayList<>();
   private long[] nanos = new long[64];
   private int count;
   private int rows;
   private int comments;
-  private @Nullable Row last;
+  private @Nullable DataFileRow last;
   private long min = Long.MAX_VALUE;
   private long max = Long.MIN_VALUE;
   private boolean unordered;
 
-  private TimeColumnReader(Path file, FileOptions options, TimeColumnKind kind) throws IOException {
+  private TimeColumnReader(Path file, DataFileOptions options, TimeColumnKind kind)
+      throws IOException {
     this.options = options;
     this.kind = kind;
-    this.text = new TableText(() -> Files.newInputStream(file), MEBIBYTES);
-    this.table = Table.of(text);
+    this.text = new DataFileText(() -> Files.newInputStream(file), MEBIBYTES);
+    this.table = DataFileTable.of(text);
     this.selection = ColumnSelection.of(table, options, kind);
     this.numbers = new NumberParser(options.decimal(), table.separator());
-    this.cells = new TimeCells(kind, selection, numbers);
+    this.cells = new TimeCellParser(kind, selection, numbers);
     this.aggregates = new AggregateRowDetector(table.headings());
   }
 
-  static List<Duration> read(FileOptions options, TimeColumnKind kind) {
+  static List<Duration> read(DataFileOptions options, TimeColumnKind kind) {
     Result result = options.read(MEBIBYTES, file -> cached(file, options, kind));
     options.report(result.note(), result.warnings());
     return result.times();
   }
 
-  private static Result cached(Path file, FileOptions options, TimeColumnKind kind)
+  private static Result cached(Path file, DataFileOptions options, TimeColumnKind kind)
       throws IOException {
     long size = Files.size(file);
-    Optional<DataFiles> files = options.value().files();
+    Optional<DataFileCache> files = options.value().files();
     if (size <= LARGE || files.isEmpty()) {
       return new TimeColumnReader(file, options, kind).parse();
     }
@@ -108,12 +109,12 @@ final class TimeColumnReader {
   }
 
   /** Scans a row for the decimal separator, and returns whether to continue. */
-  private boolean scan(Row row) {
+  private boolean scan(DataFileRow row) {
     String cell = selection.cell(row);
     return row.isComment(selection.column()) || (!cell.contains(":") && numbers.scan(cell));
   }
 
-  private boolean add(Row row) {
+  private boolean add(DataFileRow row) {
     if (row.isComment(selection.column())) {
       comments++;
       return true;
@@ -199,7 +200,7 @@ final class TimeColumnReader {
       warnings.add(
           selection.columnName()
               + " is read, not "
-              + Words.either(
+              + WordListFormatter.either(
                   selection.alternatives().stream().map(selection.columns()::name).toList())
               + "; to choose, set column next to file");
     }

@@ -2,7 +2,7 @@ package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
-import dev.faultline.values.DeclaredKeys;
+import dev.faultline.values.AcceptedConfigKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,7 +13,7 @@ final class UnsimulatedKeys {
   private UnsimulatedKeys() {}
 
   /** Reports and drops these keys of a section. Their values may be passwords. */
-  static Value without(Value section, DeclaredKeys declared) {
+  static Value without(Value section, AcceptedConfigKeys declared) {
     if (!(section.tree() instanceof Mapping mapping)) {
       return section;
     }
@@ -29,14 +29,14 @@ final class UnsimulatedKeys {
   }
 
   /** Adds a key to the scenario's one warning about such keys. */
-  static void report(Value section, String key, DeclaredKeys declared) {
+  static void report(Value section, String key, AcceptedConfigKeys declared) {
     String shown =
         key + declared.closestTo(key).map(setting -> " (see " + setting + ")").orElse("");
     section.files().ifPresent(files -> files.ignore(section.path(), shown));
   }
 
   /** Makes the schema of a record accept these keys. */
-  static void addTo(ObjectNode schema, DeclaredKeys declared) {
+  static void addTo(ObjectNode schema, AcceptedConfigKeys declared) {
     List<String> patterns =
         Stream.concat(
                 declared.ignoredKeys().stream().map(key -> key + "$"),

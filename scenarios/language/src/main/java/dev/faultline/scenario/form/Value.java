@@ -1,13 +1,13 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.InputException;
-import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.scenario.tree.Tree.Sequence;
-import dev.faultline.scenario.tree.TreePath;
+import dev.faultline.scenario.tree.YamlPath;
 import dev.faultline.values.UnknownWordException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param path the path from the root, such as {@code faults[0].at}; empty for the root
  * @param files collects remarks on the data files that the value names
  */
-public record Value(Tree tree, String path, Optional<DataFiles> files) {
+public record Value(Tree tree, String path, Optional<DataFileCache> files) {
   private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]*\\.?[0-9]+");
   private static final Pattern BOOLEAN_TEXT = Pattern.compile("(?i)true|false");
   private static final Pattern LEADING_ZERO = Pattern.compile("[+-]?0[0-9].*");
@@ -41,7 +41,8 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
   /** Like {@link #expected}, with a spelling hint from the known words. */
   public InputException unknownWord(String what, Collection<String> known) {
     String word = tree instanceof Scalar scalar ? scalar.text() : "";
-    return error("expected " + what + ", got " + tree.description() + Spelling.hint(word, known));
+    return error(
+        "expected " + what + ", got " + tree.description() + SpellingSuggester.hint(word, known));
   }
 
   /** Returns an "expected …, got …" error at this value's position. */
@@ -63,7 +64,7 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
     try {
       return constructor.get();
     } catch (UnknownWordException e) {
-      String hint = Spelling.hint(e.word(), e.known());
+      String hint = SpellingSuggester.hint(e.word(), e.known());
       throw refusal(
           reword.apply(String.valueOf(e.getMessage()))
               + (hint.isEmpty() ? e.advice().map(advice -> "; " + advice).orElse("") : hint));
@@ -77,7 +78,7 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
     String word = message.substring(0, Math.max(message.indexOf(' '), 0));
     boolean isPath = word.endsWith(":");
     String named = isPath ? word.substring(0, word.length() - 1) : word;
-    Value invalid = nearest(TreePath.steps(named), message);
+    Value invalid = nearest(YamlPath.steps(named), message);
     return isPath && !invalid.equals(this)
         ? new InputException(invalid.tree.place(), child(named) + message.substring(named.length()))
         : invalid.error(message);
@@ -88,7 +89,7 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
     if (steps.isEmpty()) {
       return this;
     }
-    int length = TreePath.keyLength(steps, tree);
+    int length = YamlPath.keyLength(steps, tree);
     return inner(String.join(".", steps.subList(0, length)))
         .map(next -> next.nearest(steps.subList(length, steps.size()), message))
         .or(() -> mentionedProperty(message))
@@ -105,7 +106,7 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
 
   private Optional<Value> inner(String step) {
     return step.startsWith("[")
-        ? items().stream().skip(TreePath.index(step)).findFirst()
+        ? items().stream().skip(YamlPath.index(step)).findFirst()
         : get(step);
   }
 

@@ -69,7 +69,7 @@ record VariantCodec<T>(String name, EnumCodec<T> words, OneOfCodec<T> mappings)
   public String what() {
     List<String> all = new ArrayList<>(words.words().keySet());
     mappings.keys().forEach(key -> all.add("{ " + key + ": … }"));
-    return Words.either(all);
+    return WordListFormatter.either(all);
   }
 
   @Override

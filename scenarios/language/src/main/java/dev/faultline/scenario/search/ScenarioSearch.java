@@ -1,6 +1,6 @@
 package dev.faultline.scenario.search;
 
-import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.SpellingSuggester;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,18 +16,22 @@ public final class ScenarioSearch {
   private static final int IN_TERM = 2;
   private static final int IN_DESCRIPTION = 1;
 
-  private final List<Concept> concepts;
+  private final List<SearchConcept> concepts;
   private final List<Document> documents;
 
-  private record Document(String scenario, Phrase name, Phrase description, List<Phrase> terms) {
-    int score(Phrase phrase) {
+  private record Document(
+      String scenario,
+      NormalizedSearchText name,
+      NormalizedSearchText description,
+      List<NormalizedSearchText> terms) {
+    int score(NormalizedSearchText phrase) {
       return (name.contains(phrase) ? IN_NAME : 0)
           + (terms.stream().anyMatch(term -> term.contains(phrase)) ? IN_TERM : 0)
           + (description.contains(phrase) ? IN_DESCRIPTION : 0);
     }
 
     /** Returns the sum of the scores, or 0 if a word is missing. */
-    int scoreAll(List<Phrase> words) {
+    int scoreAll(List<NormalizedSearchText> words) {
       var scores = words.stream().mapToInt(this::score).summaryStatistics();
       return scores.getMin() == 0 ? 0 : (int) scores.getSum();
     }
@@ -42,7 +46,7 @@ public final class ScenarioSearch {
    * Indexes the description of each scenario by its name, and the concepts whose example is among
    * them.
    */
-  public ScenarioSearch(SequencedMap<String, String> descriptions, List<Concept> concepts) {
+  public ScenarioSearch(SequencedMap<String, String> descriptions, List<SearchConcept> concepts) {
     this.concepts =
         concepts.stream()
             .filter(concept -> descriptions.containsKey(concept.scenarios().getFirst()))
@@ -54,37 +58,40 @@ public final class ScenarioSearch {
   }
 
   private Document document(String name, String description) {
-    List<Phrase> terms =
+    List<NormalizedSearchText> terms =
         concepts.stream()
             .filter(concept -> concept.scenarios().contains(name))
             .flatMap(concept -> concept.allTerms().stream())
-            .map(Phrase::new)
+            .map(NormalizedSearchText::new)
             .toList();
-    return new Document(name, new Phrase(name), new Phrase(description), terms);
+    return new Document(
+        name, new NormalizedSearchText(name), new NormalizedSearchText(description), terms);
   }
 
   /** Returns the concept that has the whole query as a term. */
-  public Optional<Concept> concept(String query) {
-    Phrase phrase = new Phrase(query);
+  public Optional<SearchConcept> concept(String query) {
+    NormalizedSearchText phrase = new NormalizedSearchText(query);
     return concepts.stream()
-        .filter(concept -> concept.allTerms().stream().map(Phrase::new).anyMatch(phrase::matches))
+        .filter(concept ->
+            concept.allTerms().stream().map(NormalizedSearchText::new).anyMatch(phrase::matches))
         .findFirst();
   }
 
   /** Returns the names of the matching scenarios, best first. */
   public List<String> find(String query) {
-    Phrase phrase = new Phrase(query);
+    NormalizedSearchText phrase = new NormalizedSearchText(query);
     List<String> withPhrase = ranked(document -> document.score(phrase));
-    Optional<Concept> concept = concept(query);
+    Optional<SearchConcept> concept = concept(query);
     if (concept.isPresent()) {
       // The words of a term such as "at least once" mean nothing separately.
       List<String> examples =
           concept.get().scenarios().stream().filter(withPhrase::contains).toList();
-      Phrase name = new Phrase(concept.get().name());
+      NormalizedSearchText name = new NormalizedSearchText(concept.get().name());
       List<String> withName = ranked(document -> document.score(name));
       return Stream.of(examples, withPhrase, withName).flatMap(List::stream).distinct().toList();
     }
-    List<Phrase> words = phrase.words().stream().map(Phrase::new).toList();
+    List<NormalizedSearchText> words =
+        phrase.words().stream().map(NormalizedSearchText::new).toList();
     List<String> withWords = ranked(document -> document.scoreAll(words));
     return Stream.concat(withPhrase.stream(), withWords.stream()).distinct().toList();
   }
@@ -101,15 +108,15 @@ public final class ScenarioSearch {
   /** Returns a similar query that has matches: the nearest term, or else the nearest words. */
   public Optional<String> suggestion(String query) {
     List<String> terms = concepts.stream().flatMap(concept -> concept.allTerms().stream()).toList();
-    return Spelling.nearest(query, terms).or(() -> nearestWords(query));
+    return SpellingSuggester.nearest(query, terms).or(() -> nearestWords(query));
   }
 
   private Optional<String> nearestWords(String query) {
     List<String> known = documents.stream().flatMap(Document::words).distinct().toList();
     String nearest =
-        new Phrase(query)
+        new NormalizedSearchText(query)
             .words().stream()
-                .flatMap(word -> Spelling.nearest(word, known).stream())
+                .flatMap(word -> SpellingSuggester.nearest(word, known).stream())
                 .collect(Collectors.joining(" "));
     return find(nearest).isEmpty() ? Optional.empty() : Optional.of(nearest);
   }

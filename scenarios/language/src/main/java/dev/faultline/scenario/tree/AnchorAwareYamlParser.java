@@ -86,7 +86,7 @@ final class AnchorAwareYamlParser extends YAMLParser {
     private static final long serialVersionUID = 1L;
 
     Factory() {
-      // TreeReader detects duplicate keys itself, so that it can report both positions.
+      // YamlReader detects duplicate keys itself, so that it can report both positions.
       super(YAMLFactory.builder().disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION));
     }
 

@@ -83,12 +83,12 @@ public final class Overrides {
       Function<List<String>, Target> targets) {
     Place place = place(override);
     int equals = override.indexOf('=');
-    List<String> steps = TreePath.steps(override.substring(0, Math.max(equals, 0)));
+    List<String> steps = YamlPath.steps(override.substring(0, Math.max(equals, 0)));
     if (steps.isEmpty()) {
       throw new InputException(place, "expected path=value such as network.loss=2%");
     }
     Tree value =
-        TreeReader.option(place.origin(), override.substring(equals + 1))
+        YamlReader.option(place.origin(), override.substring(equals + 1))
             .orElseThrow(
                 () -> new InputException(place, "expected a value after '=', or null for none"));
     return new Overrides(place, targets.apply(steps), value, aliases).descend(tree, 0);
@@ -142,7 +142,7 @@ public final class Overrides {
   }
 
   private Tree inItem(Sequence sequence, int step) {
-    int index = TreePath.index(steps.get(step));
+    int index = YamlPath.index(steps.get(step));
     if (index >= sequence.items().size()) {
       int size = sequence.items().size();
       throw invalidPath(

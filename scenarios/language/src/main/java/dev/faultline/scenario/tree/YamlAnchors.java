@@ -40,7 +40,11 @@ final class YamlAnchors {
     Tree value = defined.get(name);
     if (value == null) {
       throw new InputException(
-          place, "there is no anchor &" + name + " above" + Spelling.hint(name, defined.keySet()));
+          place,
+          "there is no anchor &"
+              + name
+              + " above"
+              + SpellingSuggester.hint(name, defined.keySet()));
     }
     count(value, place, levels);
     return switch (value) {

@@ -7,7 +7,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.TimingAssumption;
-import dev.faultline.testkit.GroupedProtocol;
+import dev.faultline.testkit.GroupedServersTestProtocol;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -23,7 +23,8 @@ class TimingAssumptionCheckTest {
 
   private static List<String> warnings(
       TimingAssumption everywhere, TimingAssumption ofParticipants, String world) {
-    Protocols protocols = Protocols.of(List.of(new GroupedProtocol(everywhere, ofParticipants)));
+    Protocols protocols =
+        Protocols.of(List.of(new GroupedServersTestProtocol(everywhere, ofParticipants)));
     String text =
         "system: { protocol: grouped, nodes: 4 }\nworkload: { service: register, clients: 2 }\n"
             + world
@@ -33,7 +34,7 @@ class TimingAssumptionCheckTest {
     List<String> warnings =
         FaultBudgetPrecheck.excuses(
             run.settings(), "grouped", members -> Budgets.of(run.deployment()));
-    assertThat(Tolerance.permits(scenario, protocols)).isEqualTo(warnings.isEmpty());
+    assertThat(FaultBudgetCheck.permits(scenario, protocols)).isEqualTo(warnings.isEmpty());
     return warnings;
   }
 

@@ -24,8 +24,8 @@ class ScenarioSearchTest {
               concept("split brain", "集群脑裂", "d/primaries", "absent", "c/file-lock"),
               concept("gossip", "流言", "absent")));
 
-  private static Concept concept(String term, String chinese, String... scenarios) {
-    return new Concept(
+  private static SearchConcept concept(String term, String chinese, String... scenarios) {
+    return new SearchConcept(
         List.of(term), List.of(chinese), "", "", List.of(scenarios), Optional.empty());
   }
 

@@ -24,8 +24,8 @@ import net.jqwik.api.arbitraries.StringArbitrary;
 class TreeProperties {
   @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
   void whatIsPrintedReadsBack(@ForAll("documents") Mapping document) {
-    String printed = TreePrinter.print(document);
-    assertThat(TreeReader.file("f", printed).map(TreeProperties::withoutPlaces))
+    String printed = YamlPrinter.print(document);
+    assertThat(YamlReader.file("f", printed).map(TreeProperties::withoutPlaces))
         .as(printed)
         .contains(document);
   }
@@ -40,7 +40,7 @@ class TreeProperties {
                 Tree.entry("#" + text, value),
                 Tree.entry("rows", Tree.list(List.of(Tree.mapping(text, value))))));
 
-    assertThat(TreeReader.file("f", TreePrinter.print(document)).map(TreeProperties::withoutPlaces))
+    assertThat(YamlReader.file("f", YamlPrinter.print(document)).map(TreeProperties::withoutPlaces))
         .contains(document);
   }
 
@@ -58,7 +58,7 @@ class TreeProperties {
 
   @Example
   void everyValueKnowsItsPlace() {
-    Tree tree = TreeReader.file("f", "a: 1\nb:\n  - { c: [x, \"y\"] }\n").orElseThrow();
+    Tree tree = YamlReader.file("f", "a: 1\nb:\n  - { c: [x, \"y\"] }\n").orElseThrow();
     Entry b = ((Mapping) tree).find("b").orElseThrow();
     Mapping item = (Mapping) ((Sequence) b.value()).items().getFirst();
     Sequence list = (Sequence) item.find("c").orElseThrow().value();

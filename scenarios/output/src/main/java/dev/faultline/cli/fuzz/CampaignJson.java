@@ -4,7 +4,7 @@ import dev.faultline.campaign.Coverage;
 import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.publish.CampaignReport;
 import dev.faultline.campaign.publish.Finding;
-import dev.faultline.cli.record.JsonText;
+import dev.faultline.cli.record.JsonHelpers;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.reports.page.JsonValues;
 import java.util.List;
@@ -22,8 +22,8 @@ public final class CampaignJson {
 
   /** Returns the JSON object, followed by a newline. */
   public static String of(List<CampaignReport> reports) {
-    return JsonText.document(
-        json -> JsonText.objects(json, "campaigns", reports, new CampaignJson(json)::write));
+    return JsonHelpers.document(
+        json -> JsonHelpers.objects(json, "campaigns", reports, new CampaignJson(json)::write));
   }
 
   private void write(CampaignReport report) {
@@ -43,9 +43,9 @@ public final class CampaignJson {
     json.writeNumberProperty("recoveryMillis", JsonValues.millis(report.result().recoveryNanos()));
     json.writeNumberProperty("wallMillis", report.result().wallNanos() / 1_000_000);
     json.writeNumberProperty("clientBusy", report.result().clientBusy());
-    JsonText.objects(json, "findings", report.findings(), this::finding);
-    JsonText.strings(json, "doubts", report.verdict().doubts());
-    JsonText.strings(json, "notes", report.notes());
+    JsonHelpers.objects(json, "findings", report.findings(), this::finding);
+    JsonHelpers.strings(json, "doubts", report.verdict().doubts());
+    JsonHelpers.strings(json, "notes", report.notes());
     coverage(report.result().coverage());
     json.writeStringProperty("again", report.rerun());
   }
@@ -73,7 +73,7 @@ public final class CampaignJson {
     json.writeStringProperty("check", finding.check());
     json.writeStringProperty("message", finding.message());
     json.writeNumberProperty("count", finding.count());
-    JsonText.strings(
+    JsonHelpers.strings(
         json, "seeds", finding.seeds().stream().map(seed -> Long.toString(seed)).toList());
     finding.steps().ifPresent(steps -> json.writeNumberProperty("steps", steps));
     json.writeStringProperty("folder", finding.folder().toString());

@@ -4,8 +4,8 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.form.RenamedKeys;
-import dev.faultline.values.DeclaredKeys;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
+import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.RecordShape;
 import java.util.List;
 import java.util.Optional;
@@ -94,10 +94,10 @@ public final class OverrideWarnings {
     }
     String written = override.substring(CONFIG.length()).split("[.=\\[]", 2)[0];
     Record config = with.system().config();
-    DeclaredKeys declared = DeclaredKeys.of(config.getClass());
+    AcceptedConfigKeys declared = AcceptedConfigKeys.of(config.getClass());
     List<String> keys =
         Stream.concat(
-                Stream.of(RenamedKeys.of(config.getClass()).former(written)),
+                Stream.of(RenamedScenarioKeys.of(config.getClass()).former(written)),
                 declared.aliases().stream()
                     .filter(spelling -> spelling.alias().equals(written))
                     .flatMap(spelling -> declared.steps(spelling.setting()).stream().limit(1)))
@@ -108,7 +108,7 @@ public final class OverrideWarnings {
             .flatMap(each -> shape.differing(config, each.system().config()).stream())
             .anyMatch(setting -> keys.contains(shape.key(setting)));
     return varied
-        ? Optional.of(RenamedKeys.of(config.getClass()).current(written))
+        ? Optional.of(RenamedScenarioKeys.of(config.getClass()).current(written))
         : Optional.empty();
   }
 

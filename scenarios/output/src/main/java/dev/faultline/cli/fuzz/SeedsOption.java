@@ -3,7 +3,7 @@ package dev.faultline.cli.fuzz;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.values.Hash;
-import dev.faultline.values.SeedText;
+import dev.faultline.values.SeedParser;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,7 +57,7 @@ public final class SeedsOption {
 
   private static long number(String text) {
     try {
-      return SeedText.parse(text);
+      return SeedParser.parse(text);
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException("--seeds: " + text + " is out of range", e);
     }
@@ -66,7 +66,7 @@ public final class SeedsOption {
   /** Parses the base seed. Other text, such as a commit id, is hashed to at most 15 digits. */
   private static long first(Optional<String> base) {
     try {
-      return base.map(SeedText::parse).orElse(1L);
+      return base.map(SeedParser::parse).orElse(1L);
     } catch (NumberFormatException e) {
       return UnmodifiedSeedSelector.next(Hash.of(base.orElseThrow()) >>> 15);
     }

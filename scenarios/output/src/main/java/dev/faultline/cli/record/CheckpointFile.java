@@ -2,7 +2,7 @@ package dev.faultline.cli.record;
 
 import dev.faultline.execution.Checkpoint;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.execution.Fingerprints;
+import dev.faultline.execution.FingerprintFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +27,8 @@ public record CheckpointFile(boolean keepGoing, List<Checkpoint> checkpoints) {
     List<String> lines = new ArrayList<>();
     lines.add(run.keepGoing() ? KEEPS_GOING : STOPS);
     for (Checkpoint each : run.checkpoints()) {
-      lines.add(each.time() + " " + each.events() + " " + Fingerprints.text(each.fingerprint()));
+      lines.add(
+          each.time() + " " + each.events() + " " + FingerprintFormat.text(each.fingerprint()));
     }
     Files.write(file, lines, StandardCharsets.US_ASCII);
   }
@@ -41,7 +42,9 @@ public record CheckpointFile(boolean keepGoing, List<Checkpoint> checkpoints) {
         String[] parts = line.split(" ", -1);
         checkpoints.add(
             new Checkpoint(
-                Long.parseLong(parts[0]), Long.parseLong(parts[1]), Fingerprints.parse(parts[2])));
+                Long.parseLong(parts[0]),
+                Long.parseLong(parts[1]),
+                FingerprintFormat.parse(parts[2])));
       }
       return new CheckpointFile(keptGoing(lines.getFirst()), checkpoints);
     } catch (RuntimeException e) {

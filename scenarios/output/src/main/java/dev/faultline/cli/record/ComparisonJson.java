@@ -3,9 +3,9 @@ package dev.faultline.cli.record;
 import dev.faultline.comparison.LevelMeasure;
 import dev.faultline.comparison.Measures;
 import dev.faultline.comparison.Side;
-import dev.faultline.execution.Fingerprints;
+import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.execution.FirstDifference;
-import dev.faultline.figures.Section;
+import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.Latency;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.simulation.RunResult;
@@ -30,11 +30,11 @@ public final class ComparisonJson {
    */
   public static String of(
       List<Side> sides, Optional<FirstDifference> difference, String version, String command) {
-    return JsonText.document(json -> {
+    return JsonHelpers.document(json -> {
       ComparisonJson writer = new ComparisonJson(json);
       json.writeStringProperty("version", version);
       json.writeStringProperty("seed", Long.toString(sides.getFirst().run().result().seed()));
-      JsonText.objects(json, "runs", sides, writer::run);
+      JsonHelpers.objects(json, "runs", sides, writer::run);
       difference.ifPresent(writer::difference);
       json.writeStringProperty("replay", command);
     });
@@ -48,22 +48,22 @@ public final class ComparisonJson {
     json.writeStringProperty("protocol", side.run().scenario().system().protocol());
     json.writeStringProperty("verdict", ResultJson.word(result.verdict()));
     json.writeStringProperty("expected", ResultJson.words(side.run().scenario().expect()));
-    UncheckedProblemsJson.write(json, side.run());
+    UngatedProblemsJson.write(json, side.run());
     if (side.doesDifferentWork()) {
-      JsonText.strings(json, "differentWork", side.differentWork());
+      JsonHelpers.strings(json, "differentWork", side.differentWork());
     }
-    json.writeStringProperty("fingerprint", Fingerprints.text(result.fingerprint()));
+    json.writeStringProperty("fingerprint", FingerprintFormat.text(result.fingerprint()));
     json.writeNumberProperty("operations", measures.availability().due());
     json.writeNumberProperty("succeeded", measures.availability().succeeded());
     json.writeNumberProperty("clientBusy", measures.clientLoad().neverStarted());
     json.writeObjectPropertyStart("latencyMillis");
-    JsonText.millis(json, "p50", measures.latency().map(Latency::p50));
-    JsonText.millis(json, "p99", measures.latency().map(Latency::p99));
-    JsonText.millis(json, "max", measures.latency().map(Latency::max));
-    JsonText.millis(json, "mean", measures.meanLatency());
+    JsonHelpers.millis(json, "p50", measures.latency().map(Latency::p50));
+    JsonHelpers.millis(json, "p99", measures.latency().map(Latency::p99));
+    JsonHelpers.millis(json, "max", measures.latency().map(Latency::max));
+    JsonHelpers.millis(json, "mean", measures.meanLatency());
     json.writeEndObject();
     number("availability", Optional.of(measures.availability().share()));
-    JsonText.millis(
+    JsonHelpers.millis(
         json,
         "longestOutageMillis",
         Optional.of(measures.longestOutage())
@@ -76,22 +76,22 @@ public final class ComparisonJson {
         .writesLost()
         .ifPresent(lost -> json.writeNumberProperty("writesLost", lost.total()));
     if (!measures.levels().isEmpty()) {
-      JsonText.objects(json, "levels", measures.levels(), this::gauge);
+      JsonHelpers.objects(json, "levels", measures.levels(), this::gauge);
     }
     WarmUpAndServerLoadJson.write(json, result.readings());
     MeasurementsJson.write(json, result.measurements());
-    MeasurementsJson.sections(json, result.measurements(), Section.Position.OPERATIONS);
+    MeasurementsJson.sections(json, result.measurements(), MetricReportSection.Position.OPERATIONS);
   }
 
   private void gauge(LevelMeasure level) {
     json.writeStringProperty("name", level.level());
     json.writeStringProperty("comparedAs", level.heading());
-    JsonText.millis(json, "millisPerOperation", level.nanosPerOperation());
+    JsonHelpers.millis(json, "millisPerOperation", level.nanosPerOperation());
   }
 
   private void number(String name, Optional<Double> value) {
     value.ifPresentOrElse(
-        number -> json.writeNumberProperty(name, JsonText.truncated(number, 6)),
+        number -> json.writeNumberProperty(name, JsonHelpers.truncated(number, 6)),
         () -> json.writeNullProperty(name));
   }
 

@@ -4,7 +4,7 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.page.JsonValues;
-import dev.faultline.simulation.Families;
+import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,10 +23,10 @@ final class FaultImpactJson {
         symptoms.writesLost().map(Symptoms.Counts::total));
 
     Consumer<FaultImpact> members = impact -> fault(json, impact);
-    for (FamilyFiles family : Families.providers(FamilyFiles.class)) {
+    for (FamilyFiles family : PluginLoader.providers(FamilyFiles.class)) {
       members = members.andThen(family.faultMembers(json, result));
     }
-    JsonText.objects(json, "faults", result.impacts(), members);
+    JsonHelpers.objects(json, "faults", result.impacts(), members);
   }
 
   private static void fault(JsonGenerator json, FaultImpact impact) {
@@ -42,7 +42,8 @@ final class FaultImpactJson {
     json.writeName("share");
     impact
         .share()
-        .ifPresentOrElse(share -> json.writeNumber(JsonText.truncated(share, 6)), json::writeNull);
+        .ifPresentOrElse(
+            share -> json.writeNumber(JsonHelpers.truncated(share, 6)), json::writeNull);
     ResultJson.outages(json, impact.outages());
     time(json, "detect", impact.detect());
     time(json, "recover", impact.recover());
@@ -51,7 +52,7 @@ final class FaultImpactJson {
 
   private static void time(JsonGenerator json, String name, TimeTo time) {
     json.writeStringProperty(name, time.kind().word());
-    JsonText.millis(json, name + "Millis", time.measured());
+    JsonHelpers.millis(json, name + "Millis", time.measured());
   }
 
   private static void counts(

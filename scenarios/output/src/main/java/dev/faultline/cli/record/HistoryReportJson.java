@@ -4,7 +4,7 @@ import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
 import dev.faultline.history.Operation;
-import dev.faultline.reports.anomaly.ReportView;
+import dev.faultline.reports.anomaly.HistoryReportView;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
@@ -20,12 +20,12 @@ public record HistoryReportJson(JsonGenerator json, Consumer<Operation> location
     json.writeStringProperty("verdict", ResultJson.word(report.verdict()));
     json.writeNumberProperty("evaluations", report.operations());
     report.reason().ifPresent(reason -> json.writeStringProperty("reason", reason));
-    JsonText.strings(json, "anomalyTypes", report.anomalyTypes());
-    JsonText.strings(
+    JsonHelpers.strings(json, "anomalyTypes", report.anomalyTypes());
+    JsonHelpers.strings(
         json, "ruledOut", report.ruledOut().stream().map(ConsistencyModel::key).toList());
-    JsonText.objects(json, "findings", report.findings(), this::finding);
-    JsonText.objects(json, "allowed", report.allowed(), this::finding);
-    JsonText.strings(json, "warnings", report.warnings());
+    JsonHelpers.objects(json, "findings", report.findings(), this::finding);
+    JsonHelpers.objects(json, "allowed", report.allowed(), this::finding);
+    JsonHelpers.strings(json, "warnings", report.warnings());
   }
 
   private void finding(Finding finding) {
@@ -33,8 +33,8 @@ public record HistoryReportJson(JsonGenerator json, Consumer<Operation> location
     json.writeStringProperty("title", finding.title());
     json.writeStringProperty("summary", finding.summary());
     json.writeNumberProperty("count", finding.count());
-    JsonText.objects(json, "operations", finding.witnesses(), this::witness);
-    JsonText.objects(
+    JsonHelpers.objects(json, "operations", finding.witnesses(), this::witness);
+    JsonHelpers.objects(
         json, "dependencies", finding.dependencies(), each -> dependency(finding, each));
   }
 
@@ -42,8 +42,8 @@ public record HistoryReportJson(JsonGenerator json, Consumer<Operation> location
     json.writeStringProperty("label", witness.label());
     json.writeNumberProperty("process", witness.operation().process());
     location.accept(witness.operation());
-    json.writeStringProperty("outcome", ReportView.outcome(witness.operation()));
-    JsonText.strings(json, "steps", witness.steps());
+    json.writeStringProperty("outcome", HistoryReportView.outcome(witness.operation()));
+    JsonHelpers.strings(json, "steps", witness.steps());
   }
 
   private void dependency(Finding finding, Finding.Dependency dependency) {

@@ -2,11 +2,11 @@ package dev.faultline.cli.record;
 
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricReportSection;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
-import dev.faultline.figures.Section;
-import dev.faultline.reports.Panels;
+import dev.faultline.reports.ChartPanelPreparer;
 import dev.faultline.reports.page.JsonValues;
 import java.math.BigDecimal;
 import java.util.stream.Stream;
@@ -22,11 +22,11 @@ public final class MeasurementsJson {
 
   /** Writes the members of the sections at a position. */
   public static void sections(
-      JsonGenerator json, Measurements measured, Section.Position position) {
+      JsonGenerator json, Measurements measured, MetricReportSection.Position position) {
     measured.sectionsAt(position).forEach(section -> section(json, section));
   }
 
-  public static void section(JsonGenerator json, Section section) {
+  public static void section(JsonGenerator json, MetricReportSection section) {
     section
         .json()
         .forEach((name, value) -> {
@@ -37,7 +37,7 @@ public final class MeasurementsJson {
 
   /** Writes the system's sections, and the member {@code figures} unless it would be empty. */
   public static void write(JsonGenerator json, Measurements measured) {
-    sections(json, measured, Section.Position.SYSTEM);
+    sections(json, measured, MetricReportSection.Position.SYSTEM);
     if (measured.isEmpty()) {
       return;
     }
@@ -46,8 +46,9 @@ public final class MeasurementsJson {
     json.writeObjectPropertyStart("values");
     measured.values().forEach(writer::value);
     json.writeEndObject();
-    JsonText.objects(json, "curves", new Panels(measured.panels()).curves(), writer::curve);
-    JsonText.strings(json, "notes", measured.notes());
+    JsonHelpers.objects(
+        json, "curves", new ChartPanelPreparer(measured.panels()).curves(), writer::curve);
+    JsonHelpers.strings(json, "notes", measured.notes());
     json.writeEndObject();
   }
 

@@ -28,7 +28,7 @@ final class MermaidTrace implements TraceFormat {
 
   @Override
   public void write(List<TraceEntry> entries, Appendable out) throws IOException {
-    SortedSet<NodeId> nodes = TraceNodes.of(entries);
+    SortedSet<NodeId> nodes = TraceParticipantFinder.of(entries);
     out.append("sequenceDiagram\n");
     for (NodeId node : nodes) {
       out.append("  participant ").append(node.name()).append('\n');
@@ -61,7 +61,7 @@ final class MermaidTrace implements TraceFormat {
       return Optional.of(note(handled.node(), "asks for " + handled.content()));
     }
     String moment = kind == EventKind.FAULT ? " begins" : " ends";
-    return TraceNodes.isFault(handled)
+    return TraceParticipantFinder.isFault(handled)
         ? handled.peer().map(node -> note(node, handled.type() + moment))
         : Optional.empty();
   }

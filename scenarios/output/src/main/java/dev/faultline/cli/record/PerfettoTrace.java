@@ -38,14 +38,14 @@ final class PerfettoTrace implements TraceFormat {
   @Override
   public void write(List<TraceEntry> entries, Appendable out) throws IOException {
     StringWriter text = new StringWriter();
-    try (JsonGenerator json = JsonText.lines(text)) {
+    try (JsonGenerator json = JsonHelpers.lines(text)) {
       json.writeStartObject();
       json.writeStringProperty("displayTimeUnit", "ms");
       json.writeArrayPropertyStart("traceEvents");
       new Timeline(json, entries).write();
       json.writeEndArray();
       json.writeEndObject();
-      JsonText.end(json);
+      JsonHelpers.end(json);
     }
     out.append(text.getBuffer());
   }
@@ -74,7 +74,7 @@ final class PerfettoTrace implements TraceFormat {
     Timeline(JsonGenerator json, List<TraceEntry> entries) {
       this.json = json;
       this.entries = entries;
-      for (NodeId node : TraceNodes.of(entries)) {
+      for (NodeId node : TraceParticipantFinder.of(entries)) {
         processes.put(node, processes.size() + 1);
       }
       placeSlices();
@@ -86,7 +86,7 @@ final class PerfettoTrace implements TraceFormat {
       for (TraceEntry entry : entries) {
         if (entry instanceof Sent sent && sent.message() > 0) {
           sentAt.put(sent.message(), drawnAt(sent.event(), sent.from(), sent.time()));
-        } else if (entry instanceof Handled handled && !TraceNodes.isFault(handled)) {
+        } else if (entry instanceof Handled handled && !TraceParticipantFinder.isFault(handled)) {
           // Without latency, an arrow from a slice that was moved would point backwards.
           long start = Math.max(handled.time(), sentAt.getOrDefault(handled.message(), 0L));
           Slice before = latest.get(handled.node());
@@ -114,7 +114,7 @@ final class PerfettoTrace implements TraceFormat {
       processes.forEach((node, process) -> name(process, node.name()));
       for (TraceEntry entry : entries) {
         switch (entry) {
-          case Handled handled when TraceNodes.isFault(handled) -> fault(handled);
+          case Handled handled when TraceParticipantFinder.isFault(handled) -> fault(handled);
           case Handled handled -> slice(handled);
           case Reported reported -> fact(reported);
           case Sent sent -> {

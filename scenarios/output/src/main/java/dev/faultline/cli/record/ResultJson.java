@@ -7,9 +7,9 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.check.WorstSpan;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.execution.Fingerprints;
+import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.fault.IdleFault;
-import dev.faultline.figures.Section;
+import dev.faultline.figures.MetricReportSection;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.LevelCurve;
@@ -23,7 +23,7 @@ import dev.faultline.metrics.LevelSummary;
 import dev.faultline.metrics.Traffic;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.scenario.Expectation;
-import dev.faultline.simulation.Families;
+import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +48,7 @@ public final class ResultJson {
 
   /** Returns the JSON object and a newline; {@code replay} is the command that replays the run. */
   public static String of(CompletedRun run, String version, String replay) {
-    return JsonText.document(json -> new ResultJson(run, json).write(version, replay));
+    return JsonHelpers.document(json -> new ResultJson(run, json).write(version, replay));
   }
 
   /** Returns a verdict as it is spelled in results and in {@code expect}. */
@@ -72,8 +72,8 @@ public final class ResultJson {
     json.writeStringProperty("version", version);
     json.writeStringProperty("verdict", word(result.verdict()));
     json.writeStringProperty("expected", words(run.scenario().expect()));
-    UncheckedProblemsJson.write(json, run);
-    json.writeStringProperty("fingerprint", Fingerprints.text(result.fingerprint()));
+    UngatedProblemsJson.write(json, run);
+    json.writeStringProperty("fingerprint", FingerprintFormat.text(result.fingerprint()));
     json.writeNumberProperty("simulatedMillis", JsonValues.millis(result.end()));
     json.writeNumberProperty("recoveryMillis", JsonValues.millis(result.end() - result.measured()));
     json.writeNumberProperty("wallMillis", run.wallNanos() / 1_000_000);
@@ -84,18 +84,18 @@ public final class ResultJson {
     clients(result.clientLoad());
     latency(result.latency());
     availability(result.availability());
-    MeasurementsJson.sections(json, result.measurements(), Section.Position.OPERATIONS);
+    MeasurementsJson.sections(json, result.measurements(), MetricReportSection.Position.OPERATIONS);
     if (!result.levels().isEmpty()) {
-      JsonText.objects(json, "levels", result.levels(), this::gauge);
+      JsonHelpers.objects(json, "levels", result.levels(), this::gauge);
     }
     WarmUpAndServerLoadJson.write(json, result.readings());
-    MeasurementsJson.sections(json, result.measurements(), Section.Position.SERVERS);
-    Families.providers(FamilyFiles.class).forEach(family -> family.writeMembers(json, result));
+    MeasurementsJson.sections(json, result.measurements(), MetricReportSection.Position.SERVERS);
+    PluginLoader.providers(FamilyFiles.class).forEach(family -> family.writeMembers(json, result));
     MeasurementsJson.write(json, result.measurements());
     FaultImpactJson.write(json, result);
-    JsonText.objects(json, "idleFaults", result.idleFaults(), this::idleFault);
-    JsonText.objects(json, "violations", result.violations(), this::violation);
-    JsonText.objects(json, "checks", result.checks(), this::check);
+    JsonHelpers.objects(json, "idleFaults", result.idleFaults(), this::idleFault);
+    JsonHelpers.objects(json, "violations", result.violations(), this::violation);
+    JsonHelpers.objects(json, "checks", result.checks(), this::check);
     json.writeStringProperty("replay", replay);
   }
 
@@ -154,9 +154,10 @@ public final class ResultJson {
     if (load.isTooMuch() && result.readings().saturated().isEmpty()) {
       json.writeObjectPropertyStart("overloadedClients");
       json.writeNumberProperty("clients", load.clients());
-      json.writeNumberProperty("ratePerSecond", JsonText.truncated(load.rate(), 2));
+      json.writeNumberProperty("ratePerSecond", JsonHelpers.truncated(load.rate(), 2));
       json.writeNumberProperty("clientsNeeded", load.clientsNeeded());
-      json.writeNumberProperty("ratePerSecondCarried", JsonText.truncated(load.rateCarried(), 2));
+      json.writeNumberProperty(
+          "ratePerSecondCarried", JsonHelpers.truncated(load.rateCarried(), 2));
       json.writeEndObject();
     }
   }
@@ -164,18 +165,18 @@ public final class ResultJson {
   /** Writes the latencies, which are null if no operation succeeded. */
   private void latency(Optional<Latency> latency) {
     json.writeObjectPropertyStart("latencyMillis");
-    JsonText.millis(json, "p50", latency.map(Latency::p50));
-    JsonText.millis(json, "p90", latency.map(Latency::p90));
-    JsonText.millis(json, "p99", latency.map(Latency::p99));
-    JsonText.millis(json, "max", latency.map(Latency::max));
-    JsonText.millis(json, "mean", result.traffic().meanLatency());
+    JsonHelpers.millis(json, "p50", latency.map(Latency::p50));
+    JsonHelpers.millis(json, "p90", latency.map(Latency::p90));
+    JsonHelpers.millis(json, "p99", latency.map(Latency::p99));
+    JsonHelpers.millis(json, "max", latency.map(Latency::max));
+    JsonHelpers.millis(json, "mean", result.traffic().meanLatency());
     json.writeEndObject();
   }
 
   private void availability(Availability availability) {
     json.writeObjectPropertyStart("availability");
 
-    json.writeNumberProperty("share", JsonText.truncated(availability.share(), 6));
+    json.writeNumberProperty("share", JsonHelpers.truncated(availability.share(), 6));
     json.writeNumberProperty("counted", availability.due());
     json.writeNumberProperty("succeeded", availability.succeeded());
     if (result.traffic().disruptions().measuresOutages()) {
@@ -191,7 +192,7 @@ public final class ResultJson {
         .traffic()
         .byKind()
         .forEach((kind, served) ->
-            json.writeNumberProperty(kind, JsonText.truncated(served.share(), 6)));
+            json.writeNumberProperty(kind, JsonHelpers.truncated(served.share(), 6)));
     json.writeEndObject();
     json.writeEndObject();
   }
@@ -256,7 +257,7 @@ public final class ResultJson {
     json.writeNumberProperty("fromMillis", JsonValues.millis(span.from()));
     json.writeNumberProperty("toMillis", JsonValues.millis(span.to()));
     if (span.measure() == WorstSpan.Measure.AVAILABILITY) {
-      json.writeNumberProperty("share", JsonText.truncated(span.value(), 6));
+      json.writeNumberProperty("share", JsonHelpers.truncated(span.value(), 6));
     } else {
       json.writeNumberProperty("latencyMillis", JsonValues.millis((long) span.value()));
       json.writeBooleanProperty("lowerBound", span.isLowerBound());

@@ -13,7 +13,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.service.Service;
-import dev.faultline.simulation.Families;
+import dev.faultline.simulation.PluginLoader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -93,7 +93,8 @@ public final class RunFolder {
     public Contents with(
         RecordingRerunResult again, Optional<Trace> wanted, String version, String replay) {
       Optional<RunRecording> recorded = again.recording();
-      Optional<PageRun> shown = recorded.map(each -> PageRuns.of(each, version, replay));
+      Optional<PageRun> shown =
+          recorded.map(each -> ReportPageDataAssembler.of(each, version, replay));
       Optional<Trace> steps =
           again.traced()
               ? wanted
@@ -179,8 +180,8 @@ public final class RunFolder {
         fresh -> {
           Files.writeString(fresh.resolve(SCENARIO), yaml, StandardCharsets.UTF_8);
           if (page.isPresent()) {
-            LogFiles.write(fresh, page.get().account().recording().logs());
-            PageRuns.write(fresh, page.get());
+            NodeLogFileWriter.write(fresh, page.get().account().recording().logs());
+            ReportPageDataAssembler.write(fresh, page.get());
           }
         });
     pointLatest();
@@ -189,7 +190,7 @@ public final class RunFolder {
   /** Writes the page, or omits it if memory runs out; the other files are still useful. */
   private static void writePage(Path fresh, PageRun page) throws IOException {
     try {
-      PageRuns.write(fresh, page);
+      ReportPageDataAssembler.write(fresh, page);
     } catch (OutOfMemoryError full) {
       Files.deleteIfExists(fresh.resolve(ReportPage.FILE));
     }
@@ -200,12 +201,12 @@ public final class RunFolder {
     CompletedRun run = contents.run();
     Files.writeString(fresh.resolve(RESULT), contents.json(), StandardCharsets.UTF_8);
     Files.writeString(fresh.resolve(SCENARIO), contents.yaml(), StandardCharsets.UTF_8);
-    LogFiles.write(fresh, contents.logs());
+    NodeLogFileWriter.write(fresh, contents.logs());
     CheckpointFile.write(fresh.resolve(CHECKPOINTS), run);
     if (contents.service().isPresent() && run.result().hasHistory()) {
-      HistoryFile.write(fresh.resolve(HISTORY), run.result(), contents.service().get());
+      HistoryFileWriter.write(fresh.resolve(HISTORY), run.result(), contents.service().get());
     }
-    for (FamilyFiles family : Families.providers(FamilyFiles.class)) {
+    for (FamilyFiles family : PluginLoader.providers(FamilyFiles.class)) {
       family.writeFiles(fresh, contents);
     }
     if (contents.trace().isPresent()) {

@@ -1,6 +1,6 @@
 package dev.faultline.cli.record;
 
-import dev.faultline.execution.StepText;
+import dev.faultline.execution.TraceStepFormatter;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.trace.TraceEntry.Handled;
 import dev.faultline.trace.TraceEntry.Reported;
@@ -31,7 +31,7 @@ final class ShivizTrace implements TraceFormat {
     Map<Long, SortedMap<NodeId, Long>> clockOfEvent = new HashMap<>();
     Map<NodeId, SortedMap<NodeId, Long>> clockOfNode = new HashMap<>();
     for (TraceEntry entry : entries) {
-      if (entry instanceof Handled handled && !TraceNodes.isFault(handled)) {
+      if (entry instanceof Handled handled && !TraceParticipantFinder.isFault(handled)) {
         SortedMap<NodeId, Long> clock =
             clockOfNode.computeIfAbsent(handled.node(), node -> new TreeMap<>());
         clockOfEvent
@@ -61,7 +61,7 @@ final class ShivizTrace implements TraceFormat {
       throws IOException {
     out.append(Durations.format(Duration.ofNanos(handled.time())))
         .append(' ')
-        .append(StepText.of(handled))
+        .append(TraceStepFormatter.of(handled))
         .append(facts.map(StringJoiner::toString).orElse(""))
         .append('\n')
         .append(handled.node().name())

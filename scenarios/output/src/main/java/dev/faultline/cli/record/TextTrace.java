@@ -1,6 +1,6 @@
 package dev.faultline.cli.record;
 
-import dev.faultline.execution.StepText;
+import dev.faultline.execution.TraceStepFormatter;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.Durations;
 import java.io.IOException;
@@ -14,9 +14,10 @@ final class TextTrace implements TraceFormat {
   public void write(List<TraceEntry> entries, Appendable out) throws IOException {
     for (TraceEntry entry : entries) {
       String time = Durations.format(Duration.ofNanos(entry.time()));
-      long event = StepText.event(entry);
+      long event = TraceStepFormatter.event(entry);
       String number = event == 0 ? "" : "#" + event;
-      out.append(String.format(Locale.ROOT, "%10s %8s  %s\n", time, number, StepText.of(entry)));
+      out.append(
+          String.format(Locale.ROOT, "%10s %8s  %s\n", time, number, TraceStepFormatter.of(entry)));
     }
   }
 }

@@ -124,20 +124,20 @@ public final class Trace implements Consumer<TraceEntry> {
   /** Writes {@code trace.jsonl}: a header line, then one step per line. */
   void write(Path file) throws IOException {
     try (Writer writer = Files.newBufferedWriter(file, StandardCharsets.US_ASCII);
-        JsonGenerator json = JsonText.lines(writer)) {
+        JsonGenerator json = JsonHelpers.lines(writer)) {
       json.writeStartObject();
       json.writeStringProperty("about", about());
       json.writeNumberProperty("earlierFacts", earlierFacts.size());
       json.writeEndObject();
       entries().forEach(entry -> write(json, entry));
-      JsonText.end(json);
+      JsonHelpers.end(json);
     }
   }
 
   /** Formats a step as one JSON line, without the newline. */
   static String line(TraceEntry entry) {
     StringWriter text = new StringWriter();
-    try (JsonGenerator json = JsonText.lines(text)) {
+    try (JsonGenerator json = JsonHelpers.lines(text)) {
       write(json, entry);
     }
     return text.toString();

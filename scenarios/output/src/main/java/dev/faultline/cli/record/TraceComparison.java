@@ -1,6 +1,6 @@
 package dev.faultline.cli.record;
 
-import dev.faultline.execution.StepText;
+import dev.faultline.execution.TraceStepFormatter;
 import dev.faultline.trace.TraceEntry;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ public final class TraceComparison implements Consumer<TraceEntry> {
 
   @Override
   public void accept(TraceEntry entry) {
-    boolean covered = first <= 1 || StepText.event(entry) > first;
+    boolean covered = first <= 1 || TraceStepFormatter.event(entry) > first;
     if (!covered || difference != null) {
       return;
     }
@@ -52,7 +52,7 @@ public final class TraceComparison implements Consumer<TraceEntry> {
     String before = next < recorded.size() ? recorded.get(next) : "nothing: the run was over";
     next++;
     if (!before.equals(now) && !before.equals(NUMBER.matcher(now).replaceFirst(""))) {
-      difference = new Difference(StepText.event(entry), entry.time(), before, now);
+      difference = new Difference(TraceStepFormatter.event(entry), entry.time(), before, now);
     }
   }
 

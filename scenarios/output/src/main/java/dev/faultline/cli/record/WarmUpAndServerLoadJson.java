@@ -18,16 +18,16 @@ final class WarmUpAndServerLoadJson {
       json.writeNumberProperty("warmUpMillis", JsonValues.millis(readings.period().from()));
     }
     if (!readings.servers().isEmpty()) {
-      JsonText.objects(json, "groups", readings.groups(), each -> load(json, each));
-      JsonText.objects(json, "servers", readings.servers(), each -> load(json, each));
+      JsonHelpers.objects(json, "groups", readings.groups(), each -> load(json, each));
+      JsonHelpers.objects(json, "servers", readings.servers(), each -> load(json, each));
     }
   }
 
   private static void load(JsonGenerator json, ServerLoad load) {
     json.writeStringProperty("name", load.name());
     json.writeNumberProperty("workers", load.workers());
-    json.writeNumberProperty("utilisation", JsonText.truncated(load.utilisation(), 6));
-    json.writeNumberProperty("meanQueue", JsonText.truncated(load.meanQueue(), 6));
+    json.writeNumberProperty("utilisation", JsonHelpers.truncated(load.utilisation(), 6));
+    json.writeNumberProperty("meanQueue", JsonHelpers.truncated(load.meanQueue(), 6));
     json.writeNumberProperty("longestQueue", load.longestQueue());
     json.writeNumberProperty("arrived", load.requests().arrived());
     json.writeNumberProperty("served", load.requests().served());

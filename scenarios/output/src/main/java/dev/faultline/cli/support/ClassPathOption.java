@@ -1,6 +1,6 @@
 package dev.faultline.cli.support;
 
-import dev.faultline.outside.WatchingLoader;
+import dev.faultline.outside.InstrumentingClassLoader;
 import dev.faultline.scenario.ClassPathEntries;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
@@ -67,8 +67,8 @@ public final class ClassPathOption {
     }
     try {
       // Never closed: a run loads classes until the program ends.
-      WatchingLoader loader =
-          new WatchingLoader(urls(path), ClassPathOption.class.getClassLoader());
+      InstrumentingClassLoader loader =
+          new InstrumentingClassLoader(urls(path), ClassPathOption.class.getClassLoader());
       List<String> serviceFiles = serviceFiles();
       if (serviceFiles.stream().allMatch(file -> loader.findResource(file) == null)) {
         return Protocols.visibleTo(loader)

@@ -2,9 +2,9 @@ package dev.faultline.cli.support;
 
 import dev.faultline.campaign.ProgressMonitor;
 import dev.faultline.campaign.WatchdogTaskRunner;
-import dev.faultline.cli.terminal.ControlCharacters;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.TerminalEscapeSanitizer;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import java.io.BufferedWriter;
@@ -78,7 +78,7 @@ public record CliEnvironment(
 
   public static PrintWriter writer(OutputStream stream, Charset charset, boolean colours) {
     return new PrintWriter(
-        ControlCharacters.escaping(
+        TerminalEscapeSanitizer.escaping(
             new BufferedWriter(new OutputStreamWriter(stream, charset)), colours));
   }
 

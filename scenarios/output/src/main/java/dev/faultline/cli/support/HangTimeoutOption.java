@@ -1,6 +1,6 @@
 package dev.faultline.cli.support;
 
-import dev.faultline.cli.fuzz.FailureText;
+import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 
 /** The option {@code --hang-after}: the watchdog's timeout. */
 public final class HangTimeoutOption {
-  private static final String NAME = FailureText.HANG_AFTER;
+  private static final String NAME = FuzzFailureFormatter.HANG_AFTER;
 
   @Option(
       names = NAME,
@@ -24,6 +24,6 @@ public final class HangTimeoutOption {
 
   /** Returns the timeout; throws {@link ParameterException} if it is not a positive duration. */
   public Duration duration() {
-    return TimeLimit.of(NAME, text, command);
+    return TimeLimitConverter.of(NAME, text, command);
   }
 }

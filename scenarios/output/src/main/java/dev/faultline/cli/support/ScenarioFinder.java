@@ -4,7 +4,7 @@ import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.SpellingSuggester;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -127,7 +127,7 @@ public final class ScenarioFinder {
     throw new ScenarioException(
         argument
             + ": there is no such file and no such library scenario"
-            + Spelling.hint(name, files.keySet()));
+            + SpellingSuggester.hint(name, files.keySet()));
   }
 
   /** Returns the file of each library scenario by its name. */

@@ -7,7 +7,7 @@ import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -28,7 +28,7 @@ public final class ScenarioSource {
     this.file = environment.findScenario(options.scenario());
     this.overrides = options.overrides();
     // The parent JVM has printed the same notes.
-    Consumer<String> notes = LongRunJvm.isChild() ? note -> {} : environment::remark;
+    Consumer<String> notes = OptimizingJvmLauncher.isChild() ? note -> {} : environment::remark;
     Scenario loaded = new ScenarioLoader(protocols, notes).load(file, overrides);
     Scenario seeded = options.seed().map(loaded::withSeed).orElse(loaded);
     this.drawn = options.swarm() && !UnmodifiedSeedSelector.includes(seeded, seeded.seed());
@@ -54,7 +54,7 @@ public final class ScenarioSource {
    */
   public Execution execution(boolean keepGoing) {
     if (drawn) {
-      Tolerance.excess(scenario, protocols).forEach(environment::warn);
+      FaultBudgetCheck.excess(scenario, protocols).forEach(environment::warn);
     } else {
       ScenarioWarnings.of(scenario, protocols).forEach(environment::warn);
       ScenarioWarnings.ofOverrides(scenario, overrides).forEach(environment::warn);

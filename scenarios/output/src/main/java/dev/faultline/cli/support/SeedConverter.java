@@ -1,6 +1,6 @@
 package dev.faultline.cli.support;
 
-import dev.faultline.values.SeedText;
+import dev.faultline.values.SeedParser;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -9,7 +9,7 @@ public final class SeedConverter implements ITypeConverter<Long> {
   @Override
   public Long convert(String text) {
     try {
-      return SeedText.parse(text);
+      return SeedParser.parse(text);
     } catch (NumberFormatException e) {
       throw new TypeConversionException("expected a whole number of 64 bits, got '" + text + "'");
     }

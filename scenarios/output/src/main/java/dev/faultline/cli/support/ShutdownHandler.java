@@ -1,6 +1,6 @@
 package dev.faultline.cli.support;
 
-import dev.faultline.campaign.ProgramExit;
+import dev.faultline.campaign.SystemExitDetector;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -37,8 +37,8 @@ public final class ShutdownHandler implements InterruptHandler {
 
   /** Waits for the command if necessary, and halts with its exit code. */
   private void onShutdown() {
-    ProgramExit.callerOn(command).ifPresent(ShutdownHandler::reportExit);
-    boolean bySystem = ProgramExit.isUnderWay();
+    SystemExitDetector.callerOn(command).ifPresent(ShutdownHandler::reportExit);
+    boolean bySystem = SystemExitDetector.isUnderWay();
     happened = !bySystem;
     if (!bySystem && !listening) {
       return;

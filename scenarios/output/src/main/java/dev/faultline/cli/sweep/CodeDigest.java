@@ -9,8 +9,8 @@ import dev.faultline.scenario.FamilyLanguage;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.simulation.ExternalProcesses;
-import dev.faultline.simulation.Families;
+import dev.faultline.simulation.ExternalProcessConfig;
+import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.sweep.Digest;
 import dev.faultline.sweep.Sweep;
@@ -79,7 +79,7 @@ public final class CodeDigest {
     List<String> inputs =
         Stream.concat(Stream.of(scenario.system().config()), scenario.system().upgrade().stream())
             .flatMap(config ->
-                config instanceof ExternalProcesses processes
+                config instanceof ExternalProcessConfig processes
                     ? processes.inputs().stream()
                     : Stream.empty())
             .toList();
@@ -109,8 +109,8 @@ public final class CodeDigest {
     Stream<Class<?>> families =
         Stream.of(
                 Protocols.installed().all(),
-                Families.providers(FamilyLanguage.class),
-                Families.providers(FamilyGenerator.class))
+                PluginLoader.providers(FamilyLanguage.class),
+                PluginLoader.providers(FamilyGenerator.class))
             .flatMap(Collection::stream)
             .map(Object::getClass);
     return Stream.concat(OURS.stream(), families).map(CodeDigest::home).distinct().toList();

@@ -99,7 +99,7 @@ final class SweepChartData {
    * @param journal holds the server load in the first run of each point that gets detailed charts
    * @param flows holds the {@link Flow} of the same runs, if they had faults
    */
-  SweepView view(RunJournal journal, RunJournal flows) throws IOException {
+  SweepView view(SweepRunJournal journal, SweepRunJournal flows) throws IOException {
     Set<String> firstRuns = detailed().map(this::firstRun).collect(Collectors.toSet());
     Optional<Axis> along = sweep.grid().along();
     return new SweepView(

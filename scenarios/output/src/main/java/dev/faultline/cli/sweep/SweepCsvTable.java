@@ -2,13 +2,13 @@ package dev.faultline.cli.sweep;
 
 import dev.faultline.check.WorstSpan;
 import dev.faultline.cli.record.MeasurementsJson;
-import dev.faultline.execution.Fingerprints;
+import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricAlias;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.metrics.TimeTo;
-import dev.faultline.reports.FigureSpread;
+import dev.faultline.reports.MetricSpreadOverSeeds;
 import dev.faultline.reports.SweepView;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Harm;
@@ -63,11 +63,11 @@ final class SweepCsvTable {
     servers("mean_queue", Servers::meanQueue);
     servers("longest_queue", servers -> (double) servers.longestQueue());
     count("messages", RunSummary::messages);
-    text("fingerprint", run -> Fingerprints.text(run.fingerprint()));
+    text("fingerprint", run -> FingerprintFormat.text(run.fingerprint()));
     faultImpact();
     result.gates().forEach(this::gate);
     aliasedColumns();
-    FigureSpread.figuresOf(result.rows().map(row -> row.run().measurements()).toList())
+    MetricSpreadOverSeeds.figuresOf(result.rows().map(row -> row.run().measurements()).toList())
         .forEach(this::figure);
   }
 

@@ -27,9 +27,9 @@ public final class SweepFolder implements SweepStore {
   private static final int LONGEST_NAME = 60;
 
   private final Path path;
-  private final RunJournal runs;
-  private final RunJournal loads;
-  private final RunJournal flows;
+  private final SweepRunJournal runs;
+  private final SweepRunJournal loads;
+  private final SweepRunJournal flows;
 
   /** Names the folder after the varied settings, so that added values or seeds reuse its runs. */
   public SweepFolder(Path out, Sweep sweep) {
@@ -39,9 +39,9 @@ public final class SweepFolder implements SweepStore {
   /** Uses exactly this folder, such as that of a shard. */
   public SweepFolder(Path path) {
     this.path = path;
-    this.runs = new RunJournal(path.resolve("runs.journal"));
-    this.loads = new RunJournal(path.resolve("servers.journal"));
-    this.flows = new RunJournal(path.resolve("goodput.journal"));
+    this.runs = new SweepRunJournal(path.resolve("runs.journal"));
+    this.loads = new SweepRunJournal(path.resolve("servers.journal"));
+    this.flows = new SweepRunJournal(path.resolve("goodput.journal"));
   }
 
   private static Path path(Path out, Sweep sweep) {
@@ -65,9 +65,9 @@ public final class SweepFolder implements SweepStore {
 
   /** Copies the journal entries of the sweep that this folder lacks from other folders. */
   public void addAll(Sweep sweep, List<SweepFolder> others) throws IOException {
-    List<Function<SweepFolder, RunJournal>> journals =
+    List<Function<SweepFolder, SweepRunJournal>> journals =
         List.of(folder -> folder.loads, folder -> folder.flows, folder -> folder.runs);
-    for (Function<SweepFolder, RunJournal> journal : journals) {
+    for (Function<SweepFolder, SweepRunJournal> journal : journals) {
       Set<String> lacking = new HashSet<>(keys(sweep.runs().stream()));
       lacking.removeAll(journal.apply(this).present(lacking));
       for (SweepFolder other : others) {
@@ -109,11 +109,11 @@ public final class SweepFolder implements SweepStore {
   }
 
   private static boolean needsMaps(Sweep sweep, Sweep.Run run, RunSummary summary) {
-    return JournalEntry.hasLoads(summary) && isCharted(sweep, run);
+    return SweepJournalEntry.hasLoads(summary) && isCharted(sweep, run);
   }
 
   private static boolean needsFlow(Sweep sweep, Sweep.Run run, RunSummary summary) {
-    return JournalEntry.hasFlow(summary) && isCharted(sweep, run);
+    return SweepJournalEntry.hasFlow(summary) && isCharted(sweep, run);
   }
 
   /** Returns whether the charts of the sweep show this run over time. */
@@ -129,11 +129,11 @@ public final class SweepFolder implements SweepStore {
   @Override
   public void keep(Sweep sweep, Sweep.Run run, RunSummary summary, RunResult result)
       throws IOException {
-    keep(run, JournalEntry.of(summary, result, isCharted(sweep, run)));
+    keep(run, SweepJournalEntry.of(summary, result, isCharted(sweep, run)));
   }
 
   /** Stores a run that may have finished elsewhere. */
-  public void keep(Sweep.Run run, JournalEntry entry) throws IOException {
+  public void keep(Sweep.Run run, SweepJournalEntry entry) throws IOException {
     if (entry.loads().isPresent()) {
       loads.append(run.key(), entry.loads().get());
     }
@@ -175,7 +175,7 @@ public final class SweepFolder implements SweepStore {
     try {
       return SweepCharts.write(
           new SweepChartData(report).view(loads, flows),
-          SweepFigureTables.of(report.result()).data(),
+          SweepMetricTables.of(report.result()).data(),
           path);
     } catch (ReportException e) {
       if (e.getCause() instanceof IOException full) {

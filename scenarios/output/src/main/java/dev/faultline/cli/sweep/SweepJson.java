@@ -1,6 +1,6 @@
 package dev.faultline.cli.sweep;
 
-import dev.faultline.cli.record.JsonText;
+import dev.faultline.cli.record.JsonHelpers;
 import dev.faultline.cli.record.MeasurementsJson;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Grid;
@@ -25,7 +25,7 @@ public final class SweepJson {
 
   /** Returns the JSON object, followed by a newline. */
   public static String of(SweepReport report) {
-    return JsonText.document(json -> new SweepJson(report, json).write());
+    return JsonHelpers.document(json -> new SweepJson(report, json).write());
   }
 
   private void write() {
@@ -36,10 +36,10 @@ public final class SweepJson {
     json.writeBooleanProperty("complete", result.isComplete());
     json.writeNumberProperty("plannedRuns", result.sweep().size());
     json.writeObjectPropertyStart("axes");
-    grid.axes().forEach(axis -> JsonText.strings(json, axis.path(), axis.values()));
+    grid.axes().forEach(axis -> JsonHelpers.strings(json, axis.path(), axis.values()));
     json.writeEndObject();
     json.writeStringProperty("along", grid.along().map(Axis::path).orElse(null));
-    JsonText.objects(json, "lines", result.ranking(), this::line);
+    JsonHelpers.objects(json, "lines", result.ranking(), this::line);
     result
         .worstCases()
         .ifPresent(worst -> {
@@ -47,11 +47,11 @@ public final class SweepJson {
           holding(worst, result.holdingInAllCases().orElseThrow());
           json.writeEndObject();
         });
-    JsonText.objects(json, "examples", result.examples(), this::example);
-    JsonText.strings(json, "notes", report.notes());
-    JsonText.strings(json, "neverActed", report.idleFaults());
-    JsonText.strings(json, "uncheckedProblems", report.problemSentences());
-    JsonText.objects(
+    JsonHelpers.objects(json, "examples", result.examples(), this::example);
+    JsonHelpers.strings(json, "notes", report.notes());
+    JsonHelpers.strings(json, "neverActed", report.idleFaults());
+    JsonHelpers.strings(json, "uncheckedProblems", report.problemSentences());
+    JsonHelpers.objects(
         json,
         "runs",
         result.rows().toList(),

@@ -50,7 +50,7 @@ final class SweepMarkdown {
     SweepSummaryTable.worstSpans(result).ifPresent(spans -> blocks.add(table(spans)));
     SweepSummaryTable.faultImpact(result).ifPresent(impact -> blocks.add(table(impact)));
     SweepSummaryTable.sections(result).forEach(each -> blocks.add(table(each)));
-    SweepFigureTables figures = SweepFigureTables.of(result);
+    SweepMetricTables figures = SweepMetricTables.of(result);
     figures.tables().forEach(each -> blocks.add(table(each)));
     Stream.concat(figures.remarks().stream(), figures.notesOfPoints().stream())
         .forEach(remark -> blocks.add("- " + text(remark)));

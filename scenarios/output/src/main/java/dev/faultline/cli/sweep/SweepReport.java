@@ -1,7 +1,7 @@
 package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.ClientLoadWarnings;
-import dev.faultline.reports.problems.UncheckedProblem;
+import dev.faultline.reports.problems.UngatedProblem;
 import dev.faultline.scenario.Check;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Grid;
@@ -90,7 +90,7 @@ public record SweepReport(
   }
 
   /** Returns the problems that no check covers, of all runs in order. */
-  List<UncheckedProblem> problems() {
+  List<UngatedProblem> problems() {
     return result.rows().flatMap(row -> row.run().problems().stream()).toList();
   }
 
@@ -99,7 +99,7 @@ public record SweepReport(
     String all = NumberFormats.count(result.rows().count(), "run");
     return problems().stream()
         .collect(
-            Collectors.groupingBy(UncheckedProblem::kind, LinkedHashMap::new, Collectors.toList()))
+            Collectors.groupingBy(UngatedProblem::kind, LinkedHashMap::new, Collectors.toList()))
         .values()
         .stream()
         .map(same ->

@@ -1,8 +1,8 @@
 package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.ProblemRows;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.UngatedProblemPrinter;
 import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.SweepResult;
@@ -45,7 +45,7 @@ public final class SweepSummary {
     SweepSummaryTable.worstSpans(result).ifPresent(spans -> table(spans, rows, ink));
     SweepSummaryTable.faultImpact(result).ifPresent(impact -> table(impact, rows, ink));
     SweepSummaryTable.sections(result).forEach(each -> table(each, rows, ink));
-    SweepFigureTables figures = SweepFigureTables.of(result);
+    SweepMetricTables figures = SweepMetricTables.of(result);
     figures.tables().forEach(each -> table(each, rows, ink));
     rows.sentences("figures", figures.remarks());
     if (cases.isPresent() && result.points().anyMatch(point -> point.standing() != Standing.HOLD)) {
@@ -75,7 +75,7 @@ public final class SweepSummary {
               + NumberFormats.count(result.sweep().size(), "run")
               + " did not end as expected");
     }
-    ProblemRows.write(rows, report.problemSentences(), report.problems());
+    UngatedProblemPrinter.write(rows, report.problemSentences(), report.problems());
     report.notes().forEach(note -> rows.row("note", note));
     for (SweepResult.Row example : result.examples()) {
       rows.row(example.run().standing().word(), example.run().why())

@@ -2,10 +2,10 @@ package dev.faultline.cli.sweep;
 
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
-import dev.faultline.figures.Section;
-import dev.faultline.reports.ListedMetrics;
+import dev.faultline.figures.MetricReportSection;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.SweepView;
+import dev.faultline.reports.TabulatedMetrics;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Grid;
@@ -145,7 +145,7 @@ record SweepSummaryTable(List<List<String>> rows) {
     List<String> headings = new ArrayList<>(columns.stream().map(Column::heading).toList());
     result
         .rows()
-        .map(row -> row.run().measurements().word(Section.Term.LOST_OPERATIONS))
+        .map(row -> row.run().measurements().word(MetricReportSection.Term.LOST_OPERATIONS))
         .distinct()
         .forEach(word -> Collections.replaceAll(headings, "lost", word));
     rows.add(row("worst fault", headings, "recover"));
@@ -198,7 +198,8 @@ record SweepSummaryTable(List<List<String>> rows) {
     points.forEach((name, point) ->
         seeds.put(name, point.runs().stream().map(RunSummary::measurements).toList()));
     SequencedMap<String, List<Metric>> tables = new LinkedHashMap<>();
-    for (Metric metric : ListedMetrics.of(seeds.values().stream().flatMap(List::stream).toList())) {
+    for (Metric metric :
+        TabulatedMetrics.of(seeds.values().stream().flatMap(List::stream).toList())) {
       tables
           .computeIfAbsent(metric.alias().orElseThrow().table(), key -> new ArrayList<>())
           .add(metric);
@@ -216,7 +217,7 @@ record SweepSummaryTable(List<List<String>> rows) {
         rows.add(
             row(
                 name,
-                metrics.stream().map(each -> ListedMetrics.highest(each, runs)).toList(),
+                metrics.stream().map(each -> TabulatedMetrics.highest(each, runs)).toList(),
                 "")));
     return new SweepSummaryTable(rows);
   }

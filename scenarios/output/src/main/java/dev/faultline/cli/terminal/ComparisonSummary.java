@@ -20,7 +20,7 @@ public final class ComparisonSummary {
     RunResult first = sides.getFirst().run().result();
     Rows rows = new Rows(ink);
     rows.gap();
-    ProblemRows.compared(
+    UngatedProblemPrinter.compared(
         rows, sides.stream().map(Side::name).toList(), sides.stream().map(Side::run).toList());
     rows.row(
         "same for all",
@@ -32,19 +32,19 @@ public final class ComparisonSummary {
             + NumberFormats.count(first.actions().size(), "fault")
             + " · "
             + NumberFormats.duration(first.duration()));
-    WarmUpText.of(first).ifPresent(words -> rows.row("warm-up", words));
+    WarmUpFormatter.of(first).ifPresent(words -> rows.row("warm-up", words));
     Stream<String> work =
-        DifferentWorkText.of(sides).stream()
+        WorkloadMismatchFormatter.of(sides).stream()
             .flatMap(text -> Rows.wrap(text, Rows.VALUE_WIDTH).stream());
     rows.row("not the same", Stream.concat(work, notes.stream()).toList());
-    new FaultRows(rows, first, Side.commonNames(sides)).write();
+    new InjectedFaultPrinter(rows, first, Side.commonNames(sides)).write();
     rows.row("saturated", sides.stream().flatMap(side -> saturation(side).stream()).toList());
     rows.row("clients", sides.stream().flatMap(side -> clients(side).stream()).toList());
-    MeasurementRows.comparedOperations(rows, sides);
+    MetricsPrinter.comparedOperations(rows, sides);
     rows.row("broken", sides.stream().flatMap(side -> broken(side).stream()).toList());
     return ComparisonTable.of(sides, ink)
-        + MeasurementRows.comparedSections(sides, ink)
-        + MeasurementRows.compared(sides, ink)
+        + MetricsPrinter.comparedSections(sides, ink)
+        + MetricsPrinter.compared(sides, ink)
         + rows;
   }
 

@@ -2,7 +2,7 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.comparison.Measures;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.execution.Fingerprints;
+import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.execution.FirstDifference;
 import dev.faultline.metrics.Latency;
 import dev.faultline.values.NumberFormats;
@@ -67,10 +67,10 @@ public final class CounterfactualSummary {
     measures();
     rows.gap();
     rows.row("verdict", List.of(verdict(RECORDED, recorded), verdict(MODIFIED, modified)));
-    ProblemRows.compared(rows, List.of(RECORDED, MODIFIED), List.of(recorded, modified));
+    UngatedProblemPrinter.compared(rows, List.of(RECORDED, MODIFIED), List.of(recorded, modified));
     fingerprints();
     parting.ifPresent(this::parting);
-    new FaultRows(rows, recorded.result(), recorded.names()).write();
+    new InjectedFaultPrinter(rows, recorded.result(), recorded.names()).write();
   }
 
   private void measures() {
@@ -163,8 +163,8 @@ public final class CounterfactualSummary {
   }
 
   private void fingerprints() {
-    String one = Fingerprints.text(recorded.result().fingerprint());
-    String other = Fingerprints.text(modified.result().fingerprint());
+    String one = FingerprintFormat.text(recorded.result().fingerprint());
+    String other = FingerprintFormat.text(modified.result().fingerprint());
     rows.row(
         "fingerprint",
         one.equals(other)

@@ -48,7 +48,7 @@ public class DelayedProgressBar implements ProgressMonitor.Task {
         .setStyle(ink.unicode() ? ProgressBarStyle.UNICODE_BLOCK : ProgressBarStyle.ASCII)
         .setUpdateIntervalMillis(UPDATE_MILLIS)
         .clearDisplayOnFinish()
-        .setConsumer(TerminalLine.ofProcess())
+        .setConsumer(ProgressBarRenderer.ofProcess())
         .setUnit(" %", STEPS / 100)
         .build();
   }

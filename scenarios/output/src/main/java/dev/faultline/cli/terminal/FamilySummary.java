@@ -3,7 +3,9 @@ package dev.faultline.cli.terminal;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.simulation.RunResult;
 
-/** Adds a family's rows to the {@link Summary}. Every provider is asked about every run. */
+/**
+ * Adds a family's rows to the {@link RunSummaryFormatter}. Every provider is asked about every run.
+ */
 public interface FamilySummary {
 
   /** The places in a summary where rows can be added. */

@@ -43,7 +43,7 @@ public record Ink(boolean colours, boolean unicode) {
 
   /** Escapes control characters, and replaces those that the terminal cannot show. */
   public String legible(String raw) {
-    String text = ControlCharacters.escaped(raw, colours);
+    String text = TerminalEscapeSanitizer.escaped(raw, colours);
     if (unicode) {
       return text;
     }

@@ -5,7 +5,7 @@ import dev.faultline.fault.Anchor.DiskPoint;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
-import dev.faultline.fault.LeaderTargets;
+import dev.faultline.fault.LeaderTargetFinder;
 import dev.faultline.fault.Target;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.SeededRandom;
@@ -213,7 +213,7 @@ record ProgramFaultGenerator(
         && clog.from().equals(clog.to())) {
       return false;
     }
-    if (!hasLeaders && LeaderTargets.areIn(effect)) {
+    if (!hasLeaders && LeaderTargetFinder.areIn(effect)) {
       return false;
     }
     return !isLimited()

@@ -1,12 +1,12 @@
 package dev.faultline.family.programs;
 
 import dev.faultline.campaign.swarm.DefaultFuzzRanges;
-import dev.faultline.campaign.swarm.EnvironmentGenerator;
+import dev.faultline.campaign.swarm.ExplicitFuzzSettings;
 import dev.faultline.campaign.swarm.FaultGenerator;
 import dev.faultline.campaign.swarm.FaultParameterGenerator;
 import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.ScenarioGenerator;
-import dev.faultline.campaign.swarm.StatedFuzzKeys;
+import dev.faultline.campaign.swarm.SimulatedEnvironmentGenerator;
 import dev.faultline.campaign.swarm.SystemConfigGenerator;
 import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.campaign.swarm.ValueRangeSampler;
@@ -173,26 +173,26 @@ record ProgramScenarioGenerator(
                 pinned.base(),
                 draft.duration,
                 random.at("workload"));
-    WorkloadSettings mixed = StatedFuzzKeys.of(fuzz, Kept.WORKLOAD).copy(drawn, light);
+    WorkloadSettings mixed = ExplicitFuzzSettings.of(fuzz, Kept.WORKLOAD).copy(drawn, light);
     return pinned.clients() || !pinned.base().network().links().isEmpty()
         ? mixed.withClients(written.clients())
         : mixed;
   }
 
   private void fillEnvironment(ScenarioDraft draft, FuzzSection fuzz) {
-    EnvironmentGenerator world = new EnvironmentGenerator(fuzz, ENVIRONMENT);
+    SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, ENVIRONMENT);
     if (!pinned.includes(Kept.NETWORK)) {
-      StatedFuzzKeys keys = StatedFuzzKeys.of(fuzz, Kept.NETWORK);
+      ExplicitFuzzSettings keys = ExplicitFuzzSettings.of(fuzz, Kept.NETWORK);
       boolean isDefault = draft.network.latency().equals(NetworkSection.CALM.latency());
       draft.network =
           (isDefault ? keys.and("latency") : keys)
               .copy(world.network(draft.system.servers(), random.at("network")), draft.network);
       if (isDefault && fuzz.latency().isEmpty() && seeksRaces(draft.system.config())) {
-        draft.network = StatedFuzzKeys.with(draft.network, "latency", FAST);
+        draft.network = ExplicitFuzzSettings.with(draft.network, "latency", FAST);
       }
     }
     if (!pinned.includes(Kept.DISK)) {
-      StatedFuzzKeys keys = StatedFuzzKeys.of(fuzz, Kept.DISK);
+      ExplicitFuzzSettings keys = ExplicitFuzzSettings.of(fuzz, Kept.DISK);
       boolean isDefault = draft.disk.sync().equals(DiskSettings.DEFAULT.sync());
       DiskSettings drawn = world.disk(random.at("disk"));
       Distribution sync = seeksRaces(draft.system.config()) ? FAST : drawn.sync();
@@ -209,7 +209,7 @@ record ProgramScenarioGenerator(
     }
     if (!pinned.includes(Kept.CLOCKS)) {
       draft.clocks =
-          StatedFuzzKeys.of(fuzz, Kept.CLOCKS)
+          ExplicitFuzzSettings.of(fuzz, Kept.CLOCKS)
               .copy(world.clocks(random.at("clocks")), draft.clocks);
     }
   }
@@ -217,7 +217,7 @@ record ProgramScenarioGenerator(
   private List<Fault> faults(ScenarioDraft draft, FuzzSection fuzz) {
     Deployment<?> deployment = protocols.deploy(draft.system);
     Scene scene = ScenarioGenerator.scene(draft, deployment);
-    EnvironmentGenerator world = new EnvironmentGenerator(fuzz, FAULTS);
+    SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, FAULTS);
     List<FaultKind> kinds =
         ScenarioGenerator.possibleKinds(fuzz, deployment, draft.system.upgrade().isPresent())
             .stream()

@@ -3,14 +3,14 @@ package dev.faultline.family.programs;
 import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
 import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.DiagramNodeOrder;
+import dev.faultline.reports.story.ExplanationSentence.Priority;
+import dev.faultline.reports.story.ExplanationSentenceSelector;
 import dev.faultline.reports.story.FamilyExplainer;
-import dev.faultline.reports.story.OperationConflictStory;
-import dev.faultline.reports.story.RelevantFaults;
-import dev.faultline.reports.story.Sentence.Priority;
+import dev.faultline.reports.story.HistoryAnomalyExplainer;
+import dev.faultline.reports.story.RelevantFaultSelector;
 import dev.faultline.reports.story.Story;
 import dev.faultline.reports.story.Story.Picture;
-import dev.faultline.reports.story.StoryBuilder;
-import dev.faultline.reports.story.StoryNodeOrder;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
@@ -27,18 +27,18 @@ public final class ProgramsExplainer implements FamilyExplainer {
 
   private static Optional<Story> explain(Account account, Violation violation) {
     if (violation.isOfNodeFailure() && account.recording().step(violation.event()).isPresent()) {
-      return Optional.of(new ProgramFailureStory(account, violation).story());
+      return Optional.of(new ProgramFailureExplainer(account, violation).story());
     }
     boolean isConflict = violation.stack().isEmpty() && !violation.operations().isEmpty();
     return isConflict && account.recording().hasPrograms()
-        ? Optional.of(explainConflict(account, new OperationConflictStory(account, violation)))
+        ? Optional.of(explainConflict(account, new HistoryAnomalyExplainer(account, violation)))
         : Optional.empty();
   }
 
-  private static Story explainConflict(Account account, OperationConflictStory conflict) {
-    StoryBuilder builder = new StoryBuilder();
-    ProgramOperationSentences sentences =
-        new ProgramOperationSentences(account, builder, conflict.to());
+  private static Story explainConflict(Account account, HistoryAnomalyExplainer conflict) {
+    ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
+    ProgramOperationDescriber sentences =
+        new ProgramOperationDescriber(account, builder, conflict.to());
     for (Operation operation : conflict.included()) {
       sentences.describe(
           operation, conflict.isCulprit(operation) ? Priority.CULPRIT : Priority.SUBJECT);
@@ -50,8 +50,9 @@ public final class ProgramsExplainer implements FamilyExplainer {
     }
     // Any server may have taken part, because the traffic between them cannot be interpreted.
     SortedSet<NodeId> nodes = account.servers();
-    nodes.addAll(new StoryNodeOrder(account, events).nodes());
-    RelevantFaults relevant = new RelevantFaults(account, nodes, conflict.from(), 0, conflict.to());
+    nodes.addAll(new DiagramNodeOrder(account, events).nodes());
+    RelevantFaultSelector relevant =
+        new RelevantFaultSelector(account, nodes, conflict.from(), 0, conflict.to());
     relevant.describe(builder);
     return conflict.assemble(
         builder.steps(Story.MAX_DETAILED_STEPS), Picture.of(account, events, relevant.faults()));

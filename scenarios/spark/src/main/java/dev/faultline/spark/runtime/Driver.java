@@ -54,6 +54,7 @@ public final class Driver {
       environment.complain("faultline: expected the command fuzz or sweep on Spark, got " + got);
       return ExitCode.BAD_INPUT;
     }
-    return Faultline.runOn(new TaskCluster(tasks, folder, environment), environment, arguments);
+    return Faultline.runOn(
+        new SparkExecutionCluster(tasks, folder, environment), environment, arguments);
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.spark.runtime;
 
 import dev.faultline.campaign.Hang;
-import dev.faultline.cli.shard.Cluster;
+import dev.faultline.cli.shard.RemoteExecutionCluster;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.spark.shared.Tasks;
 import dev.faultline.sweep.Sweep;
@@ -17,17 +17,19 @@ import java.util.function.Function;
  * @param work returns the request for some of the runs
  */
 record SweepRanges(
-    List<Sweep.Run> runs, CliEnvironment environment, Function<List<Sweep.Run>, Work> work)
-    implements RangeScheduler.Job {
+    List<Sweep.Run> runs, CliEnvironment environment, Function<List<Sweep.Run>, WorkerRequest> work)
+    implements SeedRangeScheduler.Job {
   /** Bounds an answer, which has an entry for each run. */
   private static final long MAX_SIZE = 500;
 
   /** Passes the runs to the listener, and returns why it ended early if the cluster failed. */
-  Optional<IOException> run(Tasks tasks, Cluster.SweepListener listener) throws IOException {
-    try (RangeScheduler scheduler =
-        new RangeScheduler(tasks, this, runs.size(), new RangeSizer(MAX_SIZE), Optional.empty())) {
-      for (int fatal = 0; fatal < RangeScheduler.MAX_FATAL; ) {
-        Optional<RangeScheduler.Outcome> outcome;
+  Optional<IOException> run(Tasks tasks, RemoteExecutionCluster.SweepListener listener)
+      throws IOException {
+    try (SeedRangeScheduler scheduler =
+        new SeedRangeScheduler(
+            tasks, this, runs.size(), new SeedRangeSizer(MAX_SIZE), Optional.empty())) {
+      for (int fatal = 0; fatal < SeedRangeScheduler.MAX_FATAL; ) {
+        Optional<SeedRangeScheduler.Outcome> outcome;
         try {
           outcome = scheduler.next();
         } catch (IOException e) {
@@ -37,46 +39,48 @@ record SweepRanges(
           scheduler.unexplained().ifPresent(first -> report(first, listener));
           return Optional.empty();
         }
-        if (outcome.get() instanceof RangeScheduler.Fatal seed) {
+        if (outcome.get() instanceof SeedRangeScheduler.Fatal seed) {
           report(seed, listener);
           fatal++;
         } else {
-          report((RangeScheduler.Done) outcome.get(), listener);
+          report((SeedRangeScheduler.Done) outcome.get(), listener);
         }
       }
     }
     environment.complain(
         "faultline: a sweep ends after "
-            + RangeScheduler.MAX_FATAL
+            + SeedRangeScheduler.MAX_FATAL
             + " runs that cannot be run to their end");
     return Optional.empty();
   }
 
-  private void report(RangeScheduler.Done done, Cluster.SweepListener listener) throws IOException {
+  private void report(SeedRangeScheduler.Done done, RemoteExecutionCluster.SweepListener listener)
+      throws IOException {
     List<Sweep.Run> finished = runs(done.range());
     for (int i = 0; i < finished.size(); i++) {
       listener.finished(finished.get(i), done.answer().entries().get(i));
     }
   }
 
-  private void report(RangeScheduler.Fatal fatal, Cluster.SweepListener listener) {
+  private void report(
+      SeedRangeScheduler.Fatal fatal, RemoteExecutionCluster.SweepListener listener) {
     Sweep.Run run = runs.get((int) fatal.position());
     Optional<Hang> hang =
         fatal.trouble().hang().map(site -> site.in(run.point().scenario().withSeed(run.seed())));
     listener.fatal(run, fatal.trouble().describe(run.seed(), hang));
   }
 
-  private List<Sweep.Run> runs(RangeScheduler.Range range) {
+  private List<Sweep.Run> runs(SeedRangeScheduler.Range range) {
     return runs.subList((int) range.from(), (int) range.end());
   }
 
   @Override
-  public Work work(RangeScheduler.Range range) {
+  public WorkerRequest work(SeedRangeScheduler.Range range) {
     return work.apply(runs(range));
   }
 
   @Override
-  public void lost(RangeScheduler.Range range, String reason) {
+  public void lost(SeedRangeScheduler.Range range, String reason) {
     environment.complain(
         "faultline: repeating a range of "
             + NumberFormats.count(range.size(), "run")

@@ -20,10 +20,10 @@ public final class Worker {
   private final PrintStream output =
       new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
   private final Set<String> wanted = ConcurrentHashMap.newKeySet();
-  private final WorkRunner runner;
+  private final WorkerRequestRunner runner;
 
   private Worker(Path data) {
-    this.runner = new WorkRunner(data);
+    this.runner = new WorkerRequestRunner(data);
   }
 
   /** Takes the data folder as its only argument. */
@@ -60,7 +60,7 @@ public final class Worker {
   }
 
   private void answer(String id, String request) {
-    Answer answer = runner.run(Work.parse(request), () -> !wanted.contains(id));
+    WorkerResponse answer = runner.run(WorkerRequest.parse(request), () -> !wanted.contains(id));
     // A cancelled range may have abandoned a run, and that run may never end.
     if (!wanted.remove(id) || answer.trouble().isPresent()) {
       print(WorkerLines.UNUSABLE);

@@ -3,12 +3,12 @@ package dev.faultline.testkit.scenario;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
-import dev.faultline.testkit.scenario.SettingChanges.Setting;
+import dev.faultline.testkit.scenario.SettingVariations.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -43,18 +43,18 @@ public final class SettingExperiment {
    */
   public record Observation(Object behavior, long events) {}
 
-  private final Sketch sketch;
+  private final InlineTestScenario sketch;
   private final List<String> situation;
   private final Function<Scenario, Observation> observer;
   private @Nullable Observation baseline;
 
   /** Creates an experiment that compares fingerprints, in a situation given as overrides. */
-  public SettingExperiment(Sketch sketch, List<String> situation) {
+  public SettingExperiment(InlineTestScenario sketch, List<String> situation) {
     this(sketch, situation, SettingExperiment::fingerprint);
   }
 
   public SettingExperiment(
-      Sketch sketch, List<String> situation, Function<Scenario, Observation> observer) {
+      InlineTestScenario sketch, List<String> situation, Function<Scenario, Observation> observer) {
     this.sketch = sketch;
     this.situation = situation;
     this.observer = observer;
@@ -76,7 +76,7 @@ public final class SettingExperiment {
 
   /** Returns the settings of the unchanged scenario. */
   public List<Setting> settings() {
-    return SettingChanges.of(load(List.of()).system().config());
+    return SettingVariations.of(load(List.of()).system().config());
   }
 
   /** Returns whether these overrides change the run. They must be valid. */
@@ -152,7 +152,7 @@ public final class SettingExperiment {
 
   /** The setting that a warning begins with, by the names of its record components. */
   private static String componentPath(String warning, Scenario scenario) {
-    RenamedKeys keys = RenamedKeys.of(scenario.system().config().getClass());
+    RenamedScenarioKeys keys = RenamedScenarioKeys.of(scenario.system().config().getClass());
     return Pattern.compile("\\w+")
         .matcher(warning.substring(0, warning.indexOf(' ')))
         .replaceAll(key -> keys.former(key.group()));

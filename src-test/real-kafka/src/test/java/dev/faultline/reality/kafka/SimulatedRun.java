@@ -3,9 +3,9 @@ package dev.faultline.reality.kafka;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.kafka.KafkaFact.Processed;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
-import dev.faultline.protocols.kafka.results.LogAnalysis;
-import dev.faultline.protocols.kafka.results.LogFigures.GroupFigures;
-import dev.faultline.protocols.kafka.results.LogFigures.TopicFigures;
+import dev.faultline.protocols.kafka.results.KafkaMetricCalculator;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.TopicFigures;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
@@ -123,7 +123,7 @@ final class SimulatedRun {
     TopicFigures topic =
         result
             .measurements()
-            .details(LogAnalysis.class)
+            .details(KafkaMetricCalculator.class)
             .orElseThrow()
             .figures()
             .topics()
@@ -175,7 +175,7 @@ final class SimulatedRun {
     GroupFigures group =
         result
             .measurements()
-            .details(LogAnalysis.class)
+            .details(KafkaMetricCalculator.class)
             .orElseThrow()
             .figures()
             .groups()

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.balancer.health;
 
-import dev.faultline.random.Draws;
+import dev.faultline.random.RandomValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +30,7 @@ final class WeightedChoice<T> {
   }
 
   T draw(long bits) {
-    double point = Draws.unit(bits) * total;
+    double point = RandomValues.unit(bits) * total;
     int index = 0;
     while (index < cumulativeWeights.length - 1 && point >= cumulativeWeights[index]) {
       index++;

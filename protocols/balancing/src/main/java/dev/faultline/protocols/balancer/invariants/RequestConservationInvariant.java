@@ -8,7 +8,7 @@ import dev.faultline.protocols.balancer.BalancerFact.CountedRequests;
 import dev.faultline.protocols.balancer.BalancerFact.Executed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +20,7 @@ import java.util.Set;
  */
 final class RequestConservationInvariant extends NamedInvariant {
   /** The number of executions by each server and for each client. */
-  private final NodeTable<long[]> executions = new NodeTable<>();
+  private final NodeIdMap<long[]> executions = new NodeIdMap<>();
 
   private final Set<NodeId> servers;
 

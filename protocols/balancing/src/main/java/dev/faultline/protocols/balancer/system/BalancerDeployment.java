@@ -8,7 +8,7 @@ import dev.faultline.order.Administrator;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.BalancerMessage;
 import dev.faultline.protocols.balancer.BalancerNode;
-import dev.faultline.protocols.balancer.RequestsClient;
+import dev.faultline.protocols.balancer.LoadBalancerClient;
 import dev.faultline.protocols.balancer.Route;
 import dev.faultline.protocols.balancer.ServerNode;
 import dev.faultline.protocols.balancer.calls.CallSettings;
@@ -77,7 +77,7 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
 
   @Override
   public Client<BalancerMessage, ?, ?> client(String service, Context<BalancerMessage> context) {
-    return new RequestsClient(context, route.ofClients());
+    return new LoadBalancerClient(context, route.ofClients());
   }
 
   @Override
@@ -144,7 +144,7 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    return new ConfigMismatches(route, run).all();
+    return new BalancerConfigWarnings(route, run).all();
   }
 
   @Override

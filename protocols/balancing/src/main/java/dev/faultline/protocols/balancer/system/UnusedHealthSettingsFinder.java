@@ -4,10 +4,10 @@ import static dev.faultline.simulation.InactiveSetting.unless;
 
 import dev.faultline.network.Placement;
 import dev.faultline.protocols.balancer.Route;
+import dev.faultline.protocols.balancer.health.DeterministicSubsetting;
 import dev.faultline.protocols.balancer.health.HealthSettings;
 import dev.faultline.protocols.balancer.health.OutlierSettings;
 import dev.faultline.protocols.balancer.health.RoutingSettings;
-import dev.faultline.protocols.balancer.health.Subsets;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
@@ -30,7 +30,7 @@ final class UnusedHealthSettingsFinder {
     this.placement = run.placement();
     this.health = route.health();
     this.routing = route.routing();
-    this.knownServers = Subsets.of(NodeId.of("c1"), route.hosts(), routing).size();
+    this.knownServers = DeterministicSubsetting.of(NodeId.of("c1"), route.hosts(), routing).size();
   }
 
   Stream<InactiveSetting> all() {

@@ -3,7 +3,7 @@ package dev.faultline.protocols.balancer.invariants;
 import dev.faultline.protocols.balancer.BalancerFact.Executed;
 import dev.faultline.protocols.balancer.RequestFailed;
 import dev.faultline.protocols.balancer.RequestId;
-import dev.faultline.testkit.Hearing;
+import dev.faultline.testkit.FilteringInvariantHarness;
 import dev.faultline.trace.Crashed;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -16,8 +16,8 @@ class NoEffectOnFailureInvariantTest {
   private static final RequestFailed FAILED = new RequestFailed(REQUEST, 1_000_000);
   private static final String MESSAGE = "c1#5 was reported as failed, but s1 executed it";
 
-  private final Hearing rule =
-      new Hearing(
+  private final FilteringInvariantHarness rule =
+      new FilteringInvariantHarness(
           List.of(new NoEffectOnFailureInvariant(new RecentExecutionIndex())),
           "balancer/failed-means-no-effect");
 

@@ -12,14 +12,14 @@ import dev.faultline.protocols.balancer.RequestsService.Request;
 import dev.faultline.protocols.balancer.Route;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CopiesTest {
   /** The network copies the call of a client to its only server. */
-  private static final class Copied extends Story<Copied> {
+  private static final class Copied extends SteppedSimulationFixture<Copied> {
     private final BalancerRules rules;
 
     Copied(BalancerRules rules) {

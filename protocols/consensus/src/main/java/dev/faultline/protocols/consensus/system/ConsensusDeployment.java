@@ -12,12 +12,12 @@ import dev.faultline.protocols.consensus.ConsensusFact.TookOver;
 import dev.faultline.protocols.consensus.ConsensusMessage;
 import dev.faultline.protocols.consensus.ConsensusNode;
 import dev.faultline.protocols.consensus.Groups;
-import dev.faultline.protocols.consensus.invariants.VotesBehindGroup;
+import dev.faultline.protocols.consensus.invariants.GroupVoteQuorumInvariant;
 import dev.faultline.protocols.paxos.Pace;
 import dev.faultline.protocols.paxos.PaxosRules;
 import dev.faultline.protocols.paxos.invariants.PaxosInvariants;
-import dev.faultline.protocols.paxos.system.PaxosSigns;
-import dev.faultline.protocols.paxos.system.RecoveryBound;
+import dev.faultline.protocols.paxos.system.PaxosCoverageGoals;
+import dev.faultline.protocols.paxos.system.PaxosRecoveryTimeBound;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
@@ -58,14 +58,14 @@ record ConsensusDeployment(ConsensusConfig config, Groups acceptorGroups, PaxosR
   public List<Invariant> invariants() {
     List<Invariant> all =
         new ArrayList<>(PaxosInvariants.of(ConsensusProtocol.NAME, acceptorGroups.quorums()));
-    all.add(new VotesBehindGroup(ConsensusProtocol.NAME, acceptorGroups));
+    all.add(new GroupVoteQuorumInvariant(ConsensusProtocol.NAME, acceptorGroups));
     return all;
   }
 
   @Override
   public List<Sometimes> sometimes() {
     List<Sometimes> all =
-        new ArrayList<>(PaxosSigns.of(ConsensusProtocol.NAME, acceptorGroups.servers()));
+        new ArrayList<>(PaxosCoverageGoals.of(ConsensusProtocol.NAME, acceptorGroups.servers()));
     all.add(new FactCoverageGoal<>(ConsensusProtocol.NAME + "/group-taken-over", TookOver.class));
     return all;
   }
@@ -94,7 +94,7 @@ record ConsensusDeployment(ConsensusConfig config, Groups acceptorGroups, PaxosR
     Duration leaders =
         Pace.doubled(config.groupPatience(), Pace.MOST_DOUBLINGS)
             .multipliedBy(acceptorGroups.largest());
-    return new RecoveryBound(config.pace(), config.clientRetry(), servers, HOPS)
+    return new PaxosRecoveryTimeBound(config.pace(), config.clientRetry(), servers, HOPS)
         .recovery(
             servers - acceptorGroups.quorums().survives(),
             leaders.plus(config.pace().longestPatience()));

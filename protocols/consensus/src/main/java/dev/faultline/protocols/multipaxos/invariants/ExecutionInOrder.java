@@ -24,7 +24,7 @@ public final class ExecutionInOrder extends ConsensusInvariant {
         "multi-paxos/execution-in-order",
         "Commands depend on earlier ones. A server that skips or repeats one can end up with"
             + " different data from the rest.",
-        MultiPaxosClaimExtractor::slotsExecuted,
+        MultiPaxosAssertionExtractor::slotsExecuted,
         List.of(Executed.class, InstalledSnapshot.class, Recovered.class));
   }
 

@@ -10,8 +10,8 @@ import dev.faultline.protocols.multipaxos.MultiPaxosFact.Accepted;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Chosen;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Promised;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Proposed;
+import dev.faultline.protocols.quorum.ObservedQuorums;
 import dev.faultline.protocols.quorum.Phase;
-import dev.faultline.protocols.quorum.TakenQuorums;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -29,7 +29,7 @@ import java.util.Set;
 public final class QuorumsIntersect extends ConsensusInvariant {
   private final Map<Ballot, Set<Member>> promised = new HashMap<>();
   private final Map<SlotBallot, Set<Member>> accepted = new HashMap<>();
-  private final TakenQuorums<Long, Member> taken = new TakenQuorums<>();
+  private final ObservedQuorums<Long, Member> taken = new ObservedQuorums<>();
 
   private record SlotBallot(long slot, Ballot ballot) {}
 
@@ -38,7 +38,7 @@ public final class QuorumsIntersect extends ConsensusInvariant {
         "multi-paxos/quorums-intersect",
         "The quorum that chose a value and the quorum that elects a new leader must share a"
             + " server, which reports the value. Otherwise an acknowledged write could be replaced.",
-        MultiPaxosClaimExtractor::valueOfSlot,
+        MultiPaxosAssertionExtractor::valueOfSlot,
         List.of(Promised.class, Proposed.class, Accepted.class, Chosen.class));
   }
 

@@ -3,35 +3,35 @@ package dev.faultline.protocols.multipaxos.system;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sometimes;
 import dev.faultline.disk.Disk;
-import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.order.Administrator;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.multipaxos.Configurations;
 import dev.faultline.protocols.multipaxos.MultiPaxosAdministrator;
+import dev.faultline.protocols.multipaxos.MultiPaxosClientCodec;
 import dev.faultline.protocols.multipaxos.MultiPaxosConfig;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage;
 import dev.faultline.protocols.multipaxos.MultiPaxosNode;
 import dev.faultline.protocols.multipaxos.MultiPaxosRules;
-import dev.faultline.protocols.multipaxos.MultiPaxosWire;
 import dev.faultline.protocols.multipaxos.Storage;
-import dev.faultline.protocols.multipaxos.invariants.AcceptedIsKept;
-import dev.faultline.protocols.multipaxos.invariants.AcknowledgedIsChosen;
+import dev.faultline.protocols.multipaxos.invariants.AcceptanceDurabilityInvariant;
+import dev.faultline.protocols.multipaxos.invariants.AckedWriteChosenInvariant;
 import dev.faultline.protocols.multipaxos.invariants.Agreement;
 import dev.faultline.protocols.multipaxos.invariants.ChosenByQuorum;
-import dev.faultline.protocols.multipaxos.invariants.DecidersAreKnown;
 import dev.faultline.protocols.multipaxos.invariants.ExecutedOnce;
 import dev.faultline.protocols.multipaxos.invariants.ExecutionInOrder;
-import dev.faultline.protocols.multipaxos.invariants.HighestAccepted;
-import dev.faultline.protocols.multipaxos.invariants.HolesAreFilled;
+import dev.faultline.protocols.multipaxos.invariants.HighestAcceptedValueInvariant;
 import dev.faultline.protocols.multipaxos.invariants.LeaderHasQuorum;
-import dev.faultline.protocols.multipaxos.invariants.LeadersAreHeeded;
-import dev.faultline.protocols.multipaxos.invariants.OneChangeAtATime;
+import dev.faultline.protocols.multipaxos.invariants.LeaderStickinessInvariant;
+import dev.faultline.protocols.multipaxos.invariants.LinearizableReadInvariant;
+import dev.faultline.protocols.multipaxos.invariants.MonotonicPromiseInvariant;
+import dev.faultline.protocols.multipaxos.invariants.NoLogGapsInvariant;
 import dev.faultline.protocols.multipaxos.invariants.OneValuePerBallot;
-import dev.faultline.protocols.multipaxos.invariants.PromisesGrow;
+import dev.faultline.protocols.multipaxos.invariants.ProposalWindowInvariant;
 import dev.faultline.protocols.multipaxos.invariants.QuorumsIntersect;
-import dev.faultline.protocols.multipaxos.invariants.ReadsAreCurrent;
+import dev.faultline.protocols.multipaxos.invariants.SingleMembershipChangeInvariant;
 import dev.faultline.protocols.multipaxos.invariants.SnapshotsAgree;
 import dev.faultline.protocols.multipaxos.invariants.Validity;
 import dev.faultline.protocols.quorum.Phase;
@@ -56,7 +56,7 @@ import java.util.function.Function;
 /** A deployment of Multi-Paxos: its servers, clients, invariants and fault budget. */
 record MultiPaxosDeployment(
     MultiPaxosConfig config, List<NodeId> servers, QuorumSystem quorums, MultiPaxosRules rules)
-    implements ReplicatedLog<MultiPaxosMessage>, LostWritesMeter.OnDemand {
+    implements ReplicatedLog<MultiPaxosMessage>, LostWritesMetricCollector.OnDemand {
   static final String KV = "kv";
   static final String REGISTER = "register";
 
@@ -93,8 +93,8 @@ record MultiPaxosDeployment(
         new KvClient<>(
             context,
             servers,
-            new MultiPaxosWire(config),
-            MultiPaxosWire.patience(config),
+            new MultiPaxosClientCodec(config),
+            MultiPaxosClientCodec.patience(config),
             config.followerReads());
     return switch (service) {
       case KV -> client;
@@ -112,19 +112,19 @@ record MultiPaxosDeployment(
                 new Agreement(),
                 new Validity(),
                 new OneValuePerBallot(),
-                new PromisesGrow(),
+                new MonotonicPromiseInvariant(),
                 new ChosenByQuorum(initial()),
                 new QuorumsIntersect(),
-                new HolesAreFilled(),
+                new NoLogGapsInvariant(),
                 new ExecutionInOrder(),
-                new AcknowledgedIsChosen(),
-                new HighestAccepted(initial()),
-                new AcceptedIsKept(),
-                new ReadsAreCurrent(initial(), config.elections().leases().length()),
+                new AckedWriteChosenInvariant(),
+                new HighestAcceptedValueInvariant(initial()),
+                new AcceptanceDurabilityInvariant(),
+                new LinearizableReadInvariant(initial(), config.elections().leases().length()),
                 new ExecutedOnce(),
-                new OneChangeAtATime(config.window()),
-                new DecidersAreKnown(config.window()),
-                new LeadersAreHeeded(),
+                new SingleMembershipChangeInvariant(config.window()),
+                new ProposalWindowInvariant(config.window()),
+                new LeaderStickinessInvariant(),
                 new LeaderHasQuorum()));
     if (config.snapshotEvery() > 0) {
       invariants.add(new SnapshotsAgree());
@@ -137,8 +137,8 @@ record MultiPaxosDeployment(
   }
 
   @Override
-  public LostWritesMeter lostWritesMeter() {
-    return new MultiPaxosLossMeter(List.of());
+  public LostWritesMetricCollector lostWritesMeter() {
+    return new MultiPaxosLostWritesCollector(List.of());
   }
 
   @Override

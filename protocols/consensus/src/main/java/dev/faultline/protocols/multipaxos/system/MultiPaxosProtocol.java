@@ -2,12 +2,12 @@ package dev.faultline.protocols.multipaxos.system;
 
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.multipaxos.ComparingRules;
+import dev.faultline.protocols.multipaxos.FlawTrackingMultiPaxosRules;
 import dev.faultline.protocols.multipaxos.MultiPaxosConfig;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage;
 import dev.faultline.protocols.multipaxos.MultiPaxosRules;
 import dev.faultline.protocols.multipaxos.flawed.MultiPaxosFlaw;
-import dev.faultline.protocols.replicated.ElectionUpgrade;
+import dev.faultline.protocols.replicated.ElectionUpgradeValidator;
 import dev.faultline.protocols.replicated.ReadMode;
 import dev.faultline.protocols.replicated.ReplicatedLog;
 import dev.faultline.simulation.Deployment;
@@ -75,7 +75,7 @@ public final class MultiPaxosProtocol extends DeclaredProtocol<MultiPaxosConfig>
       MultiPaxosConfig config, List<NodeId> nodes, Consumer<String> differs) {
     FlawedVariants<MultiPaxosRules> variants =
         KnownFlaw.variants(MultiPaxosRules.class, List.of(MultiPaxosFlaw.values()), differs);
-    return Optional.of(deploy(config, nodes, new ComparingRules(variants)));
+    return Optional.of(deploy(config, nodes, new FlawTrackingMultiPaxosRules(variants)));
   }
 
   private static ReplicatedLog<MultiPaxosMessage> deploy(
@@ -96,6 +96,6 @@ public final class MultiPaxosProtocol extends DeclaredProtocol<MultiPaxosConfig>
               + " and "
               + upgraded.window());
     }
-    ElectionUpgrade.check(config.elections(), upgraded.elections());
+    ElectionUpgradeValidator.check(config.elections(), upgraded.elections());
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.paxos.flawed;
 
-import dev.faultline.protocols.paxos.ComparingRules;
+import dev.faultline.protocols.paxos.FlawTrackingPaxosRules;
 import dev.faultline.protocols.paxos.PaxosRules;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
@@ -51,7 +51,7 @@ public enum PaxosFlaw implements KnownFlaw<PaxosRules> {
    * @param differs receives the ID of each flaw that would have changed a decision
    */
   public static PaxosRules comparing(List<PaxosFlaw> offered, Consumer<String> differs) {
-    return new ComparingRules(KnownFlaw.variants(PaxosRules.class, offered, differs));
+    return new FlawTrackingPaxosRules(KnownFlaw.variants(PaxosRules.class, offered, differs));
   }
 
   @Override

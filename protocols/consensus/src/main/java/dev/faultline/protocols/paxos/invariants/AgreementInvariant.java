@@ -19,7 +19,7 @@ final class AgreementInvariant extends ConsensusInvariant {
         protocol + "/agreement",
         "All servers must learn the same decision. If they learn different values, the answer"
             + " depends on which one a client asks.",
-        PaxosClaimExtractor::valueOfKey,
+        PaxosAssertionExtractor::valueOfKey,
         List.of(Learned.class));
   }
 

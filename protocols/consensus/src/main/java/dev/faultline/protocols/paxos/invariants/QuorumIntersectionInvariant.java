@@ -10,8 +10,8 @@ import dev.faultline.protocols.paxos.PaxosFact.Issued;
 import dev.faultline.protocols.paxos.PaxosFact.Learned;
 import dev.faultline.protocols.paxos.PaxosFact.Promised;
 import dev.faultline.protocols.paxos.PaxosFact.ProposalAccepted;
+import dev.faultline.protocols.quorum.ObservedQuorums;
 import dev.faultline.protocols.quorum.Phase;
-import dev.faultline.protocols.quorum.TakenQuorums;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ import java.util.Set;
  */
 final class QuorumIntersectionInvariant extends ConsensusInvariant {
   private final Map<Vote, Set<NodeId>> acceptors = new HashMap<>();
-  private final TakenQuorums<String, NodeId> taken = new TakenQuorums<>();
+  private final ObservedQuorums<String, NodeId> taken = new ObservedQuorums<>();
 
   private record Vote(Phase phase, String key, Ballot ballot) {}
 
@@ -35,7 +35,7 @@ final class QuorumIntersectionInvariant extends ConsensusInvariant {
         protocol + "/quorums-intersect",
         "The quorum that chose a value and the quorum of the next ballot must share an"
             + " acceptor, which reports the value. Otherwise two values could be chosen.",
-        PaxosClaimExtractor::valueOfKey,
+        PaxosAssertionExtractor::valueOfKey,
         List.of(Promised.class, Issued.class, ProposalAccepted.class, Learned.class));
   }
 

@@ -49,7 +49,7 @@ record PaxosDeployment(PaxosConfig config, int servers, Roles roles, PaxosRules 
 
   @Override
   public List<Sometimes> sometimes() {
-    return PaxosSigns.of(PaxosProtocol.NAME, roles.learners());
+    return PaxosCoverageGoals.of(PaxosProtocol.NAME, roles.learners());
   }
 
   /**
@@ -81,8 +81,9 @@ record PaxosDeployment(PaxosConfig config, int servers, Roles roles, PaxosRules 
 
   @Override
   public Recovery recovery() {
-    RecoveryBound bound =
-        new RecoveryBound(config.pace(), config.clientRetry(), roles.proposers().size(), HOPS);
+    PaxosRecoveryTimeBound bound =
+        new PaxosRecoveryTimeBound(
+            config.pace(), config.clientRetry(), roles.proposers().size(), HOPS);
     return bound.recovery(servers - toleratedFailures(), thriftyDelay());
   }
 }

@@ -34,12 +34,12 @@ public class FollowerCatchUpInvariant extends ConsensusInvariant.RootCause {
 
   private static @Nullable Claim extractClaim(Fact fact, NodeId node) {
     return switch (fact) {
-      case KeptOwnEntry kept -> RaftClaimExtractor.termOfEntry(fact, node);
-      case Appended appended -> RaftClaimExtractor.termOfEntry(fact, node);
-      case SnapshotInstalled installed -> RaftClaimExtractor.termOfEntry(fact, node);
-      case LeftBehind left -> RaftClaimExtractor.endOfLog(fact, node);
-      case Matched matched -> RaftClaimExtractor.endOfLog(fact, node);
-      default -> RaftClaimExtractor.termOfServer(fact, node);
+      case KeptOwnEntry kept -> RaftAssertionExtractor.termOfEntry(fact, node);
+      case Appended appended -> RaftAssertionExtractor.termOfEntry(fact, node);
+      case SnapshotInstalled installed -> RaftAssertionExtractor.termOfEntry(fact, node);
+      case LeftBehind left -> RaftAssertionExtractor.endOfLog(fact, node);
+      case Matched matched -> RaftAssertionExtractor.endOfLog(fact, node);
+      default -> RaftAssertionExtractor.termOfServer(fact, node);
     };
   }
 

@@ -14,7 +14,7 @@ import dev.faultline.protocols.raft.RaftFact.SnapshotInstalled;
 import dev.faultline.protocols.raft.RaftFact.Truncated;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderCompleteness extends ConsensusInvariant {
   private final LogPositionMap<Position> positions = new LogPositionMap<>();
-  private final NodeTable<Position> ends = new NodeTable<>();
+  private final NodeIdMap<Position> ends = new NodeIdMap<>();
   private final TreeMap<Long, Elected> leaders = new TreeMap<>();
   private final TreeMap<Long, Commit> commits = new TreeMap<>();
 
@@ -66,8 +66,8 @@ public final class LeaderCompleteness extends ConsensusInvariant {
    * show who stored the entry and who elected a leader without it.
    */
   private static @Nullable Claim extractClaim(Fact fact, NodeId node) {
-    Claim entry = RaftClaimExtractor.termOfEntry(fact, node);
-    return entry != null ? entry : RaftClaimExtractor.leaderOfTerm(fact, node);
+    Claim entry = RaftAssertionExtractor.termOfEntry(fact, node);
+    return entry != null ? entry : RaftAssertionExtractor.leaderOfTerm(fact, node);
   }
 
   @Override

@@ -19,7 +19,7 @@ public final class LeaderHasMajority extends LeadsWithQuorum {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return Optional.ofNullable(RaftClaimExtractor.leaderOfTerm(fact, node));
+    return Optional.ofNullable(RaftAssertionExtractor.leaderOfTerm(fact, node));
   }
 
   @Override

@@ -17,7 +17,7 @@ import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -28,7 +28,7 @@ import java.util.TreeMap;
  */
 public class OnlyVotersCampaignInvariant extends ConsensusInvariant {
   private final List<NodeId> initialMembers;
-  private final NodeTable<MembershipView> views = new NodeTable<>();
+  private final NodeIdMap<MembershipView> views = new NodeIdMap<>();
 
   private static final class MembershipView {
     private final Member self;
@@ -67,7 +67,7 @@ public class OnlyVotersCampaignInvariant extends ConsensusInvariant {
         "raft/voters-stand",
         "A non-voter may not know what the others decided. If it starts an election, it can"
             + " depose a healthy leader.",
-        RaftClaimExtractor::rightToCampaign,
+        RaftAssertionExtractor::rightToCampaign,
         List.of(
             FoundBlankDisk.class,
             Recovered.class,

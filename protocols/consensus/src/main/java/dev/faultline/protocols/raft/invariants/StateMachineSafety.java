@@ -13,7 +13,7 @@ import dev.faultline.protocols.raft.RaftFact.SnapshotLoaded;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class StateMachineSafety extends ConsensusInvariant {
   private long[] terms = new long[64];
   private final List<Command> commands = new ArrayList<>();
 
-  private final NodeTable<Incarnation> incarnations = new NodeTable<>();
+  private final NodeIdMap<Incarnation> incarnations = new NodeIdMap<>();
 
   private static final class Incarnation {
     private long lastApplied;
@@ -43,7 +43,7 @@ public final class StateMachineSafety extends ConsensusInvariant {
         "raft/state-machine-safety",
         "All servers execute the same entries in the same order. If they do not, their data"
             + " drifts apart, and the answer depends on which server a client asks.",
-        RaftClaimExtractor::commandOfEntry,
+        RaftAssertionExtractor::commandOfEntry,
         List.of(Applied.class, Recovered.class, SnapshotLoaded.class, SnapshotInstalled.class));
   }
 

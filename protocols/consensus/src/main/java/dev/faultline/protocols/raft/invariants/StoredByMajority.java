@@ -20,7 +20,7 @@ import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoredByMajority extends ConsensusInvariant.RootCause {
   private final Configuration initial;
-  private final NodeTable<Server> servers = new NodeTable<>();
+  private final NodeIdMap<Server> servers = new NodeIdMap<>();
 
   private static final class Server {
     /**
@@ -54,7 +54,7 @@ public final class StoredByMajority extends ConsensusInvariant.RootCause {
     private Configuration configuration;
 
     /** The match index of each follower, while this server is leader. */
-    private final NodeTable<Long> matches = new NodeTable<>();
+    private final NodeIdMap<Long> matches = new NodeIdMap<>();
 
     Server(Configuration configuration) {
       this.configuration = configuration;
@@ -106,7 +106,7 @@ public final class StoredByMajority extends ConsensusInvariant.RootCause {
         "raft/stored-by-majority",
         "A write is confirmed when most servers have it on disk. If one was counted that does"
             + " not have it, a few crashes could lose the write.",
-        RaftClaimExtractor::endOfLog,
+        RaftAssertionExtractor::endOfLog,
         List.of(
             Appended.class,
             FoundBlankDisk.class,

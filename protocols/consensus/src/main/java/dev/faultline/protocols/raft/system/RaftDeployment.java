@@ -3,43 +3,43 @@ package dev.faultline.protocols.raft.system;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sometimes;
 import dev.faultline.disk.Disk;
-import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.order.Administrator;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.raft.Identity;
 import dev.faultline.protocols.raft.RaftAdministrator;
+import dev.faultline.protocols.raft.RaftClientCodec;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.raft.RaftMessage;
 import dev.faultline.protocols.raft.RaftNode;
 import dev.faultline.protocols.raft.RaftRules;
-import dev.faultline.protocols.raft.RaftWire;
 import dev.faultline.protocols.raft.invariants.AcknowledgedIsCommitted;
-import dev.faultline.protocols.raft.invariants.CommitFollowsMajority;
-import dev.faultline.protocols.raft.invariants.CommitGrows;
 import dev.faultline.protocols.raft.invariants.CommitOwnTerm;
 import dev.faultline.protocols.raft.invariants.ElectedByMajority;
 import dev.faultline.protocols.raft.invariants.ElectionSafety;
 import dev.faultline.protocols.raft.invariants.ExecutedOnce;
 import dev.faultline.protocols.raft.invariants.FollowerCatchUpInvariant;
+import dev.faultline.protocols.raft.invariants.LatestConfigurationInvariant;
 import dev.faultline.protocols.raft.invariants.LeaderAppendOnly;
 import dev.faultline.protocols.raft.invariants.LeaderCompleteness;
 import dev.faultline.protocols.raft.invariants.LeaderHasMajority;
 import dev.faultline.protocols.raft.invariants.LeaderStickinessInvariant;
+import dev.faultline.protocols.raft.invariants.LearnerPromotionInvariant;
+import dev.faultline.protocols.raft.invariants.LinearizableReadInvariant;
 import dev.faultline.protocols.raft.invariants.LogMatching;
-import dev.faultline.protocols.raft.invariants.MatchGrows;
-import dev.faultline.protocols.raft.invariants.MembersFromLog;
-import dev.faultline.protocols.raft.invariants.MembersTakePart;
-import dev.faultline.protocols.raft.invariants.OneChangeAtATime;
+import dev.faultline.protocols.raft.invariants.MonotonicCommitIndexInvariant;
+import dev.faultline.protocols.raft.invariants.MonotonicMatchIndexInvariant;
+import dev.faultline.protocols.raft.invariants.MonotonicTermInvariant;
+import dev.faultline.protocols.raft.invariants.NoVoteAfterDiskLossInvariant;
 import dev.faultline.protocols.raft.invariants.OneVotePerTerm;
 import dev.faultline.protocols.raft.invariants.OnlyVotersCampaignInvariant;
-import dev.faultline.protocols.raft.invariants.ReadsAreCurrent;
+import dev.faultline.protocols.raft.invariants.PromptCommitInvariant;
+import dev.faultline.protocols.raft.invariants.SingleMembershipChangeInvariant;
 import dev.faultline.protocols.raft.invariants.SnapshotsAgree;
 import dev.faultline.protocols.raft.invariants.StateMachineSafety;
 import dev.faultline.protocols.raft.invariants.StoredByMajority;
-import dev.faultline.protocols.raft.invariants.TermGrows;
-import dev.faultline.protocols.raft.invariants.VotersCaughtUp;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.KvClient;
 import dev.faultline.protocols.replicated.LeaderProgram;
@@ -59,7 +59,7 @@ import java.util.function.Function;
 
 /** A deployment of Raft: its servers, clients, invariants and fault budget. */
 record RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules)
-    implements ReplicatedLog<RaftMessage>, LostWritesMeter.OnDemand {
+    implements ReplicatedLog<RaftMessage>, LostWritesMetricCollector.OnDemand {
   static final String KV = "kv";
   static final String REGISTER = "register";
 
@@ -99,7 +99,11 @@ record RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules)
 
   private KvClient<RaftMessage> kvClient(Context<RaftMessage> context) {
     return new KvClient<>(
-        context, servers, new RaftWire(config), RaftWire.patience(config), config.followerReads());
+        context,
+        servers,
+        new RaftClientCodec(config),
+        RaftClientCodec.patience(config),
+        config.followerReads());
   }
 
   @Override
@@ -112,38 +116,38 @@ record RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules)
                 new LogMatching(),
                 new LeaderCompleteness(),
                 new StateMachineSafety(),
-                new TermGrows(),
-                new CommitGrows(),
+                new MonotonicTermInvariant(),
+                new MonotonicCommitIndexInvariant(),
                 new CommitOwnTerm(),
-                new OneChangeAtATime(servers),
+                new SingleMembershipChangeInvariant(servers),
                 new OnlyVotersCampaignInvariant(servers),
                 new AcknowledgedIsCommitted(),
                 new OneVotePerTerm(),
                 new ElectedByMajority(servers),
-                new MembersTakePart(),
+                new NoVoteAfterDiskLossInvariant(),
                 new StoredByMajority(servers),
-                new ReadsAreCurrent(servers, config.elections().leases().length()),
+                new LinearizableReadInvariant(servers, config.elections().leases().length()),
                 new ExecutedOnce(),
                 new LeaderStickinessInvariant(),
                 new LeaderHasMajority(),
                 new FollowerCatchUpInvariant(),
-                new VotersCaughtUp()));
+                new LearnerPromotionInvariant()));
     if (config.snapshotEvery() > 0) {
       invariants.add(new SnapshotsAgree());
-      invariants.add(new MembersFromLog());
+      invariants.add(new LatestConfigurationInvariant());
     }
     if (servers.size() > 1) {
-      invariants.add(new MatchGrows());
+      invariants.add(new MonotonicMatchIndexInvariant());
     }
     if (servers.size() > 2) {
-      invariants.add(new CommitFollowsMajority(servers));
+      invariants.add(new PromptCommitInvariant(servers));
     }
     return List.copyOf(invariants);
   }
 
   @Override
-  public LostWritesMeter lostWritesMeter() {
-    return new RaftLossMeter(List.of());
+  public LostWritesMetricCollector lostWritesMeter() {
+    return new RaftLostWritesCollector(List.of());
   }
 
   @Override

@@ -2,12 +2,12 @@ package dev.faultline.protocols.raft.system;
 
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.raft.ComparingRules;
+import dev.faultline.protocols.raft.FlawTrackingRaftRules;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.raft.RaftMessage;
 import dev.faultline.protocols.raft.RaftRules;
 import dev.faultline.protocols.raft.flawed.RaftFlaw;
-import dev.faultline.protocols.replicated.ElectionUpgrade;
+import dev.faultline.protocols.replicated.ElectionUpgradeValidator;
 import dev.faultline.protocols.replicated.ReadMode;
 import dev.faultline.protocols.replicated.ReplicatedLog;
 import dev.faultline.simulation.Deployment;
@@ -98,11 +98,11 @@ public final class RaftProtocol extends DeclaredProtocol<RaftConfig>
       RaftConfig config, List<NodeId> nodes, Consumer<String> differs) {
     FlawedVariants<RaftRules> variants =
         KnownFlaw.variants(RaftRules.class, List.of(RaftFlaw.values()), differs);
-    return Optional.of(new RaftDeployment(config, nodes, new ComparingRules(variants)));
+    return Optional.of(new RaftDeployment(config, nodes, new FlawTrackingRaftRules(variants)));
   }
 
   @Override
   public void checkUpgrade(RaftConfig config, RaftConfig upgraded) {
-    ElectionUpgrade.check(config.elections(), upgraded.elections());
+    ElectionUpgradeValidator.check(config.elections(), upgraded.elections());
   }
 }

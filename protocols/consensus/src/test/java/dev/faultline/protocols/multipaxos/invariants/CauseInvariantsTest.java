@@ -56,7 +56,7 @@ class CauseInvariantsTest {
   @DisplayName("a leader proposes the highest that a quorum accepted")
   class Highest {
     private final InvariantHarness harness =
-        new InvariantHarness(new HighestAccepted(configurations()));
+        new InvariantHarness(new HighestAcceptedValueInvariant(configurations()));
     private final Promised promise = new Promised(DISK, TWO);
 
     @Test
@@ -114,7 +114,7 @@ class CauseInvariantsTest {
   @Test
   @DisplayName("an acceptor comes back with what it accepted, unless it has another disk")
   void accepted() {
-    InvariantHarness harness = new InvariantHarness(new AcceptedIsKept());
+    InvariantHarness harness = new InvariantHarness(new AcceptanceDurabilityInvariant());
     Accepted accepted = new Accepted(DISK, 4, ONE, A);
     harness.sees("n1", accepted, recovered(4), new Recovered(7, ONE, 0, 0, 0));
     harness.findsNothing();
@@ -129,7 +129,8 @@ class CauseInvariantsTest {
   @DisplayName("reads are current")
   class Reads {
     private final InvariantHarness harness =
-        new InvariantHarness(new ReadsAreCurrent(configurations(), Duration.ofNanos(150)));
+        new InvariantHarness(
+            new LinearizableReadInvariant(configurations(), Duration.ofNanos(150)));
     private final Acknowledged acknowledged = new Acknowledged(SESSION, 1, 5);
 
     @Test
@@ -209,7 +210,8 @@ class CauseInvariantsTest {
   @Nested
   @DisplayName("the members change once the last ones govern")
   class Changes {
-    private final InvariantHarness harness = new InvariantHarness(new OneChangeAtATime(WINDOW));
+    private final InvariantHarness harness =
+        new InvariantHarness(new SingleMembershipChangeInvariant(WINDOW));
 
     @Test
     void membersMayChangeOnceTheLastChangeIsInEffect() {
@@ -250,7 +252,7 @@ class CauseInvariantsTest {
   @Test
   @DisplayName("a leader proposes no more than a window ahead")
   void window() {
-    InvariantHarness harness = new InvariantHarness(new DecidersAreKnown(WINDOW));
+    InvariantHarness harness = new InvariantHarness(new ProposalWindowInvariant(WINDOW));
     harness.sees("n1", new Executed(3, A), new Proposed(11, ONE, A));
     harness.findsNothing();
     harness.sees("n1", new Proposed(12, ONE, A));
@@ -275,7 +277,7 @@ class CauseInvariantsTest {
   @Test
   @DisplayName("nobody helps to replace a leader that it hears")
   void heeded() {
-    InvariantHarness harness = new InvariantHarness(new LeadersAreHeeded());
+    InvariantHarness harness = new InvariantHarness(new LeaderStickinessInvariant());
     HeededRival rival = new HeededRival(ONE, NodeId.of("n2"));
     harness.sees("n2", new BecameLeader(TWO, 1));
     harness.findsNothing();

@@ -78,7 +78,7 @@ class InvariantsTest {
   @Test
   @DisplayName("promises grow: an acceptor that has its disk answers a lower ballot")
   void promises() {
-    InvariantHarness harness = new InvariantHarness(new PromisesGrow());
+    InvariantHarness harness = new InvariantHarness(new MonotonicPromiseInvariant());
     Accepted accepted = new Accepted(FIRST, 1, ONE, A);
     harness.sees("n1", accepted, new Promised(FIRST, TWO), new Promised(FIRST, TWO));
     harness.sees("n1", new Accepted(7, 1, ONE, A)).sees("n2", accepted);
@@ -144,7 +144,7 @@ class InvariantsTest {
   @Test
   @DisplayName("holes are filled: a leader leaves a slot out that it has not executed")
   void holes() {
-    InvariantHarness harness = new InvariantHarness(new HolesAreFilled());
+    InvariantHarness harness = new InvariantHarness(new NoLogGapsInvariant());
     harness.sees("n1", new BecameLeader(ONE, 3), new Proposed(3, ONE, A), new Executed(4, B));
     harness.sees("n1", new Proposed(5, ONE, new NoOp()));
     harness.findsNothing();
@@ -166,7 +166,7 @@ class InvariantsTest {
   @Test
   @DisplayName("acknowledged is chosen: a client is told of a slot that has another value")
   void acknowledged() {
-    InvariantHarness harness = new InvariantHarness(new AcknowledgedIsChosen());
+    InvariantHarness harness = new InvariantHarness(new AckedWriteChosenInvariant());
     harness.sees("n1", new Chosen(1, ONE, A), new Acknowledged(SESSION, 1, 1));
     harness.findsNothing();
     harness.sees("n1", new Acknowledged(SESSION, 2, 1));

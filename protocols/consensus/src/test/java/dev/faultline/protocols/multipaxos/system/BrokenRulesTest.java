@@ -7,8 +7,8 @@ import dev.faultline.protocols.multipaxos.MultiPaxosConfig;
 import dev.faultline.protocols.multipaxos.MultiPaxosRules;
 import dev.faultline.protocols.multipaxos.Storage;
 import dev.faultline.protocols.replicated.Command;
-import dev.faultline.testkit.RoughWorld;
-import dev.faultline.testkit.Settings;
+import dev.faultline.testkit.ConfigOverrides;
+import dev.faultline.testkit.RandomFaultEnvironment;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,31 +20,32 @@ import org.junit.jupiter.api.Test;
  */
 class BrokenRulesTest {
   private static final MultiPaxosConfig USUAL = MultiPaxosConfig.DEFAULT;
-  private static final MultiPaxosConfig CHECKING = Settings.with(USUAL, "checkQuorum", true);
+  private static final MultiPaxosConfig CHECKING = ConfigOverrides.with(USUAL, "checkQuorum", true);
 
   private static void assertCaught(
       MultiPaxosConfig config, MultiPaxosRules broken, String... checks) {
-    RoughWorld world = RoughWorld.brief(3, MultiPaxosDeployment.KV);
-    assertCaught(world, RoughWorld.everything(), config, broken, checks);
+    RandomFaultEnvironment world = RandomFaultEnvironment.brief(3, MultiPaxosDeployment.KV);
+    assertCaught(world, RandomFaultEnvironment.everything(), config, broken, checks);
   }
 
   /** Leaders change all the time, and some messages arrive when they have long been overtaken. */
   private static void assertCaughtLate(
       MultiPaxosConfig config, MultiPaxosRules broken, String... checks) {
-    RoughWorld world = RoughWorld.brief(3, MultiPaxosDeployment.KV).late();
-    assertCaught(world, RoughWorld.changingLeaders(), config, broken, checks);
+    RandomFaultEnvironment world = RandomFaultEnvironment.brief(3, MultiPaxosDeployment.KV).late();
+    assertCaught(world, RandomFaultEnvironment.changingLeaders(), config, broken, checks);
   }
 
   /** The members change all the time. */
   private static void assertCaughtWhileMembersChange(
       MultiPaxosConfig config, MultiPaxosRules broken, String... checks) {
-    RoughWorld world = RoughWorld.brief(3, MultiPaxosDeployment.KV).withSpares(3);
-    assertCaught(world, RoughWorld.changingMembers(), config, broken, checks);
+    RandomFaultEnvironment world =
+        RandomFaultEnvironment.brief(3, MultiPaxosDeployment.KV).withSpares(3);
+    assertCaught(world, RandomFaultEnvironment.changingMembers(), config, broken, checks);
   }
 
   private static void assertCaught(
-      RoughWorld world,
-      RoughWorld.Faults faults,
+      RandomFaultEnvironment world,
+      RandomFaultEnvironment.Faults faults,
       MultiPaxosConfig config,
       MultiPaxosRules broken,
       String... checks) {
@@ -141,7 +142,7 @@ class BrokenRulesTest {
   @Test
   void hearsNothingWhereItIsChosen() {
     assertCaughtLate(
-        Settings.with(USUAL, "entriesPerAppend", 1L),
+        ConfigOverrides.with(USUAL, "entriesPerAppend", 1L),
         new MultiPaxosRules() {
           @Override
           protected boolean tellsAccepted(long chosen, long slot) {
@@ -260,7 +261,7 @@ class BrokenRulesTest {
   @Test
   void answersReadsBeforeItIsThere() {
     assertCaught(
-        Settings.with(USUAL, "followerReads", true),
+        ConfigOverrides.with(USUAL, "followerReads", true),
         new MultiPaxosRules() {
           @Override
           protected boolean mayAnswerRead(long readSlot, long executed) {
@@ -325,7 +326,7 @@ class BrokenRulesTest {
   @Test
   void proposesWithoutKnowingWhoDecides() {
     assertCaught(
-        Settings.with(USUAL, "window", 2L),
+        ConfigOverrides.with(USUAL, "window", 2L),
         new MultiPaxosRules() {
           @Override
           protected boolean isWithinWindow(long slot, long chosen, int window) {

@@ -8,7 +8,7 @@ import dev.faultline.protocols.multipaxos.MultiPaxosConfig;
 import dev.faultline.protocols.replicated.ReadMode;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Settings;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 /** What the protocol promises, and on which conditions. */
 class MultiPaxosProtocolTest {
   private static final MultiPaxosConfig USUAL = MultiPaxosConfig.DEFAULT;
-  private static final MultiPaxosConfig LEASES = Settings.with(USUAL, "reads", ReadMode.LEASE);
+  private static final MultiPaxosConfig LEASES =
+      ConfigOverrides.with(USUAL, "reads", ReadMode.LEASE);
 
   private static Deployment<?> deploy(MultiPaxosConfig config) {
     return new MultiPaxosProtocol().deploy(config, List.of(NodeId.of("n1")), Optional.empty());
@@ -47,9 +48,9 @@ class MultiPaxosProtocolTest {
   @Test
   @DisplayName("a core is enough with pre-vote and check-quorum")
   void core() {
-    MultiPaxosConfig asksFirst = Settings.with(USUAL, "preVote", true);
+    MultiPaxosConfig asksFirst = ConfigOverrides.with(USUAL, "preVote", true);
     assertThat(deploy(asksFirst).recovery().settling()).isEmpty();
-    assertThat(deploy(Settings.with(asksFirst, "checkQuorum", true)).recovery().settling())
+    assertThat(deploy(ConfigOverrides.with(asksFirst, "checkQuorum", true)).recovery().settling())
         .isPresent();
   }
 

@@ -8,7 +8,7 @@ import dev.faultline.protocols.paxos.Proposal;
 import dev.faultline.protocols.paxos.Roles;
 import dev.faultline.protocols.paxos.Storage;
 import dev.faultline.protocols.quorum.Votes;
-import dev.faultline.testkit.RoughWorld;
+import dev.faultline.testkit.RandomFaultEnvironment;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
  */
 class BrokenRulesTest {
   private static void assertCaught(PaxosRules broken, String... checks) {
-    RoughWorld.brief(5, PaxosDeployment.DECISION)
+    RandomFaultEnvironment.brief(5, PaxosDeployment.DECISION)
         .late()
         .assertCaught(
-            RoughWorld.everything(),
+            RandomFaultEnvironment.everything(),
             servers -> deploy(servers, broken),
             servers -> deploy(servers, new PaxosRules()),
             checks);

@@ -82,10 +82,12 @@ class PaxosProtocolTest {
   @DisplayName("with 50 ms of back-off and ballots of 2.4 ms, 1 - (1 - 0.096)^4 collide")
   void collisions() {
     PaxosConfig usual = PaxosConfig.DEFAULT;
-    RecoveryBound five = new RecoveryBound(usual.pace(), usual.clientRetry(), 5, 4);
+    PaxosRecoveryTimeBound five =
+        new PaxosRecoveryTimeBound(usual.pace(), usual.clientRetry(), 5, 4);
     assertThat(five.collision(0)).isBetween(0.3321, 0.3322);
     assertThat(five.collision(3)).isBetween(0.0471, 0.0472);
-    assertThat(new RecoveryBound(usual.pace(), usual.clientRetry(), 1, 4).collision(0)).isZero();
+    assertThat(new PaxosRecoveryTimeBound(usual.pace(), usual.clientRetry(), 1, 4).collision(0))
+        .isZero();
     // 9 ballots after back-offs of 55, 110, 220 and six times 440 ms miss a 1e-9; one more after
     // 440 ms, 2.4 ms for each; patience of 800 ms twice, and 6 clients' tries.
     assertThat(five.recovery(3, Duration.ZERO).bound())

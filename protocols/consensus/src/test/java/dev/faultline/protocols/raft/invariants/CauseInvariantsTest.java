@@ -132,7 +132,8 @@ class CauseInvariantsTest {
 
   @Nested
   class MembersTakePartRule {
-    private final InvariantHarness harness = new InvariantHarness(new MembersTakePart());
+    private final InvariantHarness harness =
+        new InvariantHarness(new NoVoteAfterDiskLossInvariant());
     private final Configuration withNewDisk =
         Configuration.initial(List.of(N1, N2)).withLearners(List.of(new Member(N3, 7)));
 
@@ -240,7 +241,7 @@ class CauseInvariantsTest {
   @Nested
   class ReadsAreCurrentRule {
     private final InvariantHarness harness =
-        new InvariantHarness(new ReadsAreCurrent(servers(3), Duration.ofNanos(150)));
+        new InvariantHarness(new LinearizableReadInvariant(servers(3), Duration.ofNanos(150)));
 
     @Test
     void hasCommittedInItsTerm() {
@@ -323,7 +324,7 @@ class CauseInvariantsTest {
 
   @Nested
   class VotersCaughtUpRule {
-    private final InvariantHarness harness = new InvariantHarness(new VotersCaughtUp());
+    private final InvariantHarness harness = new InvariantHarness(new LearnerPromotionInvariant());
     private final Configured learning =
         new Configured(
             7, Configuration.initial(List.of(N1, N2)).withLearners(List.of(new Member(N3, 3))));

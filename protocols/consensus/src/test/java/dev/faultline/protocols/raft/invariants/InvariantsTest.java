@@ -259,7 +259,7 @@ class InvariantsTest {
 
   @Nested
   class TermGrowsRule {
-    private final InvariantHarness harness = new InvariantHarness(new TermGrows());
+    private final InvariantHarness harness = new InvariantHarness(new MonotonicTermInvariant());
 
     @Test
     void aTermOnlyEnteredMayBeLost() {
@@ -286,7 +286,8 @@ class InvariantsTest {
 
   @Nested
   class CommitGrowsRule {
-    private final InvariantHarness harness = new InvariantHarness(new CommitGrows());
+    private final InvariantHarness harness =
+        new InvariantHarness(new MonotonicCommitIndexInvariant());
 
     @Test
     void startsAgainInANewLife() {
@@ -307,7 +308,8 @@ class InvariantsTest {
 
   @Nested
   class MatchGrowsRule {
-    private final InvariantHarness harness = new InvariantHarness(new MatchGrows());
+    private final InvariantHarness harness =
+        new InvariantHarness(new MonotonicMatchIndexInvariant());
     private final NodeId n2 = NodeId.of("n2");
 
     @Test
@@ -351,7 +353,8 @@ class InvariantsTest {
   @Nested
   class OneChangeAtATimeRule {
     private final List<NodeId> servers = Stream.of("n1", "n2", "n3").map(NodeId::of).toList();
-    private final InvariantHarness harness = new InvariantHarness(new OneChangeAtATime(servers));
+    private final InvariantHarness harness =
+        new InvariantHarness(new SingleMembershipChangeInvariant(servers));
     private final BecameLeader elected = new BecameLeader(4, 2, 3);
     private final Configuration two = Configuration.initial(servers.subList(0, 2));
     private final Configuration one = Configuration.initial(servers.subList(0, 1));
@@ -450,7 +453,7 @@ class InvariantsTest {
   class CommitFollowsMajorityRule {
     private final InvariantHarness harness =
         new InvariantHarness(
-            new CommitFollowsMajority(Stream.of("n1", "n2", "n3").map(NodeId::of).toList()));
+            new PromptCommitInvariant(Stream.of("n1", "n2", "n3").map(NodeId::of).toList()));
     private final BecameLeader elected = new BecameLeader(4, 2, 3);
     private final Matched second = new Matched(4, NodeId.of("n2"), 3);
     private final Matched third = new Matched(4, NodeId.of("n3"), 4);

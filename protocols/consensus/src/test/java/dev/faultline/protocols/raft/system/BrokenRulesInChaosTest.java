@@ -3,7 +3,7 @@ package dev.faultline.protocols.raft.system;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.raft.RaftRules;
 import dev.faultline.protocols.replicated.SessionRules;
-import dev.faultline.testkit.RoughWorld;
+import dev.faultline.testkit.RandomFaultEnvironment;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -15,9 +15,9 @@ class BrokenRulesInChaosTest {
   private static void assertCaught(
       UnaryOperator<RaftConfig> change, RaftRules broken, String... checks) {
     RaftConfig config = change.apply(RaftConfig.DEFAULT);
-    RoughWorld.brief(3, RaftDeployment.KV)
+    RandomFaultEnvironment.brief(3, RaftDeployment.KV)
         .assertCaught(
-            RoughWorld.everything(),
+            RandomFaultEnvironment.everything(),
             servers -> new RaftDeployment(config, servers, broken),
             servers -> new RaftDeployment(config, servers, new RaftRules()),
             checks);

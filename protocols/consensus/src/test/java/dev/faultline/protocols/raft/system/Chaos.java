@@ -6,8 +6,8 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.Target;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.testkit.RoughWorld;
-import dev.faultline.testkit.RoughWorld.Faults;
+import dev.faultline.testkit.RandomFaultEnvironment;
+import dev.faultline.testkit.RandomFaultEnvironment.Faults;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A {@linkplain RoughWorld rough world} for Raft.
+ * A {@linkplain RandomFaultEnvironment rough world} for Raft.
  *
  * @param nodes how many servers
  * @param loss share of messages lost, and as many twice
@@ -24,8 +24,14 @@ import java.util.Optional;
  */
 record Chaos(int nodes, RaftConfig config, Share loss, boolean holes, Duration duration) {
   RunResult run(long seed, Optional<String> flaw, Faults faults) {
-    return new RoughWorld(
-            nodes, 0, RoughWorld.USUAL_LATENCY, loss, holes, duration, RaftDeployment.KV)
+    return new RandomFaultEnvironment(
+            nodes,
+            0,
+            RandomFaultEnvironment.USUAL_LATENCY,
+            loss,
+            holes,
+            duration,
+            RaftDeployment.KV)
         .run(seed, servers -> new RaftProtocol().deploy(config, servers, flaw), faults);
   }
 
@@ -39,7 +45,7 @@ record Chaos(int nodes, RaftConfig config, Share loss, boolean holes, Duration d
       }
     }
     return new Faults(
-        List.of(RoughWorld.rule("leader", "5/s", "50ms..100ms", leaderCrash)), actions);
+        List.of(RandomFaultEnvironment.rule("leader", "5/s", "50ms..100ms", leaderCrash)), actions);
   }
 
   private static FaultAction restartAfterVote(String voter, int nth) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Violation;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.testkit.RoughWorld;
+import dev.faultline.testkit.RandomFaultEnvironment;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -33,7 +33,7 @@ class ChaosProperties {
     RaftConfig config = config("150ms..300ms", 50, entriesPerAppend);
     Chaos chaos = new Chaos(nodes, config, new Share(lossPercent / 100.0), holes, LENGTH);
 
-    RunResult result = chaos.run(seed, Optional.empty(), RoughWorld.everything());
+    RunResult result = chaos.run(seed, Optional.empty(), RandomFaultEnvironment.everything());
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.undecided()).isEmpty();
@@ -55,7 +55,7 @@ class ChaosProperties {
             .withSessions(sessions);
     Chaos chaos = new Chaos(3, config, new Share(0.05), holes, LENGTH);
 
-    RunResult result = chaos.run(seed, Optional.empty(), RoughWorld.everything());
+    RunResult result = chaos.run(seed, Optional.empty(), RandomFaultEnvironment.everything());
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.undecided()).isEmpty();
@@ -67,9 +67,9 @@ class ChaosProperties {
     RaftConfig small = config("150ms..300ms", 50, 1);
     Chaos chaos = new Chaos(5, small, new Share(0.05), false, LENGTH);
 
-    assertThat(violations(chaos, Optional.of("R01"), RoughWorld.everything()))
+    assertThat(violations(chaos, Optional.of("R01"), RandomFaultEnvironment.everything()))
         .contains("raft/commit-own-term");
-    assertThat(violations(chaos, Optional.empty(), RoughWorld.everything())).isEmpty();
+    assertThat(violations(chaos, Optional.empty(), RandomFaultEnvironment.everything())).isEmpty();
   }
 
   @Example
@@ -84,7 +84,7 @@ class ChaosProperties {
   }
 
   private static List<String> violations(
-      Chaos chaos, Optional<String> flaw, RoughWorld.Faults faults) {
+      Chaos chaos, Optional<String> flaw, RandomFaultEnvironment.Faults faults) {
     return LongStream.range(0, 8)
         .mapToObj(seed -> chaos.run(seed, flaw, faults))
         .flatMap(result -> result.violations().stream())

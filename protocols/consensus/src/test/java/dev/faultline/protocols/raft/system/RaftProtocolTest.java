@@ -11,7 +11,7 @@ import dev.faultline.network.NetworkSettings;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.random.Chance;
 import dev.faultline.service.RegisterOperation;
-import dev.faultline.service.Services;
+import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
@@ -46,7 +46,8 @@ class RaftProtocolTest {
   void offersServicesThatExist() {
     assertThat(protocol.services()).first().isEqualTo("kv");
     assertThat(protocol.services())
-        .allSatisfy(service -> assertThat(Services.named(service).name()).isEqualTo(service));
+        .allSatisfy(
+            service -> assertThat(ServiceRegistry.named(service).name()).isEqualTo(service));
   }
 
   @Test
@@ -57,7 +58,7 @@ class RaftProtocolTest {
             2,
             Optional.of(Rate.parse("20/s")),
             new WorkloadSettings.Keys(1, WorkloadSettings.Popularity.UNIFORM),
-            Services.named("register").defaultMix(),
+            ServiceRegistry.named("register").defaultMix(),
             Duration.ofSeconds(1));
 
     RunResult result = run(workload);

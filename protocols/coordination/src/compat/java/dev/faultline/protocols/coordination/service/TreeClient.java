@@ -9,15 +9,15 @@ import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 
 /**
- * @deprecated Use {@link CoordinationTreeClient}.
+ * @deprecated Use {@link DataTreeClient}.
  */
 @Deprecated
 public final class TreeClient extends ErrandClient<CoordinationMessage, TreeOperation, TreeResult> {
-  private final CoordinationTreeClient client;
+  private final DataTreeClient client;
 
   public TreeClient(Context<CoordinationMessage> context, Ensemble ensemble, Drift clockError) {
     super(context);
-    client = new CoordinationTreeClient(context, ensemble, clockError);
+    client = new DataTreeClient(context, ensemble, clockError);
   }
 
   @Override

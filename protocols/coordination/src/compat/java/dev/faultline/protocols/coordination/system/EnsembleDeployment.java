@@ -21,7 +21,7 @@ import java.util.function.Function;
  * declare {@code implements Deployment<M>}, because scenarios find the message type there.
  *
  * @param <M> the system's messages
- * @deprecated Use {@link EnsembleSpec}.
+ * @deprecated Use {@link EnsembleDeploymentBuilder}.
  */
 @Deprecated
 public abstract class EnsembleDeployment<M> implements Deployment<M>, DeclaredDeployment<M> {
@@ -74,7 +74,7 @@ public abstract class EnsembleDeployment<M> implements Deployment<M>, DeclaredDe
 
   @Override
   public final DeploymentSpec<M> spec() {
-    return EnsembleSpec.withServer(
+    return EnsembleDeploymentBuilder.withServer(
         name,
         ensemble,
         this::node,

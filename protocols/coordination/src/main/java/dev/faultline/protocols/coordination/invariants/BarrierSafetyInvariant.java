@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Checks that no client passes a barrier before enough clients have waited at the same time. */
-final class BarrierSafetyInvariant extends TreeRule {
+final class BarrierSafetyInvariant extends DataTreeInvariant {
   /** For each barrier's directory, the number of entries that each client has in it. */
   private final Map<EntryPath, Map<String, Integer>> waiting = new HashMap<>();
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /** Checks that all ephemeral entries of a session are deleted when the session ends. */
-final class EphemeralCleanupInvariant extends TreeRule {
+final class EphemeralCleanupInvariant extends DataTreeInvariant {
   /** The ephemeral entries of each session; never iterated. */
   private final Map<Long, SequencedMap<EntryPath, Sighting>> owned = new HashMap<>();
 

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * Checks that a client only acquires a lock or leadership if its entry was first in the queue. The
  * entry may have been deleted by the time the client learns this; no recipe can prevent that.
  */
-final class FifoGrantInvariant extends TreeRule {
+final class FifoGrantInvariant extends DataTreeInvariant {
   /** The entries of each queue; never iterated. */
   private final Map<EntryPath, NavigableMap<EntryPath, Sighting>> queues = new HashMap<>();
 

@@ -18,7 +18,7 @@ import java.util.Optional;
  * Checks that no client has two sessions at quiescence. A client opens a new session after a crash
  * and never renews the old one, so a second session shows that a dead one has not expired.
  */
-final class SessionExpiryInvariant extends TreeRule {
+final class SessionExpiryInvariant extends DataTreeInvariant {
   /** The open sessions by id, in ascending order. */
   private final Map<Long, Sighting> live = new LinkedHashMap<>();
 

@@ -25,7 +25,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the notifications that each session must get, in order, for subclasses to check. */
-abstract class WatchInvariant extends TreeRule {
+abstract class WatchInvariant extends DataTreeInvariant {
   /** For each watch, the sessions that have set it; never iterated. */
   private final Map<Watch, List<Long>> watchers = new HashMap<>();
 

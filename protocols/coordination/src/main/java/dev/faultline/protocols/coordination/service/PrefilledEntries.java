@@ -18,10 +18,11 @@ record PrefilledEntries(int count) {
   private static final Pattern PATH = Pattern.compile("/k[1-9][0-9]{0,8}");
 
   /** Infers the count from the entries that were used although they had not been created. */
-  static PrefilledEntries infer(List<ReportedChange> changes, List<TreeCall> calls) {
+  static PrefilledEntries infer(
+      List<AppliedTreeChange> changes, List<DataTreeOperationSpec> calls) {
     Set<EntryPath> created = new HashSet<>();
     int count = 0;
-    for (ReportedChange change : changes) {
+    for (AppliedTreeChange change : changes) {
       EntryPath existing = change.path().orElse(EntryPath.ROOT);
       if (change.step() instanceof EntryCreated) {
         created.add(existing);
@@ -37,7 +38,7 @@ record PrefilledEntries(int count) {
             .reduce(count, Math::max));
   }
 
-  private static Stream<EntryPath> seenBy(TreeCall call) {
+  private static Stream<EntryPath> seenBy(DataTreeOperationSpec call) {
     return switch (call.result()) {
       case Answered(Listed listed) when call.path().isRoot() ->
           listed.children().stream().map(child -> EntryPath.ROOT.child(child.name()));

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.coordination.system;
 
 import dev.faultline.check.FactCoverageGoal;
-import dev.faultline.figures.LostWritesMeter;
+import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.protocols.coordination.CoordinationFact.ActedAsLeader;
 import dev.faultline.protocols.coordination.CoordinationFact.Notified;
 import dev.faultline.protocols.coordination.CoordinationFact.PassedBarrier;
@@ -11,8 +11,8 @@ import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.coordination.flawed.CoordinationFlaw;
 import dev.faultline.protocols.coordination.invariants.CoordinationInvariants;
-import dev.faultline.protocols.coordination.service.CoordinationTreeClient;
-import dev.faultline.protocols.coordination.service.TreeService;
+import dev.faultline.protocols.coordination.service.DataTreeClient;
+import dev.faultline.protocols.coordination.service.DataTreeService;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.DeploymentSpec;
@@ -38,7 +38,7 @@ public final class CoordinationProtocol extends DeclaredProtocol<CoordinationCon
         ProtocolSpec.named(
                 NAME,
                 "A tree of entries on a replicated log, with sessions, ephemeral and sequential entries, watches, and recipes for elections, barriers and groups (after ZooKeeper).")
-            .services(TreeService.NAME)
+            .services(DataTreeService.NAME)
             .flaws(CoordinationFlaw.values(), CoordinationFlaw::flaw, CoordinationFlaw::rules));
   }
 
@@ -79,8 +79,7 @@ public final class CoordinationProtocol extends DeclaredProtocol<CoordinationCon
             config.ensemble(), nodes, config.entries(), rules(flaw, CoordinationRules::new));
     Consumer<DeploymentSpec<CoordinationMessage>> own =
         spec ->
-            spec.client(
-                    context -> new CoordinationTreeClient(context, ensemble, config.clockError()))
+            spec.client(context -> new DataTreeClient(context, ensemble, config.clockError()))
                 .clocks(new ClockAssumption.Rates(config.clockError()))
                 .invariants(() -> CoordinationInvariants.ofRecipes(NAME))
                 .mustSee("session-began", SessionBegan.class)
@@ -93,13 +92,14 @@ public final class CoordinationProtocol extends DeclaredProtocol<CoordinationCon
                         PassedBarrier.class,
                         it -> it.parties() > 1));
     return new Cluster(
-        EnsembleSpec.withServer(NAME, ensemble, ensemble::server, own), ensemble.log());
+        EnsembleDeploymentBuilder.withServer(NAME, ensemble, ensemble::server, own),
+        ensemble.log());
   }
 
   private record Cluster(DeploymentSpec<CoordinationMessage> spec, InnerLog log)
-      implements DeclaredDeployment<CoordinationMessage>, LostWritesMeter.OnDemand {
+      implements DeclaredDeployment<CoordinationMessage>, LostWritesMetricCollector.OnDemand {
     @Override
-    public LostWritesMeter lostWritesMeter() {
+    public LostWritesMetricCollector lostWritesMeter() {
       return log.lostWritesMeter(List.of());
     }
   }

@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.testkit.scenario.Sketch;
+import dev.faultline.testkit.scenario.InlineTestScenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The ends of the ranges of times to live, leases and trees. */
 class LeasesAndCachesTest {
-  private static final Sketch REGISTRY =
-      new Sketch(
+  private static final InlineTestScenario REGISTRY =
+      new InlineTestScenario(
           """
           duration: 5s
           system: { protocol: discovery, config: { ttl: 0s } }
@@ -24,8 +24,8 @@ class LeasesAndCachesTest {
             - { at: 2s, for: 2s, crash: { target: i1 } }
           """);
 
-  private static final Sketch LOCK =
-      new Sketch(
+  private static final InlineTestScenario LOCK =
+      new InlineTestScenario(
           """
           duration: 120s
           system: { protocol: redlock, nodes: 1, config: { lease: 10s } }
@@ -38,7 +38,7 @@ class LeasesAndCachesTest {
 
     assertThat(result.verdict()).isEqualTo(Verdict.PASS);
     assertThat(result.availability().share()).isGreaterThan(0.99);
-    assertThat(Sketch.medianMillis(result)).isBetween(4.0, 6.0);
+    assertThat(InlineTestScenario.medianMillis(result)).isBetween(4.0, 6.0);
   }
 
   @Test

@@ -7,15 +7,15 @@ import dev.faultline.protocols.coordination.CoordinationFact.EntryCreated;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryDeleted;
 import dev.faultline.protocols.coordination.CoordinationFact.PassedBarrier;
 import dev.faultline.protocols.coordination.CoordinationFact.SessionLost;
+import dev.faultline.protocols.coordination.service.DataTreeService;
 import dev.faultline.protocols.coordination.service.TreeOperation.Await;
 import dev.faultline.protocols.coordination.service.TreeOperation.Elect;
 import dev.faultline.protocols.coordination.service.TreeOperation.Join;
 import dev.faultline.protocols.coordination.service.TreeOperation.Leave;
-import dev.faultline.protocols.coordination.service.TreeService;
 import dev.faultline.protocols.logs.LogKind;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Settings;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.ConfigOverrides;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,11 +23,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Recipes whose sessions end at awkward moments, on either log. */
 class RecipesTest {
-  private static final class TreeStory extends Story<TreeStory> {
+  private static final class TreeStory extends SteppedSimulationFixture<TreeStory> {
     private final LogKind log;
 
     TreeStory(LogKind log) {
-      super(TreeService.NAME, 3);
+      super(DataTreeService.NAME, 3);
       this.log = log;
     }
 
@@ -35,7 +35,9 @@ class RecipesTest {
     protected Deployment<?> system() {
       return new CoordinationProtocol()
           .deploy(
-              Settings.with(CoordinationConfig.DEFAULT, "log", log), servers(), Optional.empty());
+              ConfigOverrides.with(CoordinationConfig.DEFAULT, "log", log),
+              servers(),
+              Optional.empty());
     }
 
     /** How many ephemeral entries there are. */

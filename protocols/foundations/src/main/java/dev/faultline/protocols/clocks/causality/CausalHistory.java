@@ -8,7 +8,7 @@ import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.HandlerStarted;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,7 +24,7 @@ final class CausalHistory {
   /** Bounds memory: a duplicate of any message may still arrive, so every event is kept. */
   static final int MAX_EVENTS = 1_000_000;
 
-  private final NodeTable<Server> byName = new NodeTable<>();
+  private final NodeIdMap<Server> byName = new NodeIdMap<>();
   private final List<Server> servers = new ArrayList<>();
 
   /** By the number of a server's handler: the event that it stamped, or whose sync it completed. */

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * each event's causal past are ordered as these sets are, which is the relation itself.
  */
 public final class CausalityChecker extends PropertyChecker {
-  private final Map<ClockProperty, CheckedProperty> properties = new EnumMap<>(ClockProperty.class);
+  private final Map<ClockInvariantKind, CheckedProperty> properties =
+      new EnumMap<>(ClockInvariantKind.class);
   private final CausalHistory history;
   private final long maxOffsetMicros;
   private long events;
@@ -42,18 +43,18 @@ public final class CausalityChecker extends PropertyChecker {
     super(List.of(HandlerStarted.class, Stamped.class, Rejected.class, Recovered.class));
     this.history = history;
     this.maxOffsetMicros = maxOffsetMicros;
-    for (ClockProperty each : ClockProperty.values()) {
+    for (ClockInvariantKind each : ClockInvariantKind.values()) {
       properties.put(
           each,
           property(each.checkName(), each.reason)
               .claims((fact, node) -> each.claim(fact))
-              .countedBy(() -> each == ClockProperty.MAX_OFFSET ? deliveries : events)
+              .countedBy(() -> each == ClockInvariantKind.MAX_OFFSET ? deliveries : events)
               .status(() -> history.whyIncomplete().map(PropertyStatus.Undecided::new)));
     }
-    checked(ClockProperty.MAX_OFFSET).mayBeIdle();
+    checked(ClockInvariantKind.MAX_OFFSET).mayBeIdle();
   }
 
-  private CheckedProperty checked(ClockProperty property) {
+  private CheckedProperty checked(ClockInvariantKind property) {
     return Objects.requireNonNull(properties.get(property));
   }
 
@@ -79,13 +80,13 @@ public final class CausalityChecker extends PropertyChecker {
     long own = event.timestamps.lamport();
     if (cause != null && own <= before) {
       fail(
-          ClockProperty.LAMPORT_ORDER,
+          ClockInvariantKind.LAMPORT_ORDER,
           event,
           "Lamport time " + own + ", but one that happened before it has " + before,
           cause);
     } else if (own != before + 1) {
       fail(
-          ClockProperty.MINIMAL_COUNTERS,
+          ClockInvariantKind.MINIMAL_COUNTERS,
           event,
           "Lamport time " + own + " instead of " + (before + 1),
           cause);
@@ -98,7 +99,7 @@ public final class CausalityChecker extends PropertyChecker {
       if (vector.get(i) != event.pastAt(i)) {
         List<Integer> past = IntStream.range(0, event.servers()).mapToObj(event::pastAt).toList();
         fail(
-            ClockProperty.VECTOR_ORDER,
+            ClockInvariantKind.VECTOR_ORDER,
             event,
             "the vector " + vector + ", but its causal past is " + past,
             event.previous,
@@ -115,7 +116,7 @@ public final class CausalityChecker extends PropertyChecker {
     HybridTime own = event.timestamps.hybrid();
     if (cause != null && ScalarClock.HYBRID.compare(event, cause) <= 0) {
       fail(
-          ClockProperty.HYBRID_ORDER,
+          ClockInvariantKind.HYBRID_ORDER,
           event,
           "hybrid time " + own + ", but one that happened before it has " + before,
           cause);
@@ -123,7 +124,7 @@ public final class CausalityChecker extends PropertyChecker {
     long highest = Math.max(before.micros(), event.timestamps.wallMicros());
     if (own.micros() != highest) {
       fail(
-          ClockProperty.HYBRID_TIME,
+          ClockInvariantKind.HYBRID_TIME,
           event,
           "hybrid time "
               + own
@@ -134,7 +135,7 @@ public final class CausalityChecker extends PropertyChecker {
     long counter = own.micros() == before.micros() ? before.counter() + 1 : 0;
     if (own.counter() > counter || own.counter() < 0) {
       fail(
-          ClockProperty.MINIMAL_COUNTERS,
+          ClockInvariantKind.MINIMAL_COUNTERS,
           event,
           "the hybrid counter " + own.counter() + " instead of " + counter,
           cause);
@@ -153,13 +154,13 @@ public final class CausalityChecker extends PropertyChecker {
           accepted
               ? " accepted a message that was more than"
               : " rejected a message that was at most";
-      checked(ClockProperty.MAX_OFFSET)
+      checked(ClockInvariantKind.MAX_OFFSET)
           .violated(send.sighting, receipt.node() + action + " maxOffset ahead of its wall clock");
     }
   }
 
   private void fail(
-      ClockProperty property,
+      ClockInvariantKind property,
       CausalEvent event,
       String timestamp,
       @Nullable CausalEvent... causes) {

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.clocks.system;
 
-import dev.faultline.protocols.clocks.ClockRules;
 import dev.faultline.protocols.clocks.HybridTime;
+import dev.faultline.protocols.clocks.LogicalClockRules;
 import dev.faultline.protocols.clocks.Timestamps;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Flaw;
@@ -19,7 +19,7 @@ final class ClockFlaws {
             "A receiver sets its Lamport clock to the message's timestamp instead of beyond it.",
             "violates rule IR2 of Lamport, 1978"),
         () ->
-            new ClockRules() {
+            new LogicalClockRules() {
               @Override
               protected long lamportReceive(long own, long sent) {
                 return Math.max(own + 1, sent);
@@ -31,7 +31,7 @@ final class ClockFlaws {
             "A receiver merges only the sender's entry of a vector, and so misses indirect causes.",
             "known from practice; no one publication"),
         () ->
-            new ClockRules() {
+            new LogicalClockRules() {
               @Override
               protected List<Integer> vectorMerge(
                   List<Integer> own, List<Integer> sent, int sender) {
@@ -46,7 +46,7 @@ final class ClockFlaws {
             "After a restart, the hybrid clock starts from the wall clock, which may be behind it.",
             "known from practice; no one publication"),
         () ->
-            new ClockRules() {
+            new LogicalClockRules() {
               @Override
               protected Timestamps restore(Timestamps logged) {
                 return new Timestamps(

@@ -13,13 +13,13 @@ import dev.faultline.protocols.clocks.ClockMessage.PeerMessage;
 import dev.faultline.protocols.clocks.ClockMessage.Reply;
 import dev.faultline.protocols.clocks.ClockMessage.Request;
 import dev.faultline.protocols.clocks.ClockOperation;
-import dev.faultline.protocols.clocks.ClockRules;
-import dev.faultline.protocols.clocks.ClockServer;
 import dev.faultline.protocols.clocks.ClocksConfig;
+import dev.faultline.protocols.clocks.LogicalClockRules;
+import dev.faultline.protocols.clocks.LogicalClockServer;
 import dev.faultline.protocols.clocks.Timestamps;
 import dev.faultline.protocols.clocks.TimestampsService;
 import dev.faultline.protocols.clocks.causality.CausalityChecker;
-import dev.faultline.protocols.clocks.causality.ClockMeter;
+import dev.faultline.protocols.clocks.causality.LogicalClockMetricCollector;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeclaredProtocol;
@@ -89,14 +89,14 @@ public final class LogicalClocksProtocol extends DeclaredProtocol<ClocksConfig> 
   @Override
   public Deployment<?> deploy(ClocksConfig config, List<NodeId> servers, Optional<String> flaw) {
     Require.between("nodes", servers.size(), MIN_SERVERS, MAX_SERVERS);
-    ClockRules rules = rules(flaw, ClockRules::new);
+    LogicalClockRules rules = rules(flaw, LogicalClockRules::new);
     DeploymentSpec<ClockMessage> spec =
         new DeploymentSpec<ClockMessage>(NAME)
             .role(
                 Tier.SERVERS.name(),
                 servers,
                 servers.size() - 1,
-                context -> new ClockServer(context, servers, config, rules))
+                context -> new LogicalClockServer(context, servers, config, rules))
             .client(context -> client(context, servers, config))
             .leaders(List.of())
             .guarantees()
@@ -150,7 +150,8 @@ public final class LogicalClocksProtocol extends DeclaredProtocol<ClocksConfig> 
     @Override
     public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
       return List.of(
-          new ClockMeter(servers, config.maxOffset().isPresent(), warmUpNanos, durationNanos));
+          new LogicalClockMetricCollector(
+              servers, config.maxOffset().isPresent(), warmUpNanos, durationNanos));
     }
   }
 }

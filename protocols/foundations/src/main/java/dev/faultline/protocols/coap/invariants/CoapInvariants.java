@@ -25,11 +25,11 @@ public final class CoapInvariants {
   /** Creates all invariants for one run. */
   public static List<Invariant> all(CoapConfig config) {
     return List.of(
-        new DuplicateDetection(config),
-        new CorrectOutcomes(),
-        new EveryCopyAcknowledged(),
-        new CongestionControl(config),
-        new MessageIdReuse(config),
+        new DuplicateDetectionInvariant(config),
+        new RequestOutcomeInvariant(),
+        new DuplicateAckInvariant(),
+        new CongestionControlInvariant(config),
+        new MessageIdReuseInvariant(config),
         new SyncBeforeAckInvariant("coap", List.of(Acknowledgement.class)));
   }
 

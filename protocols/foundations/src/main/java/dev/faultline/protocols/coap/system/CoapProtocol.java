@@ -117,7 +117,7 @@ public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
       implements DeclaredDeployment<CoapMessage>, MetricCollector.Provider {
     @Override
     public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-      return List.of(new CoapMeter(config, warmUpNanos, durationNanos));
+      return List.of(new CoapMetricCollector(config, warmUpNanos, durationNanos));
     }
 
     @Override

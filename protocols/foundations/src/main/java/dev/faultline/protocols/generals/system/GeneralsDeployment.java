@@ -4,12 +4,12 @@ import dev.faultline.fault.Forgery;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
-import dev.faultline.protocols.generals.General;
+import dev.faultline.protocols.generals.ByzantineAgreementRules;
+import dev.faultline.protocols.generals.ByzantineGeneral;
 import dev.faultline.protocols.generals.GeneralsClient;
 import dev.faultline.protocols.generals.GeneralsConfig;
 import dev.faultline.protocols.generals.GeneralsFact.Decided;
 import dev.faultline.protocols.generals.GeneralsMessage;
-import dev.faultline.protocols.generals.GeneralsRules;
 import dev.faultline.protocols.generals.Signatures;
 import dev.faultline.protocols.generals.invariants.AgreementChecker;
 import dev.faultline.protocols.kit.DeclaredDeployment;
@@ -36,16 +36,17 @@ record GeneralsDeployment(
     DeploymentSpec<GeneralsMessage> spec,
     GeneralsConfig config,
     List<NodeId> generals,
-    GeneralsRules rules)
+    ByzantineAgreementRules rules)
     implements DeclaredDeployment<GeneralsMessage>,
         ByzantineFaults<GeneralsMessage>,
         MetricCollector.Provider {
   private static final ClockAssumption CLOCKS = new ClockAssumption.Rates(Drift.parse("0.1%"));
 
-  static GeneralsDeployment of(GeneralsConfig config, List<NodeId> generals, GeneralsRules rules) {
+  static GeneralsDeployment of(
+      GeneralsConfig config, List<NodeId> generals, ByzantineAgreementRules rules) {
     int tolerated = config.tolerated(generals.size());
     Function<Context<GeneralsMessage>, Node<GeneralsMessage>> general =
-        context -> new General(context, config, generals, rules);
+        context -> new ByzantineGeneral(context, config, generals, rules);
     DeploymentSpec<GeneralsMessage> spec =
         new DeploymentSpec<GeneralsMessage>(GeneralsProtocol.NAME)
             .role(
@@ -99,7 +100,7 @@ record GeneralsDeployment(
 
   @Override
   public SequencedMap<String, Forgery<GeneralsMessage>> forgeries() {
-    return new Forgeries(generals, new Signatures(rules)).byName();
+    return new ForgedMessageGenerator(generals, new Signatures(rules)).byName();
   }
 
   @Override
@@ -122,6 +123,7 @@ record GeneralsDeployment(
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(new AgreementMeter(config, generals.size(), warmUpNanos, durationNanos));
+    return List.of(
+        new AgreementMetricCollector(config, generals.size(), warmUpNanos, durationNanos));
   }
 }

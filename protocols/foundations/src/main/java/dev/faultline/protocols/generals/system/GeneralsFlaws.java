@@ -1,8 +1,8 @@
 package dev.faultline.protocols.generals.system;
 
 import dev.faultline.protocols.generals.AgreementId;
+import dev.faultline.protocols.generals.ByzantineAgreementRules;
 import dev.faultline.protocols.generals.GeneralsMessage.Relay;
-import dev.faultline.protocols.generals.GeneralsRules;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.values.NodeId;
@@ -20,7 +20,7 @@ final class GeneralsFlaws {
             "A lieutenant accepts an order after the end of its round, when it is too late to relay it.",
             SOURCE + "A3"),
         () ->
-            new GeneralsRules() {
+            new ByzantineAgreementRules() {
               @Override
               protected boolean isOnTime(Relay relay, int currentRound) {
                 return true;
@@ -32,7 +32,7 @@ final class GeneralsFlaws {
             "Signatures cover no sequence number, so a traitor can replay an order from an earlier agreement.",
             SOURCE + "A4"),
         () ->
-            new GeneralsRules() {
+            new ByzantineAgreementRules() {
               @Override
               protected long sequenceNumber(AgreementId id) {
                 return 0;
@@ -44,7 +44,7 @@ final class GeneralsFlaws {
             "A lieutenant believes the sender that an oral message names, so a traitor can vote for others.",
             SOURCE + "A2"),
         () ->
-            new GeneralsRules() {
+            new ByzantineAgreementRules() {
               @Override
               protected boolean isFromLastOfPath(Relay relay, NodeId sender) {
                 return true;

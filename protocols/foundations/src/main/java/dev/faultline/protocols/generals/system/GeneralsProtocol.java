@@ -2,8 +2,8 @@ package dev.faultline.protocols.generals.system;
 
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.generals.AgreementService;
+import dev.faultline.protocols.generals.ByzantineAgreementRules;
 import dev.faultline.protocols.generals.GeneralsConfig;
-import dev.faultline.protocols.generals.GeneralsRules;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Deployment;
@@ -73,7 +73,8 @@ public final class GeneralsProtocol extends DeclaredProtocol<GeneralsConfig> {
   @Override
   public Deployment<?> deploy(GeneralsConfig config, List<NodeId> nodes, Optional<String> flaw) {
     checkSize(config, nodes.size());
-    return GeneralsDeployment.of(config, List.copyOf(nodes), rules(flaw, GeneralsRules::new));
+    return GeneralsDeployment.of(
+        config, List.copyOf(nodes), rules(flaw, ByzantineAgreementRules::new));
   }
 
   private static void checkSize(GeneralsConfig config, int generals) {

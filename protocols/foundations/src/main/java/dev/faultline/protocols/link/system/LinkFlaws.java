@@ -2,7 +2,7 @@ package dev.faultline.protocols.link.system;
 
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.link.LinkConfig;
-import dev.faultline.protocols.link.LinkRules;
+import dev.faultline.protocols.link.SlidingWindowRules;
 import dev.faultline.simulation.Flaw;
 import java.time.Duration;
 
@@ -17,7 +17,7 @@ final class LinkFlaws {
             "The window is one frame larger than the sequence numbers allow.",
             "the window limits of textbooks"),
         () ->
-            new LinkRules() {
+            new SlidingWindowRules() {
               @Override
               public int maxWindow(LinkConfig config) {
                 return super.maxWindow(config) + 1;
@@ -29,7 +29,7 @@ final class LinkFlaws {
             "Sequence numbers are reused at once on a channel that reorders frames.",
             "the alternating bit protocol of textbooks, which assumes order"),
         () ->
-            new LinkRules() {
+            new SlidingWindowRules() {
               @Override
               public Duration reuseDelay(LinkConfig config) {
                 return Duration.ZERO;
@@ -41,7 +41,7 @@ final class LinkFlaws {
             "A restarted node reuses its sequence numbers without a new epoch.",
             "RFC 9293, section 3.4.2"),
         () ->
-            new LinkRules() {
+            new SlidingWindowRules() {
               @Override
               public int nextEpoch(int stored) {
                 return 1;

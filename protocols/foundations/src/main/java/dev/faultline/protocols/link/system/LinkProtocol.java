@@ -19,14 +19,14 @@ import dev.faultline.protocols.link.LinkFact.FrameLate;
 import dev.faultline.protocols.link.LinkFact.FrameTimedOut;
 import dev.faultline.protocols.link.LinkFact.MessageConfirmed;
 import dev.faultline.protocols.link.LinkMessage;
-import dev.faultline.protocols.link.LinkRules;
 import dev.faultline.protocols.link.LinkService;
-import dev.faultline.protocols.link.Receiver;
-import dev.faultline.protocols.link.Sender;
-import dev.faultline.protocols.link.invariants.ErrorsDetected;
-import dev.faultline.protocols.link.invariants.ExactlyOnceInOrder;
-import dev.faultline.protocols.link.invariants.TransmissionTiming;
-import dev.faultline.protocols.link.invariants.UnambiguousNumbers;
+import dev.faultline.protocols.link.SlidingWindowReceiver;
+import dev.faultline.protocols.link.SlidingWindowRules;
+import dev.faultline.protocols.link.SlidingWindowSender;
+import dev.faultline.protocols.link.invariants.ErrorDetectionInvariant;
+import dev.faultline.protocols.link.invariants.ExactlyOnceInOrderInvariant;
+import dev.faultline.protocols.link.invariants.TransmissionTimingInvariant;
+import dev.faultline.protocols.link.invariants.UnambiguousSequenceNumberInvariant;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
@@ -50,7 +50,8 @@ import java.util.stream.Stream;
 public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
   private static final String NAME = "link";
 
-  private record Links(DeploymentSpec<LinkMessage> spec, LinkConfig config, LinkRules rules)
+  private record Links(
+      DeploymentSpec<LinkMessage> spec, LinkConfig config, SlidingWindowRules rules)
       implements DeclaredDeployment<LinkMessage>, MetricCollector.Provider, RunRequirements {
     @Override
     public boolean needsFifo() {
@@ -60,7 +61,8 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
     @Override
     public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
       return List.of(
-          new LinkMeter(config, rules, warmUpNanos, durationNanos), new ChecksumMeter(config));
+          new LinkMetricCollector(config, rules, warmUpNanos, durationNanos),
+          new ChecksumMetricCollector(config));
     }
 
     @Override
@@ -123,7 +125,8 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
   public List<InactiveSetting> inactiveSettings(LinkConfig config, RunSettings run) {
     boolean slides = config.scheme() != Scheme.STOP_AND_WAIT;
     boolean exceeds =
-        config.window().orElse(LinkConfig.DEFAULT_WINDOW) > new LinkRules().maxWindow(config);
+        config.window().orElse(LinkConfig.DEFAULT_WINDOW)
+            > new SlidingWindowRules().maxWindow(config);
     boolean corrupts = corrupts(run);
     boolean hasSample = config.errorSample().isPresent();
     String corruption = "network.corrupt, or a fault that corrupts messages";
@@ -159,25 +162,26 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
 
   @Override
   public Deployment<?> deploy(LinkConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    LinkRules rules = rules(flaw, LinkRules::new);
+    SlidingWindowRules rules = rules(flaw, SlidingWindowRules::new);
     requireWindowFits(config, rules.maxWindow(config));
     DeploymentSpec<LinkMessage> spec =
         new DeploymentSpec<LinkMessage>(NAME)
-            .role("receivers", nodes, 0, context -> new Receiver(context, config, rules))
+            .role(
+                "receivers", nodes, 0, context -> new SlidingWindowReceiver(context, config, rules))
             .standalone(nodes)
-            .client(
-                context -> new Sender(context, config, rules, receiverOf(context.self(), nodes)))
+            .client(context ->
+                new SlidingWindowSender(context, config, rules, receiverOf(context.self(), nodes)))
             .guarantees()
             .clocks(
                 config.ordered()
                     ? new ClockAssumption.None()
-                    : new ClockAssumption.Rates(LinkRules.MAX_DRIFT))
+                    : new ClockAssumption.Rates(SlidingWindowRules.MAX_DRIFT))
             .invariants(() ->
                 List.of(
-                    new ExactlyOnceInOrder(),
-                    new UnambiguousNumbers(config),
-                    new ErrorsDetected(),
-                    new TransmissionTiming(config),
+                    new ExactlyOnceInOrderInvariant(),
+                    new UnambiguousSequenceNumberInvariant(config),
+                    new ErrorDetectionInvariant(),
+                    new TransmissionTimingInvariant(config),
                     new SyncBeforeAckInvariant(NAME, List.of(EpochStarted.class))))
             .mustSee("message-confirmed", MessageConfirmed.class)
             .maySee("frame-timed-out", FrameTimedOut.class)
@@ -216,7 +220,7 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
   }
 
   /** At worst, each message ahead of a probe waits for a number and is retransmitted once. */
-  private static Recovery recovery(LinkConfig config, LinkRules rules, int receivers) {
+  private static Recovery recovery(LinkConfig config, SlidingWindowRules rules, int receivers) {
     Duration latency =
         Collections.min(List.of(Duration.ofMillis(1), config.timeout().dividedBy(10)));
     Duration exchange = config.frameTime().plus(latency).multipliedBy(2);

@@ -4,7 +4,7 @@ import dev.faultline.check.Sighting;
 import dev.faultline.protocols.mqtt.ApplicationMessage;
 import dev.faultline.protocols.mqtt.MqttSetup;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -103,7 +103,7 @@ public final class DeliveryHistory {
   }
 
   private final MqttSetup setup;
-  private final NodeTable<ClientState> clients = new NodeTable<>();
+  private final NodeIdMap<ClientState> clients = new NodeIdMap<>();
 
   /** The deliveries of each message, in the order of publication and then of the subscribers. */
   private final List<Delivery> deliveries = new ArrayList<>();

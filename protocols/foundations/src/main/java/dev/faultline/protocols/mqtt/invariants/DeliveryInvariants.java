@@ -18,7 +18,7 @@ import dev.faultline.protocols.mqtt.invariants.DeliveryHistory.Delivery;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ import java.util.Optional;
 public final class DeliveryInvariants extends PropertyChecker {
   private static final class SubscriberState {
     /** For each device, the latest of its messages that was delivered. */
-    final NodeTable<Delivery> latest = new NodeTable<>();
+    final NodeIdMap<Delivery> latest = new NodeIdMap<>();
 
     /** The delivered messages of QoS 2 for which no PUBREC was sent yet, by packet identifier. */
     final Map<Integer, Delivery> unacknowledged = new LinkedHashMap<>();
@@ -37,7 +37,7 @@ public final class DeliveryInvariants extends PropertyChecker {
 
   private final MqttSetup setup;
   private final DeliveryHistory history;
-  private final NodeTable<SubscriberState> subscribers = new NodeTable<>();
+  private final NodeIdMap<SubscriberState> subscribers = new NodeIdMap<>();
 
   /** The positions of the deliveries that may happen more than once. */
   private final BitSet mayRepeat = new BitSet();

@@ -58,7 +58,7 @@ public final class PacketFlowInvariant extends NamedInvariant {
   }
 
   private final MqttSetup setup;
-  private final ConnectionEnds<End> ends;
+  private final ConnectionStateTracker<End> ends;
 
   public PacketFlowInvariant(MqttSetup setup) {
     super(
@@ -66,7 +66,7 @@ public final class PacketFlowInvariant extends NamedInvariant {
         "The receiver knows a message only by its packet identifier. A packet at the wrong step of the exchange can lose or duplicate a message.",
         List.of(PacketSent.class, PacketReceived.class, PublishCompleted.class, Connected.class));
     this.setup = setup;
-    this.ends = new ConnectionEnds<>(setup.broker(), client -> new End());
+    this.ends = new ConnectionStateTracker<>(setup.broker(), client -> new End());
   }
 
   @Override

@@ -34,7 +34,7 @@ public final class TimeoutsInvariant extends NamedInvariant {
 
   private final MqttConfig config;
   private final NodeId broker;
-  private final ConnectionEnds<End> ends;
+  private final ConnectionStateTracker<End> ends;
 
   public TimeoutsInvariant(MqttSetup setup) {
     super(
@@ -49,7 +49,7 @@ public final class TimeoutsInvariant extends NamedInvariant {
             Crashed.class));
     this.config = setup.config();
     this.broker = setup.broker();
-    this.ends = new ConnectionEnds<>(broker, client -> new End());
+    this.ends = new ConnectionStateTracker<>(broker, client -> new End());
   }
 
   @Override

@@ -7,7 +7,6 @@ import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.mqtt.Broker;
-import dev.faultline.protocols.mqtt.Device;
 import dev.faultline.protocols.mqtt.MqttConfig;
 import dev.faultline.protocols.mqtt.MqttFact.Cause;
 import dev.faultline.protocols.mqtt.MqttFact.Closed;
@@ -16,6 +15,7 @@ import dev.faultline.protocols.mqtt.MqttFact.Delivered;
 import dev.faultline.protocols.mqtt.MqttMessage;
 import dev.faultline.protocols.mqtt.MqttSetup;
 import dev.faultline.protocols.mqtt.Packet;
+import dev.faultline.protocols.mqtt.PublisherDevice;
 import dev.faultline.protocols.mqtt.Subscriber;
 import dev.faultline.protocols.mqtt.invariants.DeliveryInvariants;
 import dev.faultline.protocols.mqtt.invariants.PacketFlowInvariant;
@@ -59,7 +59,7 @@ final class MqttDeployment implements DeclaredDeployment<MqttMessage>, MetricCol
             context -> new Broker(context, setup))
         .standalone(setup.subscribers())
         .standalone(List.of(setup.broker()))
-        .client(context -> new Device(context, setup))
+        .client(context -> new PublisherDevice(context, setup))
         .contended()
         .guarantees()
         .invariants(() -> DeliveryInvariants.all(setup))
@@ -107,8 +107,8 @@ final class MqttDeployment implements DeclaredDeployment<MqttMessage>, MetricCol
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(
-        new DeliveryMeter(setup, warmUpNanos, durationNanos),
-        new ConnectionMeter(setup.broker(), warmUpNanos, durationNanos));
+        new DeliveryMetricCollector(setup, warmUpNanos, durationNanos),
+        new ConnectionMetricCollector(setup.broker(), warmUpNanos, durationNanos));
   }
 
   @Override

@@ -99,24 +99,26 @@ class AllPairsTest {
 
   @Test
   void theCheckerFindsEveryHistoryWithAWronglyOrderedPair() {
-    Set<ClockProperty> seen = EnumSet.noneOf(ClockProperty.class);
+    Set<ClockInvariantKind> seen = EnumSet.noneOf(ClockInvariantKind.class);
     for (int seed = 0; seed < 200; seed++) {
       RandomHistory history = new RandomHistory(seed, true);
-      List<ClockProperty> violated = history.run.violated();
+      List<ClockInvariantKind> violated = history.run.violated();
 
-      assertThat(violated.contains(ClockProperty.LAMPORT_ORDER))
+      assertThat(violated.contains(ClockInvariantKind.LAMPORT_ORDER))
           .isEqualTo(history.count(true, (a, b) -> a.lamport() >= b.lamport()) > 0);
-      assertThat(violated.contains(ClockProperty.HYBRID_ORDER))
+      assertThat(violated.contains(ClockInvariantKind.HYBRID_ORDER))
           .isEqualTo(history.count(true, (a, b) -> a.hybrid().compareTo(b.hybrid()) >= 0) > 0);
       // Not conversely: a wrong entry is reported even if no pair shows it yet.
       if (history.pairsWithWrongVectors() > 0) {
-        assertThat(violated).contains(ClockProperty.VECTOR_ORDER);
+        assertThat(violated).contains(ClockInvariantKind.VECTOR_ORDER);
         seen.addAll(violated);
       }
     }
     assertThat(seen)
         .contains(
-            ClockProperty.LAMPORT_ORDER, ClockProperty.VECTOR_ORDER, ClockProperty.HYBRID_ORDER);
+            ClockInvariantKind.LAMPORT_ORDER,
+            ClockInvariantKind.VECTOR_ORDER,
+            ClockInvariantKind.HYBRID_ORDER);
   }
 
   @Test

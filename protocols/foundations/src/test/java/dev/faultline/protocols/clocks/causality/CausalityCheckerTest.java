@@ -52,7 +52,7 @@ class CausalityCheckerTest {
       long time,
       long counter,
       long wall,
-      @Nullable ClockProperty violated) {
+      @Nullable ClockInvariantKind violated) {
     run.stamp(
         1, sync(), new Timestamps(lamport, List.of(entry, 1), new HybridTime(time, counter), wall));
 
@@ -66,7 +66,7 @@ class CausalityCheckerTest {
     assertThat(run.violated()).isEmpty();
 
     run.handle(1, EventKind.MESSAGE, sent, new Rejected(5));
-    assertThat(run.violated()).containsExactly(ClockProperty.MAX_OFFSET);
+    assertThat(run.violated()).containsExactly(ClockInvariantKind.MAX_OFFSET);
   }
 
   @Test
@@ -86,7 +86,9 @@ class CausalityCheckerTest {
 
     assertThat(run.violated())
         .containsExactly(
-            ClockProperty.LAMPORT_ORDER, ClockProperty.VECTOR_ORDER, ClockProperty.HYBRID_ORDER);
+            ClockInvariantKind.LAMPORT_ORDER,
+            ClockInvariantKind.VECTOR_ORDER,
+            ClockInvariantKind.HYBRID_ORDER);
   }
 
   @Test

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class ScriptedRun {
   private final List<NodeId> servers;
   final InvariantRunner invariantRunner;
-  final ClockMeter meter;
+  final LogicalClockMetricCollector meter;
   private long handlers;
 
   ScriptedRun(int servers, long maxOffsetMicros, int maxEvents) {
@@ -28,7 +28,7 @@ final class ScriptedRun {
         new CausalityChecker(new CausalHistory(this.servers, maxEvents), maxOffsetMicros)
             .invariants();
     this.invariantRunner = new InvariantRunner(invariants);
-    this.meter = new ClockMeter(this.servers, true, 0, 1_000);
+    this.meter = new LogicalClockMetricCollector(this.servers, true, 0, 1_000);
   }
 
   long handle(int server, EventKind kind, long cause, Fact... facts) {
@@ -48,9 +48,9 @@ final class ScriptedRun {
     meter.on(fact, servers.get(server), handlers);
   }
 
-  List<ClockProperty> violated() {
+  List<ClockInvariantKind> violated() {
     List<String> names = invariantRunner.violations().stream().map(Violation::check).toList();
-    return Stream.of(ClockProperty.values())
+    return Stream.of(ClockInvariantKind.values())
         .filter(each -> names.contains(each.checkName()))
         .toList();
   }

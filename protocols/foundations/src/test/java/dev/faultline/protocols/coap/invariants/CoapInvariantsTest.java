@@ -10,8 +10,8 @@ import dev.faultline.protocols.coap.CoapFact.ReadingStored;
 import dev.faultline.protocols.coap.CoapFact.ServerStarted;
 import dev.faultline.protocols.coap.CoapFact.Transmitted;
 import dev.faultline.protocols.coap.CoapMessage.Acknowledgement;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.InvariantHarness;
-import dev.faultline.testkit.Settings;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Emitted;
 import dev.faultline.trace.Fact;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CoapInvariantsTest {
   private static final CoapConfig DEFAULT = CoapConfig.DEFAULT;
   private static final CoapConfig DURABLE =
-      Settings.with(DEFAULT, "deduplication", Deduplication.DURABLE);
+      ConfigOverrides.with(DEFAULT, "deduplication", Deduplication.DURABLE);
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId C1 = NodeId.of("c1");
   private static final long SECOND = 1_000_000_000;
@@ -51,16 +51,18 @@ class CoapInvariantsTest {
   void aSecondCopyIsAViolationWhileTheFirstMustBeCached() {
     String message =
         "n1 stored message 5 of c1 as reading 2, its second copy within EXCHANGE_LIFETIME";
-    afterOneReading(new DuplicateDetection(DEFAULT), stored(2, 246))
+    afterOneReading(new DuplicateDetectionInvariant(DEFAULT), stored(2, 246))
         .finds(message, stored(1, 0), stored(2, 246));
     afterOneReading(
-            new DuplicateDetection(DURABLE), new ServerStarted(1, 900 * SECOND), stored(2, 901))
+            new DuplicateDetectionInvariant(DURABLE),
+            new ServerStarted(1, 900 * SECOND),
+            stored(2, 901))
         .finds(message, stored(1, 0), stored(2, 901));
 
-    afterOneReading(new DuplicateDetection(DEFAULT), stored(2, 247)).findsNothing();
-    afterOneReading(new DuplicateDetection(DEFAULT), new ServerStarted(1, 0), stored(2, 1))
+    afterOneReading(new DuplicateDetectionInvariant(DEFAULT), stored(2, 247)).findsNothing();
+    afterOneReading(new DuplicateDetectionInvariant(DEFAULT), new ServerStarted(1, 0), stored(2, 1))
         .findsNothing();
-    afterOneReading(new DuplicateDetection(DURABLE), new ServerStarted(0, 0), stored(1, 1))
+    afterOneReading(new DuplicateDetectionInvariant(DURABLE), new ServerStarted(0, 0), stored(1, 1))
         .findsNothing();
   }
 
@@ -68,7 +70,7 @@ class CoapInvariantsTest {
   @CsvSource({"c2, 5, 1", "c1, 6, 1", "c1, 5, 247"})
   void aDuplicateNeedsALiveEntryWithItsClientAndId(String client, int messageId, int atSeconds) {
     Fact copy = new DuplicateDetected(NodeId.of(client), messageId, 10, 1, atSeconds * SECOND);
-    afterOneReading(new DuplicateDetection(DEFAULT), copy)
+    afterOneReading(new DuplicateDetectionInvariant(DEFAULT), copy)
         .finds("n1 " + copy.inWords() + ", but should have had no cache entry for it", copy);
   }
 
@@ -76,20 +78,20 @@ class CoapInvariantsTest {
   void anAcknowledgedRequestIsStoredAndStaysStored() {
     String learned = "c1 learned that n1 stored message 5 as reading 1, but ";
     Fact other = new Acknowledged(N1, 5, 10, 1);
-    afterOneReading(new CorrectOutcomes())
+    afterOneReading(new RequestOutcomeInvariant())
         .sees("c1", other)
         .finds(learned + "that reading is missing or from another request", other);
-    afterOneReading(new CorrectOutcomes())
+    afterOneReading(new RequestOutcomeInvariant())
         .sees("c1", ACKNOWLEDGED)
         .sees("n1", new ServerStarted(0, 0))
         .finds(learned + "the server lost it in a restart", ACKNOWLEDGED);
-    afterOneReading(new CorrectOutcomes(), new ServerStarted(0, 0)).findsNothing();
+    afterOneReading(new RequestOutcomeInvariant(), new ServerStarted(0, 0)).findsNothing();
   }
 
   @Test
   void givingUpIsNoFailure() {
     Fact failed = new GaveUp(N1, 5, 9, false, 0);
-    new InvariantHarness(new CorrectOutcomes())
+    new InvariantHarness(new RequestOutcomeInvariant())
         .sees("c1", failed)
         .finds("c1 gave up on message 5 to n1 and reported an outcome that it cannot know", failed);
   }
@@ -102,7 +104,7 @@ class CoapInvariantsTest {
   void aDuplicateIsAcknowledgedAgain() {
     Fact copy = new DuplicateDetected(C1, 5, 9, 1, 0);
     afterOneReading(
-            new EveryCopyAcknowledged(),
+            new DuplicateAckInvariant(),
             acknowledgement(1),
             copy,
             stored(2, 300),
@@ -112,7 +114,7 @@ class CoapInvariantsTest {
 
   private static void assertCongestion(String problem, Fact... facts) {
     Fact last = facts[facts.length - 1];
-    new InvariantHarness(new CongestionControl(DEFAULT))
+    new InvariantHarness(new CongestionControlInvariant(DEFAULT))
         .sees("c1", facts)
         .finds("c1 " + last.inWords() + problem, last);
   }
@@ -138,10 +140,10 @@ class CoapInvariantsTest {
   @Test
   void anIdReturnsOnlyAfterItsLifetimeOrARestart() {
     Fact early = sent(10, 0, 2, 246);
-    new InvariantHarness(new MessageIdReuse(DEFAULT))
+    new InvariantHarness(new MessageIdReuseInvariant(DEFAULT))
         .sees("c1", FIRST, early)
         .finds("c1 sent message 5 to n1, reusing the ID within EXCHANGE_LIFETIME", FIRST, early);
-    new InvariantHarness(new MessageIdReuse(DEFAULT))
+    new InvariantHarness(new MessageIdReuseInvariant(DEFAULT))
         .sees("c1", FIRST, sent(10, 0, 2, 247), new Crashed(), sent(11, 0, 2, 248))
         .findsNothing();
   }

@@ -14,7 +14,8 @@ import dev.faultline.protocols.generals.AgreementId;
 import dev.faultline.protocols.generals.AgreementService;
 import dev.faultline.protocols.generals.AgreementService.Attack;
 import dev.faultline.protocols.generals.AgreementService.Retreat;
-import dev.faultline.protocols.generals.General;
+import dev.faultline.protocols.generals.ByzantineAgreementRules;
+import dev.faultline.protocols.generals.ByzantineGeneral;
 import dev.faultline.protocols.generals.GeneralsConfig;
 import dev.faultline.protocols.generals.GeneralsConfig.Algorithm;
 import dev.faultline.protocols.generals.GeneralsFact.Decided;
@@ -22,7 +23,6 @@ import dev.faultline.protocols.generals.GeneralsFact.Learned;
 import dev.faultline.protocols.generals.GeneralsFact.Proposed;
 import dev.faultline.protocols.generals.GeneralsMessage;
 import dev.faultline.protocols.generals.GeneralsMessage.Relay;
-import dev.faultline.protocols.generals.GeneralsRules;
 import dev.faultline.protocols.generals.Order;
 import dev.faultline.protocols.generals.Signatures;
 import dev.faultline.simulation.Options;
@@ -198,12 +198,12 @@ class GeneralsTest {
 
   @Test
   void anOrderThatWasOvertakenByItsRelayIsStillRelayedInTheSecondRound() {
-    Signatures signatures = new Signatures(new GeneralsRules());
+    Signatures signatures = new Signatures(new ByzantineAgreementRules());
     AgreementId id = new AgreementId(NodeId.of("c1"), 0, 1);
     Relay command = signatures.sign(new Relay(id, Order.ATTACK, List.of(), List.of()), general(1));
     FakeContext<GeneralsMessage> context = new FakeContext<>("n2");
-    General lieutenant =
-        new General(
+    ByzantineGeneral lieutenant =
+        new ByzantineGeneral(
             context,
             new GeneralsConfig(Algorithm.SIGNED, 1, ROUND),
             Tier.SERVERS.numbered(4),
@@ -219,7 +219,7 @@ class GeneralsTest {
 
   @Test
   void noForgeryHasAValidSignatureOfALoyalGeneral() {
-    Signatures signatures = new Signatures(new GeneralsRules());
+    Signatures signatures = new Signatures(new ByzantineAgreementRules());
     BiFunction<Integer, Order, Relay> relayed =
         (number, order) -> {
           Relay unsigned =
@@ -229,7 +229,7 @@ class GeneralsTest {
     Relay attack = relayed.apply(2, Order.ATTACK);
     List<NodeId> traitors = List.of(general(2));
 
-    new Forgeries(Tier.SERVERS.numbered(4), signatures)
+    new ForgedMessageGenerator(Tier.SERVERS.numbered(4), signatures)
         .byName()
         .forEach((name, forgery) -> {
           forgery.forge(relayed.apply(1, Order.RETREAT), general(2), general(3), traitors);
@@ -255,7 +255,7 @@ class GeneralsTest {
 
   @Test
   void figuresCountTheMeasuredPeriod() {
-    AgreementMeter meter = new AgreementMeter(GeneralsConfig.DEFAULT, 2, 1, 5);
+    AgreementMetricCollector meter = new AgreementMetricCollector(GeneralsConfig.DEFAULT, 2, 1, 5);
     for (int time = 0; time <= 5; time++) {
       AgreementId id = new AgreementId(NodeId.of("c1"), 0, time);
       meter.on(new Proposed(id, Order.ATTACK), id.client(), time);

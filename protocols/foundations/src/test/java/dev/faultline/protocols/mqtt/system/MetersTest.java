@@ -40,7 +40,7 @@ class MetersTest {
   @ParameterizedTest
   @CsvSource({"70, longestReconnect = 50", "170, longestReconnect >= 80"})
   void aReconnectCountsFromTheCrashToTheEndOfTheLoadAtMost(long back, String expected) {
-    MetricCollector meter = new ConnectionMeter(BROKER, 10, 100);
+    MetricCollector meter = new ConnectionMetricCollector(BROKER, 10, 100);
     meter.on(new Connecting(0), DEVICE, 0);
     meter.on(new Connected(BROKER, false, 0), DEVICE, 1);
     meter.on(new Crashed(), BROKER, 20);
@@ -55,7 +55,7 @@ class MetersTest {
   @Test
   void aMessageThatMayStillArriveMakesLossALowerBound() {
     MetricCollector meter =
-        new DeliveryMeter(
+        new DeliveryMetricCollector(
             new MqttSetup(MqttConfig.DEFAULT, new MqttRules(), BROKER, List.of(SUBSCRIBER)),
             0,
             100);

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /**
  * Reads a block from the first location that serves it, and asks for new locations when none does.
  */
-final class BlockReader extends Steps {
+final class BlockReader extends SequentialAsyncSteps {
 
   /** The default of {@code dfs.client.max.block.acquire.failures}. */
   private static final int MAX_REFRESHES = 3;

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.blocks.client;
 
-import dev.faultline.flow.Transfer;
+import dev.faultline.flow.BulkTransfer;
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockFact.BlockAcknowledged;
 import dev.faultline.protocols.blocks.BlockFact.PipelineFailed;
@@ -10,7 +10,7 @@ import dev.faultline.protocols.blocks.CallResult.AdditionalNode;
 import dev.faultline.protocols.blocks.CallResult.Allocated;
 import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.config.HdfsConfig;
-import dev.faultline.protocols.blocks.transfer.DataTransfers;
+import dev.faultline.protocols.blocks.transfer.BlockTransferClient;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * another. If it breaks later, the write continues on the other nodes under a new stamp, which
  * makes the replica of the failed node stale.
  */
-final class BlockWriter extends Steps {
+final class BlockWriter extends SequentialAsyncSteps {
 
   /** The data for one block; the last part closes the file. */
   record Part(long length, long digest, boolean last) {}
@@ -81,7 +81,7 @@ final class BlockWriter extends Steps {
         client
             .transfers()
             .write(
-                Transfer.write(client.node().self(), pipeline, remaining),
+                BulkTransfer.write(client.node().self(), pipeline, remaining),
                 data,
                 block.base(),
                 failure -> {
@@ -96,7 +96,7 @@ final class BlockWriter extends Steps {
                 }));
   }
 
-  private void onFailure(Allocated block, DataTransfers.Failure failure) {
+  private void onFailure(Allocated block, BlockTransferClient.Failure failure) {
     exclude(block, failure.node());
     if (failure.progress() > 0 || recovering || block.base().isPresent()) {
       recover(block);
@@ -153,7 +153,7 @@ final class BlockWriter extends Steps {
                 client
                     .transfers()
                     .write(
-                        Transfer.write(
+                        BulkTransfer.write(
                             client.node().self(), List.of(replacement), content.length()),
                         content,
                         Optional.empty(),

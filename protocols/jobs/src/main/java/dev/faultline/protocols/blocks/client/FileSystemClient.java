@@ -1,12 +1,11 @@
 package dev.faultline.protocols.blocks.client;
 
-import dev.faultline.flow.Activity;
+import dev.faultline.flow.FlowHandle;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.NodeHardware;
 import dev.faultline.protocols.blocks.Block;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockMessage;
 import dev.faultline.protocols.blocks.BlockMessage.NameNodeRequest;
 import dev.faultline.protocols.blocks.BlockMessage.NameNodeResponse;
@@ -16,14 +15,15 @@ import dev.faultline.protocols.blocks.BlockMessage.ReadResponse;
 import dev.faultline.protocols.blocks.BlockMessage.ToClient;
 import dev.faultline.protocols.blocks.BlockMessage.WriteAck;
 import dev.faultline.protocols.blocks.BlockMessage.WriteBlock;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.Call;
 import dev.faultline.protocols.blocks.CallResult.Listing;
 import dev.faultline.protocols.blocks.CallResult.Located;
 import dev.faultline.protocols.blocks.FileStatus;
 import dev.faultline.protocols.blocks.LocatedBlock;
-import dev.faultline.protocols.blocks.Proximity;
+import dev.faultline.protocols.blocks.ReplicaDistanceOrder;
 import dev.faultline.protocols.blocks.Status;
-import dev.faultline.protocols.blocks.transfer.DataTransfers;
+import dev.faultline.protocols.blocks.transfer.BlockTransferClient;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
@@ -40,14 +40,14 @@ public final class FileSystemClient implements Node<BlockMessage> {
   private final ClientContext client;
   private final NameNodeProxy nameNode;
 
-  public FileSystemClient(Context<BlockMessage> context, BlockCluster cluster) {
+  public FileSystemClient(Context<BlockMessage> context, BlockStoreClusterSetup cluster) {
     nameNode = new NameNodeProxy(context, cluster);
     client =
         new ClientContext(
             context,
             cluster,
             nameNode,
-            new DataTransfers(context, NodeHardware.of(context), cluster.config()),
+            new BlockTransferClient(context, NodeHardware.of(context), cluster.config()),
             new TimerQueue<>(context, "read retry", Runnable::run));
   }
 
@@ -82,7 +82,7 @@ public final class FileSystemClient implements Node<BlockMessage> {
   }
 
   /** Creates an empty file atomically, unless the path exists. */
-  public Activity create(String path, Consumer<Status> done) {
+  public FlowHandle create(String path, Consumer<Status> done) {
     return mutate(new Call.Create(path, false), done);
   }
 
@@ -90,36 +90,36 @@ public final class FileSystemClient implements Node<BlockMessage> {
    * Creates a file unless the path exists, and writes it. A failure can leave the first blocks. An
    * empty file has the digest 0.
    */
-  public Activity write(String path, long length, long digest, Consumer<Status> done) {
+  public FlowHandle write(String path, long length, long digest, Consumer<Status> done) {
     return length == 0
         ? create(path, done)
-        : new LeasedWriter(client, length, digest, done).open(new Call.Create(path, true));
+        : new LeasedFileWriter(client, length, digest, done).open(new Call.Create(path, true));
   }
 
   /** Appends at least one byte to a file; atomically, up to the size of a block. */
-  public Activity append(String path, long length, long digest, Consumer<Status> done) {
+  public FlowHandle append(String path, long length, long digest, Consumer<Status> done) {
     Require.atLeast(1, "the length of an append", length);
-    return new LeasedWriter(client, length, digest, done).open(new Call.Reopen(path));
+    return new LeasedFileWriter(client, length, digest, done).open(new Call.Reopen(path));
   }
 
   /** Moves a file or directory atomically. */
-  public Activity rename(String from, String to, boolean overwrite, Consumer<Status> done) {
+  public FlowHandle rename(String from, String to, boolean overwrite, Consumer<Status> done) {
     return mutate(new Call.Rename(from, to, overwrite), done);
   }
 
   /** Deletes a file, or a directory with all its files. */
-  public Activity delete(String path, Consumer<Status> done) {
+  public FlowHandle delete(String path, Consumer<Status> done) {
     return mutate(new Call.Delete(path), done);
   }
 
   /** Lists a file, or all files below a directory, ordered by path. */
-  public Activity list(String path, Consumer<List<FileStatus>> done) {
+  public FlowHandle list(String path, Consumer<List<FileStatus>> done) {
     return nameNode.call(
         new Call.ListFiles(path), result -> done.accept(((Listing) result).files()));
   }
 
   /** Locates the blocks of a file, if it exists. */
-  public Activity open(String path, Consumer<Optional<List<LocatedBlock>>> done) {
+  public FlowHandle open(String path, Consumer<Optional<List<LocatedBlock>>> done) {
     return nameNode.call(
         new Call.Open(path),
         result ->
@@ -133,25 +133,26 @@ public final class FileSystemClient implements Node<BlockMessage> {
    * Reads a block that another node has located, from the nearest replica. The result is empty if
    * none serves it.
    */
-  public Activity read(LocatedBlock block, Consumer<Optional<Block>> done) {
+  public FlowHandle read(LocatedBlock block, Consumer<Optional<Block>> done) {
     return readInOrder(
         new LocatedBlock(
-            block.block(), Proximity.sort(block.locations(), client.node().self(), client.node())),
+            block.block(),
+            ReplicaDistanceOrder.sort(block.locations(), client.node().self(), client.node())),
         done);
   }
 
   /** Locates a block and reads it. */
-  public Activity read(int block, Consumer<Optional<Block>> done) {
+  public FlowHandle read(int block, Consumer<Optional<Block>> done) {
     return new BlockReader(client, block, done).locate();
   }
 
   /** Reads a block that this client has located, in the name node's order of locations. */
-  public Activity readInOrder(LocatedBlock block, Consumer<Optional<Block>> done) {
+  public FlowHandle readInOrder(LocatedBlock block, Consumer<Optional<Block>> done) {
     return new BlockReader(client, block.block().id(), done)
         .readFrom(block.block(), block.locations());
   }
 
-  private Activity mutate(Call.Mutation mutation, Consumer<Status> done) {
+  private FlowHandle mutate(Call.Mutation mutation, Consumer<Status> done) {
     return nameNode.call(mutation, result -> done.accept(result.status()));
   }
 

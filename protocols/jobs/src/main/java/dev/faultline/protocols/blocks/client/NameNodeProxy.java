@@ -1,12 +1,12 @@
 package dev.faultline.protocols.blocks.client;
 
-import dev.faultline.flow.Activity;
+import dev.faultline.flow.FlowHandle;
 import dev.faultline.node.Context;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockMessage;
 import dev.faultline.protocols.blocks.BlockMessage.NameNodeRequest;
 import dev.faultline.protocols.blocks.BlockMessage.NameNodeResponse;
 import dev.faultline.protocols.blocks.BlockMessage.RenewLease;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.Call;
 import dev.faultline.protocols.blocks.CallResult;
 import dev.faultline.protocols.client.TimerQueue;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NameNodeProxy {
   private final Context<BlockMessage> context;
-  private final BlockCluster cluster;
+  private final BlockStoreClusterSetup cluster;
   private final SequencedMap<Long, OpenCall> open = new LinkedHashMap<>();
   private final TimerQueue<OpenCall> retries;
   private final TimerQueue<Long> renewals;
@@ -32,7 +32,7 @@ final class NameNodeProxy {
   private long lastNumber;
   private int presumedActive;
 
-  NameNodeProxy(Context<BlockMessage> context, BlockCluster cluster) {
+  NameNodeProxy(Context<BlockMessage> context, BlockStoreClusterSetup cluster) {
     this.context = context;
     this.cluster = cluster;
     this.session = new Session(context.self(), 0);
@@ -48,7 +48,7 @@ final class NameNodeProxy {
     return cluster.nameNodes().get(presumedActive);
   }
 
-  Activity call(Call call, Consumer<CallResult> done) {
+  FlowHandle call(Call call, Consumer<CallResult> done) {
     OpenCall started = new OpenCall(new RequestId(session, ++lastNumber), call, done);
     open.put(lastNumber, started);
     started.sendTo(presumedActive);
@@ -91,7 +91,7 @@ final class NameNodeProxy {
     keepRenewing(lease);
   }
 
-  private final class OpenCall implements Activity {
+  private final class OpenCall implements FlowHandle {
     private final RequestId id;
     private final Call call;
     private final Consumer<CallResult> done;

@@ -10,10 +10,10 @@ import dev.faultline.values.About;
 import dev.faultline.values.Alias;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.Inline;
-import dev.faultline.values.KeyHint;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /** The configuration of the protocol {@code block-store}. */
 @Alias(value = "heartbeat", of = "hdfs.dfs.heartbeat.interval")
-@KeyHint(
+@UnknownKeyHint(
     keys = "failureTimeout",
     advice =
         "set hdfs.dfs.namenode.heartbeat.recheck-interval for data nodes, or failoverTimeout for the name node")
@@ -113,7 +113,7 @@ public record BlockStoreConfig(
   /** Repair, the removal of excess replicas and fencing all begin with a timeout. */
   @Override
   public List<Effect> drawLongFaults(List<NodeId> servers, SeededRandom random) {
-    List<NodeId> dataNodes = BlockTiers.DATA_NODES.among(servers);
+    List<NodeId> dataNodes = BlockStoreServerRoles.DATA_NODES.among(servers);
     List<Effect> effects = new ArrayList<>();
     int count = random.at("count").whole(0, 5);
     for (int i = 0; i < count; i++) {
@@ -134,8 +134,8 @@ public record BlockStoreConfig(
       // The first writer's next edits reach one journal node, which must discard them later.
       List<NodeId> minority =
           List.of(
-              BlockTiers.NAME_NODES.among(servers).getFirst(),
-              random.at("journal").pick(BlockTiers.JOURNAL_NODES.among(servers)));
+              BlockStoreServerRoles.NAME_NODES.among(servers).getFirst(),
+              random.at("journal").pick(BlockStoreServerRoles.JOURNAL_NODES.among(servers)));
       effects.add(new Effect.Partition(new Cut.Split(new Target.Named(minority))));
     }
     return effects;
@@ -144,7 +144,8 @@ public record BlockStoreConfig(
   @Override
   public Record draw(List<NodeId> servers, SeededRandom random) {
     StorageConfig drawn =
-        new StorageGenerator(timeScale(), BlockTiers.DATA_NODES.among(servers).size(), random)
+        new StorageConfigGenerator(
+                timeScale(), BlockStoreServerRoles.DATA_NODES.among(servers).size(), random)
             .draw();
     long tenth = drawn.hdfs().blockSize().bytes() / 10;
     return new BlockStoreConfig(

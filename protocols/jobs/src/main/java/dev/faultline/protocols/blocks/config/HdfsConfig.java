@@ -14,7 +14,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** The settings that have the keys and defaults of {@code hdfs-default.xml}. */
-@NotSimulated(HdfsKeys.ALL)
+@NotSimulated(HdfsConfigKeys.ALL)
 @NotSimulated(value = "dfs.block.replicator.classname", see = "placement")
 @NotSimulated(value = "dfs.datanode.data.transfer.bandwidthPerSec", see = "copyBandwidth")
 @NotSimulated(value = "dfs.datanode.socket.write.timeout", see = "dfs.client.socket-timeout")

@@ -1,13 +1,13 @@
 package dev.faultline.protocols.blocks.datanode;
 
-import dev.faultline.flow.Transfer;
+import dev.faultline.flow.BulkTransfer;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockFact.CopyEnded;
 import dev.faultline.protocols.blocks.BlockFact.CopyStarted;
 import dev.faultline.protocols.blocks.CopyCommand;
 import dev.faultline.protocols.blocks.config.StorageConfig;
-import dev.faultline.protocols.blocks.transfer.DataTransfers;
+import dev.faultline.protocols.blocks.transfer.BlockTransferClient;
 import dev.faultline.values.NodeId;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,12 +22,12 @@ final class BlockCopier {
   private final Context<?> context;
   private final StorageConfig config;
   private final ReplicaStore store;
-  private final DataTransfers transfers;
+  private final BlockTransferClient transfers;
   private final Deque<CopyCommand> waiting = new ArrayDeque<>(1);
   private int running;
 
   BlockCopier(
-      Context<?> context, StorageConfig config, ReplicaStore store, DataTransfers transfers) {
+      Context<?> context, StorageConfig config, ReplicaStore store, BlockTransferClient transfers) {
     this.context = context;
     this.config = config;
     this.store = store;
@@ -55,7 +55,7 @@ final class BlockCopier {
   private void copy(Block content, List<NodeId> targets) {
     running++;
     context.report(new CopyStarted(content, targets));
-    Transfer transfer = Transfer.copy(context.self(), targets, content.length());
+    BulkTransfer transfer = BulkTransfer.copy(context.self(), targets, content.length());
     transfers.write(
         config.copyBandwidth().map(transfer::throttledTo).orElse(transfer),
         content,

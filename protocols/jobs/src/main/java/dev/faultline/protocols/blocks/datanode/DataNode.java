@@ -5,7 +5,6 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.NodeHardware;
 import dev.faultline.protocols.blocks.Block;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.DataNodeStarted;
 import dev.faultline.protocols.blocks.BlockFact.TopologyLoaded;
 import dev.faultline.protocols.blocks.BlockMessage;
@@ -16,11 +15,12 @@ import dev.faultline.protocols.blocks.BlockMessage.ReportResponse;
 import dev.faultline.protocols.blocks.BlockMessage.ToDataNode;
 import dev.faultline.protocols.blocks.BlockMessage.WriteAck;
 import dev.faultline.protocols.blocks.BlockMessage.WriteBlock;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.DiskStateAtStart;
-import dev.faultline.protocols.blocks.Layout;
+import dev.faultline.protocols.blocks.InitialBlockPlacement;
 import dev.faultline.protocols.blocks.ReplicaChange;
 import dev.faultline.protocols.blocks.config.HdfsConfig;
-import dev.faultline.protocols.blocks.transfer.DataTransfers;
+import dev.faultline.protocols.blocks.transfer.BlockTransferClient;
 import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.values.NodeId;
 import java.util.Arrays;
@@ -29,18 +29,18 @@ import java.util.Arrays;
 public final class DataNode implements Node<BlockMessage> {
   private final Context<BlockMessage> context;
   private final HdfsConfig config;
-  private final Layout layout;
+  private final InitialBlockPlacement layout;
   private final ReplicaVolume volume;
   private final ReplicaStore store;
-  private final DataTransfers transfers;
+  private final BlockTransferClient transfers;
   private final BlockCopier copier;
-  private final NameNodeLink[] links;
+  private final NameNodeRegistration[] links;
 
   /**
    * Creates a data node. An embedded context must have no name, because replicas need the whole
    * disk.
    */
-  public DataNode(Context<BlockMessage> context, BlockCluster cluster) {
+  public DataNode(Context<BlockMessage> context, BlockStoreClusterSetup cluster) {
     this.context = context;
     config = cluster.hdfs();
     layout = cluster.layout(context);
@@ -58,14 +58,14 @@ public final class DataNode implements Node<BlockMessage> {
                         time));
     store = new ReplicaStore(context, cluster.rules(), volume, this::replicaChanged);
     transfers =
-        new DataTransfers(
+        new BlockTransferClient(
             context, NodeHardware.of(context, cluster.config().diskBandwidth()), cluster.config());
     copier = new BlockCopier(context, cluster.config(), store, transfers);
-    links = new NameNodeLink[cluster.nameNodes().size()];
+    links = new NameNodeRegistration[cluster.nameNodes().size()];
     Arrays.setAll(
         links,
         i ->
-            new NameNodeLink(
+            new NameNodeRegistration(
                 context, cluster.nameNodes().get(i), cluster.rules(), volume, store, copier));
   }
 
@@ -76,14 +76,14 @@ public final class DataNode implements Node<BlockMessage> {
     context.report(new DataNodeStarted(boot == DiskStateAtStart.BLANK));
     volume.reportDamage(context);
     if (boot != DiskStateAtStart.FIRST) {
-      Arrays.stream(links).forEach(NameNodeLink::restart);
+      Arrays.stream(links).forEach(NameNodeRegistration::restart);
     }
     PeriodicTimer.start(context, "heartbeat", config.heartbeatInterval(), this::heartbeat);
     PeriodicTimer.start(
         context,
         "block report",
         config.blockReportInterval(),
-        () -> Arrays.stream(links).forEach(NameNodeLink::requestFullReport));
+        () -> Arrays.stream(links).forEach(NameNodeRegistration::requestFullReport));
     if (config.scanPeriod().isPositive()) {
       store.startScanner(config.scanPeriod());
     }
@@ -117,19 +117,19 @@ public final class DataNode implements Node<BlockMessage> {
 
   private void heartbeat() {
     volume.reportDamage(context);
-    for (NameNodeLink link : links) {
+    for (NameNodeRegistration link : links) {
       link.report(true);
     }
   }
 
   private void replicaChanged(Block block, ReplicaChange.Kind kind) {
-    for (NameNodeLink link : links) {
+    for (NameNodeRegistration link : links) {
       link.replicaChanged(block, kind);
     }
   }
 
-  private NameNodeLink linkTo(NodeId nameNode) {
-    for (NameNodeLink link : links) {
+  private NameNodeRegistration linkTo(NodeId nameNode) {
+    for (NameNodeRegistration link : links) {
       if (link.nameNode.equals(nameNode)) {
         return link;
       }

@@ -7,7 +7,7 @@ import dev.faultline.protocols.blocks.BlockFact.ReplicaDeleted;
 import dev.faultline.protocols.blocks.BlockFact.ReplicaServed;
 import dev.faultline.protocols.blocks.BlockFact.ReplicaStored;
 import dev.faultline.protocols.blocks.BlockFact.ScanFinished;
-import dev.faultline.protocols.blocks.BlockRules;
+import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
 import dev.faultline.protocols.blocks.ReplicaChange;
 import dev.faultline.protocols.kit.PeriodicTimer;
 import java.time.Duration;
@@ -22,13 +22,13 @@ final class ReplicaStore {
   private static final int SCAN_STEPS = 16;
 
   private final Context<?> context;
-  private final BlockRules rules;
+  private final BlockStoreSafetyRules rules;
   private final ReplicaVolume volume;
   private final BiConsumer<Block, ReplicaChange.Kind> onChange;
 
   ReplicaStore(
       Context<?> context,
-      BlockRules rules,
+      BlockStoreSafetyRules rules,
       ReplicaVolume volume,
       BiConsumer<Block, ReplicaChange.Kind> onChange) {
     this.context = context;

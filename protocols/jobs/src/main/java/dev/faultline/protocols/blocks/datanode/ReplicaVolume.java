@@ -2,10 +2,10 @@ package dev.faultline.protocols.blocks.datanode;
 
 import dev.faultline.disk.Volume;
 import dev.faultline.node.Context;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.ReplicaDamaged;
-import dev.faultline.protocols.blocks.Layout;
-import dev.faultline.random.Draws;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
+import dev.faultline.protocols.blocks.InitialBlockPlacement;
+import dev.faultline.random.RandomValues;
 import dev.faultline.values.Hash;
 import dev.faultline.values.Share;
 import java.util.ArrayList;
@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * moved here atomically after its sync, so a crash loses only the writes in progress.
  */
 final class ReplicaVolume implements Volume {
-  private final BlockCluster cluster;
-  private final Layout layout;
+  private final BlockStoreClusterSetup cluster;
+  private final InitialBlockPlacement layout;
   private final int node;
   private final boolean preloaded;
   private final LongSupplier virtualTime;
@@ -35,13 +35,17 @@ final class ReplicaVolume implements Volume {
   private @Nullable List<ReplicaDamaged> unreportedDamage;
 
   /** The newest epoch of a name node. */
-  long epoch = BlockCluster.FIRST_EPOCH;
+  long epoch = BlockStoreClusterSetup.FIRST_EPOCH;
 
   /** The next step of the block scanner, so that frequent restarts do not starve some replicas. */
   int scanCursor;
 
   ReplicaVolume(
-      BlockCluster cluster, Layout layout, int node, boolean preloaded, LongSupplier virtualTime) {
+      BlockStoreClusterSetup cluster,
+      InitialBlockPlacement layout,
+      int node,
+      boolean preloaded,
+      LongSupplier virtualTime) {
     this.cluster = cluster;
     this.layout = layout;
     this.node = node;
@@ -108,7 +112,7 @@ final class ReplicaVolume implements Volume {
   public boolean rot(Share share, RandomGenerator random) {
     long key = random.nextLong();
     List<Replica> hit =
-        list(block -> Draws.chance(Hash.mix(Hash.combine(key, block)), share.value()));
+        list(block -> RandomValues.chance(Hash.mix(Hash.combine(key, block)), share.value()));
     List<ReplicaDamaged> facts = unreportedDamage == null ? new ArrayList<>() : unreportedDamage;
     for (Replica replica : hit) {
       if (replica.damage() == 0) {

@@ -1,16 +1,16 @@
 package dev.faultline.protocols.blocks.files;
 
-import dev.faultline.flow.Activity;
+import dev.faultline.flow.FlowHandle;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.blocks.Block;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockMessage;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.LocatedBlock;
 import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
-import dev.faultline.protocols.blocks.client.Steps;
+import dev.faultline.protocols.blocks.client.SequentialAsyncSteps;
 import dev.faultline.protocols.blocks.config.BlockStoreConfig;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.Hash;
@@ -30,7 +30,8 @@ public final class FileClient
   private final FileSystemClient fileSystem;
   private final TimerQueue<Invocation> timeouts;
 
-  public FileClient(Context<BlockMessage> context, BlockCluster cluster, BlockStoreConfig config) {
+  public FileClient(
+      Context<BlockMessage> context, BlockStoreClusterSetup cluster, BlockStoreConfig config) {
     this.context = context;
     this.config = config;
     this.fileSystem = new FileSystemClient(context, cluster);
@@ -80,7 +81,7 @@ public final class FileClient
     return "/files/" + key.replace("%", "%25").replace("/", "%2F");
   }
 
-  private final class Invocation extends Steps {
+  private final class Invocation extends SequentialAsyncSteps {
     private final Consumer<Outcome<FileResult>> done;
     private long length;
     private long digest;
@@ -111,7 +112,7 @@ public final class FileClient
           });
     }
 
-    private Activity write(String path, long content) {
+    private FlowHandle write(String path, long content) {
       String temporary = "/tmp/" + Long.toHexString(context.random().nextLong());
       return fileSystem.write(
           temporary,
@@ -124,7 +125,7 @@ public final class FileClient
                       : fileSystem.delete(temporary, deleted -> finish(status))));
     }
 
-    private Activity read(String path) {
+    private FlowHandle read(String path) {
       return fileSystem.open(
           path,
           file ->

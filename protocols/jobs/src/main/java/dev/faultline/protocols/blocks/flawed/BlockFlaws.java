@@ -1,6 +1,6 @@
 package dev.faultline.protocols.blocks.flawed;
 
-import dev.faultline.protocols.blocks.BlockRules;
+import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
 import dev.faultline.protocols.blocks.placement.Placement;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Flaw;
@@ -16,7 +16,7 @@ public final class BlockFlaws {
             "Copysets are configured but replicas are placed at random, so almost any simultaneous failure of enough nodes loses a block.",
             "Cidon and others, Copysets, USENIX ATC 2013"),
         () ->
-            new BlockRules() {
+            new BlockStoreSafetyRules() {
               @Override
               public Placement placement(Placement configured) {
                 return configured == Placement.COPYSETS ? Placement.RANDOM : configured;
@@ -28,7 +28,7 @@ public final class BlockFlaws {
             "A replica that missed an append is counted and served again, because nobody compares generation stamps.",
             "the failure that section 4.5 of The Google File System, SOSP 2003, prevents"),
         () ->
-            new BlockRules() {
+            new BlockStoreSafetyRules() {
               @Override
               public boolean isStale(long replicaStamp, long committedStamp) {
                 return false;

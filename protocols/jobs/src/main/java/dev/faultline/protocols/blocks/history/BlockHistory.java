@@ -1,7 +1,7 @@
 package dev.faultline.protocols.blocks.history;
 
 import dev.faultline.protocols.blocks.Block;
-import dev.faultline.protocols.blocks.placement.NodeSets;
+import dev.faultline.protocols.blocks.placement.DataNodeSets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -61,17 +61,17 @@ public final class BlockHistory {
   }
 
   public boolean isStoredOrLostToFault(Block version, int node) {
-    return NodeSets.contains(nodesWith(version, intact), node)
-        || NodeSets.contains(nodesWith(version, destroyed), node);
+    return DataNodeSets.contains(nodesWith(version, intact), node)
+        || DataNodeSets.contains(nodesWith(version, destroyed), node);
   }
 
   /** Returns the nodes with a damaged replica that they have not detected. */
   public int[] latentlyCorrupt() {
-    return NodeSets.filter(damaged, node -> !NodeSets.contains(knownCorrupt, node));
+    return DataNodeSets.filter(damaged, node -> !DataNodeSets.contains(knownCorrupt, node));
   }
 
   public boolean isDamagedOn(int node) {
-    return NodeSets.contains(damaged, node);
+    return DataNodeSets.contains(damaged, node);
   }
 
   /** Returns the number of replicas on disks, including stale and damaged ones. */
@@ -95,8 +95,8 @@ public final class BlockHistory {
   void delete(int node) {
     intact.removeIf(replica -> replica.node == node);
     if (isDamagedOn(node)) {
-      damaged = NodeSets.without(damaged, node);
-      knownCorrupt = NodeSets.without(knownCorrupt, node);
+      damaged = DataNodeSets.without(damaged, node);
+      knownCorrupt = DataNodeSets.without(knownCorrupt, node);
     }
   }
 
@@ -111,11 +111,11 @@ public final class BlockHistory {
 
   void damage(int node) {
     wipe(node);
-    damaged = NodeSets.with(damaged, node);
+    damaged = DataNodeSets.with(damaged, node);
   }
 
   void detectCorruption(int node) {
-    knownCorrupt = NodeSets.with(knownCorrupt, node);
+    knownCorrupt = DataNodeSets.with(knownCorrupt, node);
   }
 
   private @Nullable Block existingVersion() {

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.blocks.invariants;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.protocols.blocks.BlockCluster;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import java.util.List;
 
 /** Lists the invariants of blocks and their replicas. */
@@ -12,18 +12,18 @@ public final class BlockInvariants {
    * Creates them for one run. Those of mechanisms that it does not use are omitted from its
    * results.
    */
-  public static List<Invariant> all(BlockCluster cluster) {
+  public static List<Invariant> all(BlockStoreClusterSetup cluster) {
     ReplicaChecker checker = new ReplicaChecker(cluster);
     return List.of(
         checker.durability.invariant(),
-        new NoStaleReplica(),
+        new NoStaleReplicaInvariant(),
         checker.noCorruptReplica.invariant(),
         checker.replicationConverges.invariant(),
-        new PlacementFollowsPolicy(cluster),
-        new RepairOrder(cluster.config()),
-        new RepairLimits(cluster.config()),
-        new DeadNodeTimeout(cluster.hdfs()),
-        new SafeModeHolds(cluster.hdfs()),
-        new ScanFindsCorruption());
+        new PlacementPolicyInvariant(cluster),
+        new ReReplicationPriorityInvariant(cluster.config()),
+        new ReReplicationLimitsInvariant(cluster.config()),
+        new DeadNodeTimeoutInvariant(cluster.hdfs()),
+        new SafeModeInvariant(cluster.hdfs()),
+        new BlockScannerInvariant());
   }
 }

@@ -1,11 +1,11 @@
 package dev.faultline.protocols.blocks.invariants;
 
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.BlockAcknowledged;
 import dev.faultline.protocols.blocks.BlockFact.BlockRead;
 import dev.faultline.protocols.blocks.BlockFact.ExcessChosen;
 import dev.faultline.protocols.blocks.BlockFact.ReplicaServed;
-import dev.faultline.protocols.blocks.history.StoreHistory;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
+import dev.faultline.protocols.blocks.history.BlockStoreHistory;
 import dev.faultline.protocols.kit.CheckedProperty;
 import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.trace.Fact;
@@ -28,29 +28,29 @@ final class ReplicaChecker extends PropertyChecker {
               "Once faults end, every surviving block must return to its replication factor. Missing replicas risk a loss, and surplus ones fill disks.")
           .checkedAtRest();
 
-  private final StoreHistory history;
-  private final Durability replicas;
-  private final NoCorruptReplica contents;
-  private final ReplicationConverges finalState;
+  private final BlockStoreHistory history;
+  private final BlockDurabilityInvariant replicas;
+  private final NoCorruptReplicaInvariant contents;
+  private final ReplicationConvergenceInvariant finalState;
 
-  ReplicaChecker(BlockCluster cluster) {
+  ReplicaChecker(BlockStoreClusterSetup cluster) {
     super(
         Stream.<Class<? extends Fact>>concat(
-                StoreHistory.FACTS.stream(),
+                BlockStoreHistory.FACTS.stream(),
                 Stream.of(
                     BlockAcknowledged.class,
                     ExcessChosen.class,
                     ReplicaServed.class,
                     BlockRead.class))
             .toList());
-    this.history = new StoreHistory(cluster);
-    this.replicas = new Durability(durability, cluster, history);
-    this.contents = new NoCorruptReplica(noCorruptReplica, cluster, history);
-    this.finalState = new ReplicationConverges(cluster, history);
+    this.history = new BlockStoreHistory(cluster);
+    this.replicas = new BlockDurabilityInvariant(durability, cluster, history);
+    this.contents = new NoCorruptReplicaInvariant(noCorruptReplica, cluster, history);
+    this.finalState = new ReplicationConvergenceInvariant(cluster, history);
   }
 
   private CheckedProperty declare(String name, String reason) {
-    return property("block-store/" + name, reason).mayBeIdle().claims(BlockClaims::of);
+    return property("block-store/" + name, reason).mayBeIdle().claims(BlockAssertionExtractor::of);
   }
 
   @Override

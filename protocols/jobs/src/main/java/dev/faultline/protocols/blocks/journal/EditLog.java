@@ -2,7 +2,6 @@ package dev.faultline.protocols.blocks.journal;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockMessage;
 import dev.faultline.protocols.blocks.BlockMessage.CommittedEdits;
 import dev.faultline.protocols.blocks.BlockMessage.EpochPromised;
@@ -13,6 +12,7 @@ import dev.faultline.protocols.blocks.BlockMessage.NewEpoch;
 import dev.faultline.protocols.blocks.BlockMessage.TailEdits;
 import dev.faultline.protocols.blocks.BlockMessage.ToEditLog;
 import dev.faultline.protocols.blocks.BlockMessage.ToJournalNode;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.Edit;
 import dev.faultline.trace.GroupElection;
 import dev.faultline.values.NodeId;
@@ -53,7 +53,7 @@ public final class EditLog {
   }
 
   private final Context<BlockMessage> context;
-  private final BlockCluster cluster;
+  private final BlockStoreClusterSetup cluster;
   private final Listener listener;
   private final Timer timer;
   private final long pollNanos;
@@ -65,7 +65,7 @@ public final class EditLog {
 
   private final BitSet expiryVotes = new BitSet();
   private State state = State.STANDBY;
-  private long epoch = BlockCluster.FIRST_EPOCH;
+  private long epoch = BlockStoreClusterSetup.FIRST_EPOCH;
   private int committed;
 
   /** Identifies an attempt to take over, because two attempts can propose the same epoch. */
@@ -79,7 +79,7 @@ public final class EditLog {
 
   private record Batch(int end, List<Runnable> actions) {}
 
-  public EditLog(Context<BlockMessage> context, BlockCluster cluster, Listener listener) {
+  public EditLog(Context<BlockMessage> context, BlockStoreClusterSetup cluster, Listener listener) {
     this.context = context;
     this.cluster = cluster;
     this.listener = listener;

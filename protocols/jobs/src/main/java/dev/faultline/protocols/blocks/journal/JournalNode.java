@@ -2,7 +2,6 @@ package dev.faultline.protocols.blocks.journal;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockMessage;
 import dev.faultline.protocols.blocks.BlockMessage.CommittedEdits;
 import dev.faultline.protocols.blocks.BlockMessage.EpochPromised;
@@ -12,6 +11,7 @@ import dev.faultline.protocols.blocks.BlockMessage.JournalEdits;
 import dev.faultline.protocols.blocks.BlockMessage.NewEpoch;
 import dev.faultline.protocols.blocks.BlockMessage.TailEdits;
 import dev.faultline.protocols.blocks.BlockMessage.ToJournalNode;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.DiskStateAtStart;
 import dev.faultline.protocols.blocks.Edit;
 import dev.faultline.protocols.blocks.MetadataFact.EditsSynced;
@@ -37,22 +37,22 @@ public final class JournalNode implements Node<BlockMessage> {
   private record Accept(long epoch, int from, List<Edit> edits, int committed) implements Change {}
 
   private final Context<BlockMessage> context;
-  private final BlockCluster cluster;
+  private final BlockStoreClusterSetup cluster;
   private final DurableState<Change> state;
   private final List<Edit> edits = new ArrayList<>();
 
   /** By length: the digest of that prefix of the edits, for the invariants. */
   private final List<Long> digests = new ArrayList<>(List.of(0L));
 
-  private Promise promise = new Promise(BlockCluster.FIRST_EPOCH, 0);
-  private long writerEpoch = BlockCluster.FIRST_EPOCH;
+  private Promise promise = new Promise(BlockStoreClusterSetup.FIRST_EPOCH, 0);
+  private long writerEpoch = BlockStoreClusterSetup.FIRST_EPOCH;
   private int committed;
   private long writerHeardAt;
 
   /** A node that has lost synced state could break its promises, so it stays silent. */
   private boolean intact;
 
-  public JournalNode(Context<BlockMessage> context, BlockCluster cluster) {
+  public JournalNode(Context<BlockMessage> context, BlockStoreClusterSetup cluster) {
     this.context = context;
     this.cluster = cluster;
     this.state = new DurableState<>(context.disk(), 0, this::apply, List::of);

@@ -1,17 +1,17 @@
 package dev.faultline.protocols.blocks.metrics;
 
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.BecameActive;
 import dev.faultline.protocols.blocks.BlockFact.DataNodeStarted;
 import dev.faultline.protocols.blocks.BlockFact.NameNodeStarted;
 import dev.faultline.protocols.blocks.BlockFact.NodeExpired;
 import dev.faultline.protocols.blocks.BlockFact.NodeRegistered;
 import dev.faultline.protocols.blocks.BlockFact.StalenessChanged;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.BitSet;
 
 /**
@@ -24,22 +24,22 @@ final class NodeAvailability {
     void changed(int node, long since, long now);
   }
 
-  private final BlockCluster cluster;
+  private final BlockStoreClusterSetup cluster;
   private final Listener listener;
   private final BitSet down = new BitSet();
 
   /** By name node. */
-  private final NodeTable<BitSet> expired = new NodeTable<>();
+  private final NodeIdMap<BitSet> expired = new NodeIdMap<>();
 
   /** By name node. */
-  private final NodeTable<BitSet> stale = new NodeTable<>();
+  private final NodeIdMap<BitSet> stale = new NodeIdMap<>();
 
   private BitSet staleAtActive = new BitSet();
   private final BitSet unavailable = new BitSet();
   private BitSet declaredDead = new BitSet();
   private long epoch;
 
-  NodeAvailability(BlockCluster cluster, Listener listener) {
+  NodeAvailability(BlockStoreClusterSetup cluster, Listener listener) {
     this.cluster = cluster;
     this.listener = listener;
   }

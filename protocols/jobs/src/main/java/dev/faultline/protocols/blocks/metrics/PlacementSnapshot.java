@@ -2,9 +2,9 @@ package dev.faultline.protocols.blocks.metrics;
 
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.MetricUnit;
-import dev.faultline.protocols.blocks.BlockCluster;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.history.BlockHistory;
-import dev.faultline.protocols.blocks.history.StoreHistory;
+import dev.faultline.protocols.blocks.history.BlockStoreHistory;
 import java.math.MathContext;
 import java.util.BitSet;
 import java.util.List;
@@ -12,15 +12,15 @@ import java.util.stream.Stream;
 
 /** Where all blocks are at one moment. Only its figures take time for the preloaded blocks. */
 final class PlacementSnapshot {
-  private final BlockCluster cluster;
-  private final StoreHistory history;
+  private final BlockStoreClusterSetup cluster;
+  private final BlockStoreHistory history;
   private final BitSet added = new BitSet();
-  private final ReplicaSets sets;
+  private final CopysetsInUse sets;
 
-  PlacementSnapshot(BlockCluster cluster, StoreHistory history) {
+  PlacementSnapshot(BlockStoreClusterSetup cluster, BlockStoreHistory history) {
     this.cluster = cluster;
     this.history = history;
-    this.sets = new ReplicaSets(cluster.dataNodes().size());
+    this.sets = new CopysetsInUse(cluster.dataNodes().size());
     for (BlockHistory block : history.usedBlocks()) {
       added.set(block.id());
       int[] holders = block.holders();
@@ -39,25 +39,29 @@ final class PlacementSnapshot {
     }
     if (sets.count() == 0) {
       return new Measurements(
-          Stream.of(BlockFigure.LOSS_PROBABILITY, BlockFigure.LOSS_SIZE, BlockFigure.COPYSETS)
+          Stream.of(
+                  BlockStoreMetrics.LOSS_PROBABILITY,
+                  BlockStoreMetrics.LOSS_SIZE,
+                  BlockStoreMetrics.COPYSETS)
               .map(figure -> figure.unmeasured("there were no blocks before the first failure"))
               .toList(),
           List.of(),
           List.of());
     }
-    LossRisk risk = LossRisk.of(sets, failures);
+    DataLossRisk risk = DataLossRisk.of(sets, failures);
     return new Measurements(
         List.of(
-            BlockFigure.LOSS_PROBABILITY.exactly(risk.probability()),
+            BlockStoreMetrics.LOSS_PROBABILITY.exactly(risk.probability()),
             risk.probability() > 0
-                ? BlockFigure.LOSS_SIZE.exactly(risk.bytesPerLoss())
-                : BlockFigure.LOSS_SIZE.unmeasured("fewer nodes fail than a block has replicas"),
-            BlockFigure.COPYSETS.exactly(sets.count())),
+                ? BlockStoreMetrics.LOSS_SIZE.exactly(risk.bytesPerLoss())
+                : BlockStoreMetrics.LOSS_SIZE.unmeasured(
+                    "fewer nodes fail than a block has replicas"),
+            BlockStoreMetrics.COPYSETS.exactly(sets.count())),
         List.of(),
         List.of(assumption(failures, risk)));
   }
 
-  private String assumption(int failures, LossRisk risk) {
+  private String assumption(int failures, DataLossRisk risk) {
     String note =
         "The probability and size of a loss assume that "
             + failures

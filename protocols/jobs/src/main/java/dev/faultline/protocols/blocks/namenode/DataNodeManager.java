@@ -1,7 +1,6 @@
 package dev.faultline.protocols.blocks.namenode;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.NodeExpired;
 import dev.faultline.protocols.blocks.BlockFact.NodeKeptLive;
 import dev.faultline.protocols.blocks.BlockFact.NodeRegistered;
@@ -9,6 +8,7 @@ import dev.faultline.protocols.blocks.BlockFact.StalenessChanged;
 import dev.faultline.protocols.blocks.BlockMessage;
 import dev.faultline.protocols.blocks.BlockMessage.DataNodeReport;
 import dev.faultline.protocols.blocks.BlockMessage.Register;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.ReplicaChange;
 import dev.faultline.protocols.kit.PeriodicTimer;
 import java.util.Arrays;
@@ -36,16 +36,16 @@ final class DataNodeManager {
     boolean live;
     boolean expired;
     boolean reportedStale;
-    long incarnation = BlockCluster.INITIAL_ID;
-    long registration = BlockCluster.INITIAL_ID;
+    long incarnation = BlockStoreClusterSetup.INITIAL_ID;
+    long registration = BlockStoreClusterSetup.INITIAL_ID;
     long nextRegistration;
     long sequence;
-    long epoch = BlockCluster.FIRST_EPOCH;
+    long epoch = BlockStoreClusterSetup.FIRST_EPOCH;
     long heardAt;
   }
 
   private final Context<BlockMessage> context;
-  private final BlockCluster cluster;
+  private final BlockStoreClusterSetup cluster;
   private final ReplicaMap replicas;
   private final Listener listener;
   private final Descriptor[] nodes;
@@ -53,7 +53,10 @@ final class DataNodeManager {
   private int liveCount;
 
   DataNodeManager(
-      Context<BlockMessage> context, BlockCluster cluster, ReplicaMap replicas, Listener listener) {
+      Context<BlockMessage> context,
+      BlockStoreClusterSetup cluster,
+      ReplicaMap replicas,
+      Listener listener) {
     this.context = context;
     this.cluster = cluster;
     this.replicas = replicas;

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.blocks.namenode;
 
-import dev.faultline.protocols.blocks.BlockCluster;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.Call;
 import dev.faultline.protocols.blocks.Edit;
 import dev.faultline.protocols.blocks.MetadataFact.LeaseExpired;
@@ -47,7 +47,7 @@ final class LeaseManager {
   }
 
   private void check(long lease, boolean hard) {
-    BlockCluster cluster = state.cluster();
+    BlockStoreClusterSetup cluster = state.cluster();
     Duration limit = hard ? cluster.hdfs().leaseHardLimit() : cluster.config().leaseSoftLimit();
     long now = state.context().nanoTime();
     Long renewed = renewedAt.get(lease);

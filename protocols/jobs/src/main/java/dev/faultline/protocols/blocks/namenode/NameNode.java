@@ -3,7 +3,6 @@ package dev.faultline.protocols.blocks.namenode;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.blocks.Block;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.BecameActive;
 import dev.faultline.protocols.blocks.BlockFact.BecameStandby;
 import dev.faultline.protocols.blocks.BlockFact.BlockCommitted;
@@ -19,11 +18,12 @@ import dev.faultline.protocols.blocks.BlockMessage.RenewLease;
 import dev.faultline.protocols.blocks.BlockMessage.ReportResponse;
 import dev.faultline.protocols.blocks.BlockMessage.ToEditLog;
 import dev.faultline.protocols.blocks.BlockMessage.ToNameNode;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.CallResult;
 import dev.faultline.protocols.blocks.CallResult.Leased;
 import dev.faultline.protocols.blocks.DiskStateAtStart;
 import dev.faultline.protocols.blocks.Edit;
-import dev.faultline.protocols.blocks.Layout;
+import dev.faultline.protocols.blocks.InitialBlockPlacement;
 import dev.faultline.protocols.blocks.MetadataFact.EditApplied;
 import dev.faultline.protocols.blocks.journal.EditLog;
 import dev.faultline.protocols.blocks.namespace.Namespace;
@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NameNode implements Node<BlockMessage> {
   private final Context<BlockMessage> context;
-  private final BlockCluster cluster;
-  private final Layout layout;
+  private final BlockStoreClusterSetup cluster;
+  private final InitialBlockPlacement layout;
   private final boolean firstBoot;
   private final Namespace namespace;
   private final DataNodeManager dataNodes;
@@ -51,12 +51,12 @@ public final class NameNode implements Node<BlockMessage> {
   private @Nullable ActiveServices active;
 
   private record ActiveServices(
-      CommandQueues commands,
+      DataNodeCommandQueues commands,
       RedundancyManager redundancy,
       LeaseManager leases,
-      CallHandler calls) {}
+      NameNodeRpcHandler calls) {}
 
-  public NameNode(Context<BlockMessage> context, BlockCluster cluster) {
+  public NameNode(Context<BlockMessage> context, BlockStoreClusterSetup cluster) {
     this.context = context;
     this.cluster = cluster;
     layout = cluster.layout(context);
@@ -161,7 +161,7 @@ public final class NameNode implements Node<BlockMessage> {
       IntStream.range(0, cluster.dataNodes().size())
           .filter(dataNodes::isExpired)
           .forEach(node -> context.report(new NodeDeclaredDead(state.nodeAt(node))));
-      CommandQueues commands = new CommandQueues(cluster, epoch);
+      DataNodeCommandQueues commands = new DataNodeCommandQueues(cluster, epoch);
       RedundancyManager redundancy = new RedundancyManager(state, safeMode, commands, epoch);
       LeaseManager leases = new LeaseManager(state, log);
       active =
@@ -169,7 +169,7 @@ public final class NameNode implements Node<BlockMessage> {
               commands,
               redundancy,
               leases,
-              new CallHandler(state, log, safeMode, leases, redundancy));
+              new NameNodeRpcHandler(state, log, safeMode, leases, redundancy));
       reconcileAll();
     }
 

@@ -2,8 +2,8 @@ package dev.faultline.protocols.blocks.namenode;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.blocks.Block;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockMessage;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.namespace.Namespace;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
 import dev.faultline.values.NodeId;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** What a name node knows whether it is active or not. */
 record NameNodeState(
     Context<BlockMessage> context,
-    BlockCluster cluster,
+    BlockStoreClusterSetup cluster,
     PlacementPolicy policy,
     Namespace namespace,
     ReplicaMap replicas,

@@ -38,12 +38,12 @@ final class PendingReplicas {
     }
   }
 
-  private final CommandQueues commands;
+  private final DataNodeCommandQueues commands;
   private final Map<Integer, List<Entry>> byBlock = new HashMap<>();
   private final SequencedSet<Entry> byAge = new LinkedHashSet<>();
   private int copies;
 
-  PendingReplicas(CommandQueues commands) {
+  PendingReplicas(DataNodeCommandQueues commands) {
     this.commands = commands;
   }
 

@@ -2,13 +2,13 @@ package dev.faultline.protocols.blocks.namenode;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.blocks.Block;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.ExcessChosen;
 import dev.faultline.protocols.blocks.BlockFact.ReplicationDeferred;
 import dev.faultline.protocols.blocks.BlockFact.ReplicationRound;
 import dev.faultline.protocols.blocks.BlockFact.ReplicationScheduled;
 import dev.faultline.protocols.blocks.BlockFact.ReplicationTimedOut;
 import dev.faultline.protocols.blocks.BlockMessage;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.namespace.BlockVersions;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
 import dev.faultline.values.NodeId;
@@ -27,19 +27,20 @@ import java.util.stream.IntStream;
 final class RedundancyManager {
   private final NameNodeState state;
   private final Context<BlockMessage> context;
-  private final BlockCluster cluster;
+  private final BlockStoreClusterSetup cluster;
   private final BlockVersions versions;
   private final SafeMode safeMode;
   private final long epoch;
   private final long activeSince;
-  private final CommandQueues commands;
+  private final DataNodeCommandQueues commands;
   private final PendingReplicas pending;
   private final RepairQueue queue;
 
   /** Over-replicated blocks of which another name node may be deleting a replica. */
   private final Set<Integer> postponed = new LinkedHashSet<>();
 
-  RedundancyManager(NameNodeState state, SafeMode safeMode, CommandQueues commands, long epoch) {
+  RedundancyManager(
+      NameNodeState state, SafeMode safeMode, DataNodeCommandQueues commands, long epoch) {
     this.state = state;
     this.context = state.context();
     this.cluster = state.cluster();
@@ -158,7 +159,7 @@ final class RedundancyManager {
     List<NodeId> targets =
         source == PlacementPolicy.NONE
             ? List.of()
-            : new TargetChooser(state)
+            : new ReplicaTargetChooser(state)
                 .choose(
                     id, missing(existing), source, existing, node -> !hasValidReplica(block, node));
     if (targets.isEmpty()) {

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.blocks.namenode;
 
-import dev.faultline.protocols.blocks.Layout;
+import dev.faultline.protocols.blocks.InitialBlockPlacement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,7 +20,7 @@ final class ReplicaMap {
 
   record Replica(int node, long stamp, boolean corrupt) {}
 
-  private final Layout layout;
+  private final InitialBlockPlacement layout;
 
   /** The number of preloaded blocks whose replicas are known without a report. */
   private final int knownBlocks;
@@ -30,7 +30,7 @@ final class ReplicaMap {
   /** The blocks of each node, other than those that the layout gives it. */
   private final Map<Integer, Set<Integer>> addedToNode = new HashMap<>();
 
-  ReplicaMap(Layout layout, int knownBlocks) {
+  ReplicaMap(InitialBlockPlacement layout, int knownBlocks) {
     this.layout = layout;
     this.knownBlocks = knownBlocks;
   }

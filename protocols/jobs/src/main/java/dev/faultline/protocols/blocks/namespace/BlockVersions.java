@@ -1,7 +1,7 @@
 package dev.faultline.protocols.blocks.namespace;
 
 import dev.faultline.protocols.blocks.Block;
-import dev.faultline.protocols.blocks.BlockCluster;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The committed version of each block. Preloaded blocks take no memory until they change. */
 public final class BlockVersions {
-  private final BlockCluster cluster;
+  private final BlockStoreClusterSetup cluster;
   private final Map<Integer, Block> written = new HashMap<>();
   private final BitSet removed = new BitSet();
   private final BitSet underConstruction = new BitSet();
   private int nextId;
   private int count;
 
-  BlockVersions(BlockCluster cluster) {
+  BlockVersions(BlockStoreClusterSetup cluster) {
     this.cluster = cluster;
     this.nextId = cluster.preloadedBlocks();
     this.count = nextId;

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.blocks.namespace;
 
 import dev.faultline.protocols.blocks.Block;
-import dev.faultline.protocols.blocks.BlockCluster;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.Call;
 import dev.faultline.protocols.blocks.CallResult;
 import dev.faultline.protocols.blocks.CallResult.Allocated;
@@ -48,7 +48,7 @@ public final class Namespace {
   private final RetryCache retries = new RetryCache();
   private int txid;
 
-  public Namespace(BlockCluster cluster, Listener listener) {
+  public Namespace(BlockStoreClusterSetup cluster, Listener listener) {
     this.blockBytes = cluster.blockBytes();
     this.listener = listener;
     this.versions = new BlockVersions(cluster);

@@ -18,12 +18,12 @@ final class CopysetGenerator {
   /** The last copysets of a permutation have few nodes to choose from, so several are tried. */
   private static final int ATTEMPTS = 20;
 
-  private final Racks racks;
+  private final RackTopology racks;
   private final int size;
   private final BitSet[] peers;
   private final RandomGenerator random = new KeyedRandom(Hash.of("copysets"));
 
-  private CopysetGenerator(Racks racks, int size) {
+  private CopysetGenerator(RackTopology racks, int size) {
     this.racks = racks;
     this.size = size;
     this.peers = new BitSet[racks.nodeCount()];
@@ -31,7 +31,7 @@ final class CopysetGenerator {
   }
 
   /** Each permutation adds {@code size - 1} to the scatter width, which is rounded up. */
-  static List<int[]> generate(Racks racks, int size, int scatterWidth) {
+  static List<int[]> generate(RackTopology racks, int size, int scatterWidth) {
     CopysetGenerator generator = new CopysetGenerator(racks, size);
     int permutations = size == 1 ? 1 : Math.max(1, Math.ceilDiv(scatterWidth, size - 1));
     List<int[]> copysets = new ArrayList<>();
@@ -48,10 +48,10 @@ final class CopysetGenerator {
     List<int[]> best = List.of();
     int fewestDefects = Integer.MAX_VALUE;
     for (int i = 0; i < ATTEMPTS && fewestDefects > 0; i++) {
-      List<int[]> copysets = cut(NodeSets.permutation(peers.length, random));
+      List<int[]> copysets = cut(DataNodeSets.permutation(peers.length, random));
       int defects = copysets.size() - Math.ceilDiv(peers.length, size);
       for (int[] copyset : copysets) {
-        defects += NodeSets.filter(copyset, node -> hasPeerIn(node, copyset)).length;
+        defects += DataNodeSets.filter(copyset, node -> hasPeerIn(node, copyset)).length;
       }
       if (defects < fewestDefects) {
         best = copysets;
@@ -71,7 +71,7 @@ final class CopysetGenerator {
         while (copyset.length < size) {
           int member = nextMember(copyset, order, position, used);
           used.set(member);
-          copyset = NodeSets.with(copyset, member);
+          copyset = DataNodeSets.with(copyset, member);
         }
         copysets.add(copyset);
       }
@@ -83,18 +83,18 @@ final class CopysetGenerator {
   private int nextMember(int[] members, int[] order, int position, BitSet used) {
     IntPredicate allowed =
         node ->
-            !NodeSets.contains(members, node)
+            !DataNodeSets.contains(members, node)
                 && (racks.rackCount() == 1 || racks.countInRackOf(node, members) < size - 1);
     IntPredicate unused = node -> !used.get(node) && allowed.test(node);
-    int member = NodeSets.first(order, position, unused.and(node -> !hasPeerIn(node, members)));
+    int member = DataNodeSets.first(order, position, unused.and(node -> !hasPeerIn(node, members)));
     if (member == PlacementPolicy.NONE) {
-      member = NodeSets.first(order, position, unused);
+      member = DataNodeSets.first(order, position, unused);
     }
-    return member != PlacementPolicy.NONE ? member : NodeSets.pick(order, allowed, random);
+    return member != PlacementPolicy.NONE ? member : DataNodeSets.pick(order, allowed, random);
   }
 
   private boolean hasPeerIn(int node, int[] nodes) {
-    return NodeSets.first(nodes, 0, other -> other != node && peers[node].get(other))
+    return DataNodeSets.first(nodes, 0, other -> other != node && peers[node].get(other))
         != PlacementPolicy.NONE;
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.blocks.placement;
 
-import dev.faultline.random.Draws;
 import dev.faultline.random.KeyedRandom;
+import dev.faultline.random.RandomValues;
 import dev.faultline.values.Hash;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,7 +18,7 @@ public final class CopysetPolicy extends PlacementPolicy {
   private final List<List<int[]>> copysetsOfNode = new ArrayList<>();
   private final int[] substitutes;
 
-  CopysetPolicy(Racks racks, int replication, int scatterWidth) {
+  CopysetPolicy(RackTopology racks, int replication, int scatterWidth) {
     super(racks, replication);
     for (int node = 0; node < racks.nodeCount(); node++) {
       copysetsOfNode.add(new ArrayList<>());
@@ -28,7 +28,8 @@ public final class CopysetPolicy extends PlacementPolicy {
         copysetsOfNode.get(node).add(copyset);
       }
     }
-    substitutes = NodeSets.permutation(racks.nodeCount(), new KeyedRandom(Hash.of("substitutes")));
+    substitutes =
+        DataNodeSets.permutation(racks.nodeCount(), new KeyedRandom(Hash.of("substitutes")));
   }
 
   /** Returns the copysets that contain a node. */
@@ -57,18 +58,20 @@ public final class CopysetPolicy extends PlacementPolicy {
     int[] removable =
         needsAnotherRack(holders)
             ? holders
-            : NodeSets.filter(holders, node -> !needsAnotherRack(NodeSets.without(holders, node)));
-    int substitute = NodeSets.first(removable, 0, node -> !NodeSets.contains(copyset, node));
+            : DataNodeSets.filter(
+                holders, node -> !needsAnotherRack(DataNodeSets.without(holders, node)));
+    int substitute =
+        DataNodeSets.first(removable, 0, node -> !DataNodeSets.contains(copyset, node));
     return substitute != NONE ? substitute : removable[0];
   }
 
   private int memberOrSubstitute(int[] copyset, IntPredicate eligible) {
-    int member = NodeSets.first(copyset, 0, eligible);
+    int member = DataNodeSets.first(copyset, 0, eligible);
     return member != NONE
         ? member
-        : NodeSets.first(
+        : DataNodeSets.first(
             substitutes,
-            Draws.below(Hash.mix(Arrays.hashCode(copyset)), substitutes.length),
+            RandomValues.below(Hash.mix(Arrays.hashCode(copyset)), substitutes.length),
             eligible);
   }
 
@@ -82,7 +85,7 @@ public final class CopysetPolicy extends PlacementPolicy {
         int[] copyset = copysets.get((rotation + i) % copysets.size());
         int shared = 0;
         for (int member : copyset) {
-          shared += NodeSets.contains(nodes, member) ? 1 : 0;
+          shared += DataNodeSets.contains(nodes, member) ? 1 : 0;
         }
         if (shared > mostShared) {
           closest = copyset;

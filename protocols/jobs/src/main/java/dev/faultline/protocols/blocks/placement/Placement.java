@@ -11,7 +11,7 @@ public enum Placement {
    *
    * @param scatterWidth how many other nodes share blocks with a node; only copysets use it
    */
-  public PlacementPolicy policy(Racks racks, int replication, int scatterWidth) {
+  public PlacementPolicy policy(RackTopology racks, int replication, int scatterWidth) {
     return switch (this) {
       case RANDOM -> new RandomPolicy(racks, replication);
       case RACK_AWARE -> new RackAwarePolicy(racks, replication);

@@ -15,17 +15,17 @@ public abstract sealed class PlacementPolicy permits RandomPolicy, RackAwarePoli
   /** No data node, such as the writer of a client outside the cluster. */
   public static final int NONE = -1;
 
-  final Racks racks;
+  final RackTopology racks;
   final int replication;
   final int[] allNodes;
 
-  PlacementPolicy(Racks racks, int replication) {
+  PlacementPolicy(RackTopology racks, int replication) {
     this.racks = racks;
     this.replication = replication;
     this.allNodes = IntStream.range(0, racks.nodeCount()).toArray();
   }
 
-  public final Racks racks() {
+  public final RackTopology racks() {
     return racks;
   }
 
@@ -41,7 +41,7 @@ public abstract sealed class PlacementPolicy permits RandomPolicy, RackAwarePoli
     int[] chosen = existing;
     for (int i = 0; i < count; i++) {
       int[] taken = chosen;
-      IntPredicate free = node -> !NodeSets.contains(taken, node) && usable.test(node);
+      IntPredicate free = node -> !DataNodeSets.contains(taken, node) && usable.test(node);
       int target =
           taken.length == 0
               ? chooseFirst(writer, free, random)
@@ -53,7 +53,7 @@ public abstract sealed class PlacementPolicy permits RandomPolicy, RackAwarePoli
       if (target == NONE || isRedundant(taken, target)) {
         break;
       }
-      chosen = NodeSets.with(taken, target);
+      chosen = DataNodeSets.with(taken, target);
     }
     int[] targets = Arrays.copyOfRange(chosen, existing.length, chosen.length);
     orderByRack(writer, targets);
@@ -78,7 +78,7 @@ public abstract sealed class PlacementPolicy permits RandomPolicy, RackAwarePoli
   public abstract int chooseExcess(int[] holders, RandomGenerator random);
 
   int chooseFirst(int writer, IntPredicate free, RandomGenerator random) {
-    return writer != NONE && free.test(writer) ? writer : NodeSets.pick(allNodes, free, random);
+    return writer != NONE && free.test(writer) ? writer : DataNodeSets.pick(allNodes, free, random);
   }
 
   /**
@@ -108,6 +108,6 @@ public abstract sealed class PlacementPolicy permits RandomPolicy, RackAwarePoli
 
   /** A surplus replica that adds no rack would be deleted as excess, and then be copied again. */
   private boolean isRedundant(int[] chosen, int target) {
-    return chosen.length >= replication && needsAnotherRack(NodeSets.with(chosen, target));
+    return chosen.length >= replication && needsAnotherRack(DataNodeSets.with(chosen, target));
   }
 }

@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
  * other rack, and then random nodes up to a limit for each rack.
  */
 final class RackAwarePolicy extends PlacementPolicy {
-  RackAwarePolicy(Racks racks, int replication) {
+  RackAwarePolicy(RackTopology racks, int replication) {
     super(racks, replication);
   }
 
@@ -17,7 +17,7 @@ final class RackAwarePolicy extends PlacementPolicy {
     int neighbour =
         writer == NONE || free.test(writer)
             ? NONE
-            : NodeSets.pick(racks.nodesInRackOf(writer), free, random);
+            : DataNodeSets.pick(racks.nodesInRackOf(writer), free, random);
     return neighbour != NONE ? neighbour : super.chooseFirst(writer, free, random);
   }
 
@@ -26,28 +26,29 @@ final class RackAwarePolicy extends PlacementPolicy {
     int target = NONE;
     if (needsAnotherRack(chosen)) {
       target =
-          NodeSets.pick(
+          DataNodeSets.pick(
               allNodes, node -> !racks.sameRack(node, chosen[0]) && free.test(node), random);
     } else if (chosen.length == 2) {
       // The third replica does not cross a rack's uplink.
       target =
-          NodeSets.pick(racks.nodesInRackOf(source == NONE ? chosen[1] : source), free, random);
+          DataNodeSets.pick(racks.nodesInRackOf(source == NONE ? chosen[1] : source), free, random);
     }
     if (target == NONE) {
       int maxPerRack = (replication - 1) / racks.rackCount() + 2;
       target =
-          NodeSets.pick(
+          DataNodeSets.pick(
               allNodes,
               node -> racks.countInRackOf(node, chosen) < maxPerRack && free.test(node),
               random);
     }
-    return target != NONE ? target : NodeSets.pick(allNodes, free, random);
+    return target != NONE ? target : DataNodeSets.pick(allNodes, free, random);
   }
 
   /** Prefers a replica that shares its rack, so that the block stays in as many racks. */
   @Override
   public int chooseExcess(int[] holders, RandomGenerator random) {
-    int sharing = NodeSets.pick(holders, node -> racks.countInRackOf(node, holders) > 1, random);
+    int sharing =
+        DataNodeSets.pick(holders, node -> racks.countInRackOf(node, holders) > 1, random);
     return sharing != NONE ? sharing : holders[random.nextInt(holders.length)];
   }
 }

@@ -5,18 +5,18 @@ import java.util.random.RandomGenerator;
 
 /** Places every replica on a random node, whatever the writer and the racks. */
 final class RandomPolicy extends PlacementPolicy {
-  RandomPolicy(Racks racks, int replication) {
+  RandomPolicy(RackTopology racks, int replication) {
     super(racks, replication);
   }
 
   @Override
   int chooseFirst(int writer, IntPredicate free, RandomGenerator random) {
-    return NodeSets.pick(allNodes, free, random);
+    return DataNodeSets.pick(allNodes, free, random);
   }
 
   @Override
   int chooseNext(int[] chosen, int source, IntPredicate free, RandomGenerator random) {
-    return NodeSets.pick(allNodes, free, random);
+    return DataNodeSets.pick(allNodes, free, random);
   }
 
   @Override

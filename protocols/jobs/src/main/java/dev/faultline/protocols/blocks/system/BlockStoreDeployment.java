@@ -1,7 +1,6 @@
 package dev.faultline.protocols.blocks.system;
 
 import dev.faultline.figures.MetricCollector;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.BecameStandby;
 import dev.faultline.protocols.blocks.BlockFact.BlockAcknowledged;
 import dev.faultline.protocols.blocks.BlockFact.BlockRead;
@@ -12,16 +11,17 @@ import dev.faultline.protocols.blocks.BlockFact.NodeDeclaredDead;
 import dev.faultline.protocols.blocks.BlockFact.PipelineRecovered;
 import dev.faultline.protocols.blocks.BlockFact.SafeModeLeft;
 import dev.faultline.protocols.blocks.BlockMessage;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.DiskStateAtStart;
 import dev.faultline.protocols.blocks.MetadataFact.LeaseExpired;
 import dev.faultline.protocols.blocks.MetadataFact.PromiseSynced;
 import dev.faultline.protocols.blocks.config.BlockStoreConfig;
-import dev.faultline.protocols.blocks.config.BlockTiers;
+import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.blocks.datanode.DataNode;
 import dev.faultline.protocols.blocks.files.FileClient;
 import dev.faultline.protocols.blocks.invariants.metadata.MetadataInvariants;
 import dev.faultline.protocols.blocks.journal.JournalNode;
-import dev.faultline.protocols.blocks.metrics.BlockMeter;
+import dev.faultline.protocols.blocks.metrics.BlockStoreMetricCollector;
 import dev.faultline.protocols.blocks.namenode.NameNode;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
@@ -33,24 +33,24 @@ import java.util.List;
  * their disks, and journal nodes may not.
  */
 record BlockStoreDeployment(
-    DeploymentSpec<BlockMessage> spec, BlockCluster cluster, BlockStoreConfig config)
+    DeploymentSpec<BlockMessage> spec, BlockStoreClusterSetup cluster, BlockStoreConfig config)
     implements DeclaredDeployment<BlockMessage>, MetricCollector.Provider {
 
-  static BlockStoreDeployment of(BlockCluster cluster, BlockStoreConfig config) {
+  static BlockStoreDeployment of(BlockStoreClusterSetup cluster, BlockStoreConfig config) {
     DeploymentSpec<BlockMessage> spec =
         new DeploymentSpec<BlockMessage>(BlockStoreProtocol.NAME)
             .role(
-                BlockTiers.DATA_NODES.name(),
+                BlockStoreServerRoles.DATA_NODES.name(),
                 cluster.dataNodes(),
-                BlockSystem.toleratedDataNodes(cluster),
+                BlockStoreComponents.toleratedDataNodes(cluster),
                 context -> new DataNode(context, cluster))
             .role(
-                BlockTiers.NAME_NODES.name(),
+                BlockStoreServerRoles.NAME_NODES.name(),
                 cluster.nameNodes(),
                 cluster.nameNodes().size() - 1,
                 context -> new NameNode(context, cluster))
             .role(
-                BlockTiers.JOURNAL_NODES.name(),
+                BlockStoreServerRoles.JOURNAL_NODES.name(),
                 cluster.journalNodes(),
                 (cluster.journalNodes().size() - 1) / 2,
                 context -> new JournalNode(context, cluster))
@@ -59,11 +59,11 @@ record BlockStoreDeployment(
             .leaders(cluster.nameNodes())
             .contended()
             .guarantees()
-            .invariants(() -> BlockSystem.invariants(cluster))
+            .invariants(() -> BlockStoreComponents.invariants(cluster))
             .invariants(() -> List.of(MetadataInvariants.leasesEnd(cluster)))
-            .timeouts(BlockSystem.timeouts(cluster))
+            .timeouts(BlockStoreComponents.timeouts(cluster))
             .recovery(() ->
-                BlockSystem.recovery(
+                BlockStoreComponents.recovery(
                     cluster, Math.ceilDiv(config.fileSize().bytes(), cluster.blockBytes())))
             .mustSee("block-written", BlockAcknowledged.class)
             .maySee("block-read", BlockRead.class)
@@ -93,7 +93,7 @@ record BlockStoreDeployment(
   @Override
   public FaultBudget budget(String group) {
     FaultBudget declared = DeclaredDeployment.super.budget(group);
-    return group.equals(BlockTiers.JOURNAL_NODES.name())
+    return group.equals(BlockStoreServerRoles.JOURNAL_NODES.name())
         ? new FaultBudget(declared.stopped(), 0, declared.clocks(), false)
         : declared;
   }
@@ -105,6 +105,6 @@ record BlockStoreDeployment(
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(new BlockMeter(cluster, config.failTogether(), durationNanos));
+    return List.of(new BlockStoreMetricCollector(cluster, config.failTogether(), durationNanos));
   }
 }

@@ -1,11 +1,11 @@
 package dev.faultline.protocols.blocks.system;
 
 import dev.faultline.network.Topology;
-import dev.faultline.protocols.blocks.BlockCluster;
-import dev.faultline.protocols.blocks.BlockRules;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
+import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
 import dev.faultline.protocols.blocks.PreloadedFile;
 import dev.faultline.protocols.blocks.config.BlockStoreConfig;
-import dev.faultline.protocols.blocks.config.BlockTiers;
+import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.blocks.files.FileService;
 import dev.faultline.protocols.blocks.flawed.BlockFlaws;
 import dev.faultline.protocols.blocks.placement.Placement;
@@ -34,7 +34,10 @@ public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
                     NAME,
                     "Files as replicated blocks on data nodes, with a name node that places and repairs them (after GFS, Ghemawat and others, 2003, and HDFS).")
                 .services(FileService.NAME)
-                .tiers(BlockTiers.DATA_NODES, BlockTiers.NAME_NODES, BlockTiers.JOURNAL_NODES)));
+                .tiers(
+                    BlockStoreServerRoles.DATA_NODES,
+                    BlockStoreServerRoles.NAME_NODES,
+                    BlockStoreServerRoles.JOURNAL_NODES)));
   }
 
   @Override
@@ -86,12 +89,13 @@ public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
 
   @Override
   public Deployment<?> deploy(BlockStoreConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return deploy(config, nodes, this.<BlockRules>rules(flaw, BlockRules::new));
+    return deploy(
+        config, nodes, this.<BlockStoreSafetyRules>rules(flaw, BlockStoreSafetyRules::new));
   }
 
   static BlockStoreDeployment deploy(
-      BlockStoreConfig config, List<NodeId> nodes, BlockRules rules) {
-    List<NodeId> dataNodes = BlockTiers.DATA_NODES.among(nodes);
+      BlockStoreConfig config, List<NodeId> nodes, BlockStoreSafetyRules rules) {
+    List<NodeId> dataNodes = BlockStoreServerRoles.DATA_NODES.among(nodes);
     config.checkDataNodes(dataNodes.size());
     config
         .failTogether()
@@ -99,12 +103,12 @@ public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
             Require.between("failTogether", failing.of(dataNodes.size()), 1, dataNodes.size()));
 
     return BlockStoreDeployment.of(
-        new BlockCluster(
+        new BlockStoreClusterSetup(
             config.storage(),
             rules,
             dataNodes,
-            BlockTiers.NAME_NODES.among(nodes),
-            BlockTiers.JOURNAL_NODES.among(nodes),
+            BlockStoreServerRoles.NAME_NODES.among(nodes),
+            BlockStoreServerRoles.JOURNAL_NODES.among(nodes),
             preloadedFiles(config)),
         config);
   }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mapreduce.client;
 
-import dev.faultline.flow.Activity;
+import dev.faultline.flow.FlowHandle;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.blocks.FileStatus;
@@ -30,7 +30,7 @@ public final class JobClient implements Client<MapReduceMessage, Submit, JobOutp
   private final Context<MapReduceMessage> context;
   private final RpcClient<MapReduceMessage, Submit, JobReport> manager;
   private final FileSystemClient files;
-  private @Nullable Activity listing;
+  private @Nullable FlowHandle listing;
 
   public JobClient(Context<MapReduceMessage> context, MapReduceCluster cluster) {
     this.context = context;

@@ -7,14 +7,14 @@ import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PlainUnit;
-import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
+import dev.faultline.values.UnsimulatedPropertyCatalog;
 import java.time.Duration;
 
 /** The settings that have the keys and defaults of Hadoop MapReduce and YARN. */
-@NotSimulated(HadoopKeys.ALL)
+@NotSimulated(HadoopConfigKeys.ALL)
 @NotSimulated(value = "mapreduce.job.maps", see = "job.input")
 @NotSimulated(
     value =
@@ -128,7 +128,7 @@ public record HadoopConfig(
   }
 
   @Override
-  public PropertyCatalog catalog() {
-    return new HadoopCatalog();
+  public UnsimulatedPropertyCatalog catalog() {
+    return new UnsimulatedHadoopKeys();
   }
 }

@@ -129,7 +129,7 @@ public record MapReduceConfig(
 
   @Override
   public Record draw(List<NodeId> servers, SeededRandom random) {
-    return new ConfigGenerator(timeScale(), random)
-        .draw(job, MapReduceTiers.WORKERS.among(servers).size());
+    return new MapReduceConfigGenerator(timeScale(), random)
+        .draw(job, MapReduceServerRoles.WORKERS.among(servers).size());
   }
 }

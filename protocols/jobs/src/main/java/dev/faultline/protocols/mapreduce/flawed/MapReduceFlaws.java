@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mapreduce.flawed;
 
-import dev.faultline.flow.Activity;
+import dev.faultline.flow.FlowHandle;
 import dev.faultline.protocols.blocks.FileStatus;
 import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
@@ -26,7 +26,7 @@ public final class MapReduceFlaws {
         () ->
             new MapReduceRules() {
               @Override
-              public Activity recoverJob(
+              public FlowHandle recoverJob(
                   FileSystemClient files, int job, Consumer<List<FileStatus>> done) {
                 return files.delete(
                     JobPaths.output(job), status -> super.recoverJob(files, job, done));
@@ -52,7 +52,7 @@ public final class MapReduceFlaws {
         () ->
             new MapReduceRules() {
               @Override
-              public Activity commitTask(
+              public FlowHandle commitTask(
                   FileSystemClient files, AttemptId attempt, int partition, Consumer<Status> done) {
                 String target =
                     JobPaths.partition(JobPaths.output(attempt.master().job()), partition);

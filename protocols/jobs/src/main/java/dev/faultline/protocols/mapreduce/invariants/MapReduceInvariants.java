@@ -13,12 +13,12 @@ public final class MapReduceInvariants {
   public static List<Invariant> all(MapReduceCluster cluster) {
     return Stream.concat(
             Stream.of(
-                new CorrectOutput(cluster),
-                new CommittedOnce(),
-                new AtomicCommit(cluster.plan()),
-                new JobLifecycle(cluster.hadoop()),
-                new WorkerLimits(cluster)),
-            new MasterChecker(cluster).invariants().stream())
+                new CorrectOutputInvariant(cluster),
+                new OutputCommittedOnceInvariant(),
+                new AtomicOutputCommitInvariant(cluster.plan()),
+                new JobLifecycleInvariant(cluster.hadoop()),
+                new WorkerLimitsInvariant(cluster)),
+            new JobMasterChecker(cluster).invariants().stream())
         .toList();
   }
 }

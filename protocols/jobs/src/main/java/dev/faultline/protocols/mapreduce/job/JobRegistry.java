@@ -16,7 +16,7 @@ public final class JobRegistry {
       String what = "the name of the job " + job.getClass().getName();
       String name = Objects.requireNonNullElse(job.name(), "");
       StageSettings.requireName(what, name);
-      if (byName.putIfAbsent(name, new GuardedJob(job)) != null) {
+      if (byName.putIfAbsent(name, new ContractCheckedJob(job)) != null) {
         throw new IllegalArgumentException(what + ": another job is already called '" + name + "'");
       }
     }

@@ -124,7 +124,8 @@ final class JobExecution {
       register(worker, report.retained());
     }
     for (AttemptStatus status : report.attempts()) {
-      Attempt attempt = graph.task(status.id().task()).runningAttempt(status.id().number());
+      TaskAttemptState attempt =
+          graph.task(status.id().task()).runningAttempt(status.id().number());
       if (attempt != null) {
         onStatus(attempt, status, now);
       }
@@ -160,7 +161,7 @@ final class JobExecution {
     graph.start();
   }
 
-  private void onStatus(Attempt attempt, AttemptStatus status, long now) {
+  private void onStatus(TaskAttemptState attempt, AttemptStatus status, long now) {
     List<OutputLocation> fetchFailures = attempt.update(status);
     speculator.progressed(attempt.progress, status.progress(), now);
     switch (status.phase()) {
@@ -202,8 +203,8 @@ final class JobExecution {
             !task.running.isEmpty(),
             waited,
             now));
-    Attempt attempt =
-        new Attempt(
+    TaskAttemptState attempt =
+        new TaskAttemptState(
             id, task, worker, speculator.started(task.id, worker.index, now), graph.block(task));
     task.running.add(attempt);
     task.stage.running.add(attempt);
@@ -212,7 +213,7 @@ final class JobExecution {
     graph.updateQueue(task);
   }
 
-  private void grantCommit(Attempt attempt) {
+  private void grantCommit(TaskAttemptState attempt) {
     if (attempt.task.committer == null) {
       attempt.task.committer = attempt;
       context.report(new CommitGranted(attempt.id));
@@ -220,7 +221,7 @@ final class JobExecution {
     }
   }
 
-  private void succeed(Attempt attempt, long now) {
+  private void succeed(TaskAttemptState attempt, long now) {
     Task task = attempt.task;
     speculator.succeeded(attempt.progress, now);
     graph.complete(task, task.stage == graph.output() ? null : attempt.worker);
@@ -228,13 +229,13 @@ final class JobExecution {
     endAll(task.running, AttemptOutcome.SUPERSEDED);
   }
 
-  private void endAll(List<Attempt> attempts, AttemptOutcome outcome) {
-    for (Attempt attempt : List.copyOf(attempts)) {
+  private void endAll(List<TaskAttemptState> attempts, AttemptOutcome outcome) {
+    for (TaskAttemptState attempt : List.copyOf(attempts)) {
       end(attempt, outcome);
     }
   }
 
-  private void end(Attempt attempt, AttemptOutcome outcome) {
+  private void end(TaskAttemptState attempt, AttemptOutcome outcome) {
     long now = context.nanoTime();
     context.report(new AttemptEnded(attempt.id, outcome, attempt.worker.silentNanos(now), now));
     Task task = attempt.task;

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mapreduce.master;
 
-import dev.faultline.flow.Activity;
+import dev.faultline.flow.FlowHandle;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.blocks.FileStatus;
 import dev.faultline.protocols.blocks.LocatedBlock;
@@ -39,7 +39,7 @@ final class JobMaster {
   private final MasterId id;
   private State state = State.STARTING;
   private Optional<JobOutcome> outcome = Optional.empty();
-  private @Nullable Activity fileOperation;
+  private @Nullable FlowHandle fileOperation;
   private @Nullable JobExecution execution;
 
   JobMaster(

@@ -125,13 +125,13 @@ final class Scheduler {
    * Returns the youngest of the attempts that wait for input beyond the ramp-up limit, one for each
    * starving task. Reduces could otherwise hold every slot while they wait for a lost map.
    */
-  List<Attempt> toPreempt(long now) {
+  List<TaskAttemptState> toPreempt(long now) {
     int starving = 0;
-    List<Attempt> waiting = new ArrayList<>();
+    List<TaskAttemptState> waiting = new ArrayList<>();
     for (StageState stage : graph.stages()) {
       TaskQueue.Entry oldest = stage.queue.oldest();
       if (stage.isEarly()) {
-        stage.running.stream().filter(Attempt::isReading).forEach(waiting::add);
+        stage.running.stream().filter(TaskAttemptState::isReading).forEach(waiting::add);
       } else if (oldest != null && now - oldest.since >= starvationNanos) {
         starving += stage.queue.size();
       }

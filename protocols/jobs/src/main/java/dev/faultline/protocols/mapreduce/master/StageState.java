@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mapreduce.master;
 
-import dev.faultline.protocols.blocks.placement.Racks;
+import dev.faultline.protocols.blocks.placement.RackTopology;
 import dev.faultline.protocols.mapreduce.OutputLocation;
 import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.Stage;
@@ -18,7 +18,7 @@ final class StageState {
   final TaskQueue queue;
 
   /** In the order in which they were scheduled. */
-  final SequencedSet<Attempt> running = new LinkedHashSet<>();
+  final SequencedSet<TaskAttemptState> running = new LinkedHashSet<>();
 
   /** For a shuffle: every change of the location of a parent's output. */
   final List<OutputLocation> inputLocations = new ArrayList<>();
@@ -30,7 +30,7 @@ final class StageState {
   int completeTasks;
   int neededTasks;
 
-  StageState(Stage plan, List<StageState> parents, Racks racks) {
+  StageState(Stage plan, List<StageState> parents, RackTopology racks) {
     this.plan = plan;
     this.parents = parents;
     this.queue = new TaskQueue(racks);

@@ -10,7 +10,7 @@ final class Task {
   final int id;
   final StageState stage;
   final int partition;
-  final List<Attempt> running = new ArrayList<>(2);
+  final List<TaskAttemptState> running = new ArrayList<>(2);
 
   /** Whether the task is incomplete and the job's output depends on it. */
   boolean needed;
@@ -21,7 +21,7 @@ final class Task {
   @Nullable WorkerState holder;
 
   /** The one running attempt that may commit. */
-  @Nullable Attempt committer;
+  @Nullable TaskAttemptState committer;
 
   TaskQueue.@Nullable Entry queued;
   int attempts;
@@ -36,8 +36,8 @@ final class Task {
     this.partition = partition;
   }
 
-  @Nullable Attempt runningAttempt(int number) {
-    for (Attempt attempt : running) {
+  @Nullable TaskAttemptState runningAttempt(int number) {
+    for (TaskAttemptState attempt : running) {
       if (attempt.id.number() == number) {
         return attempt;
       }

@@ -1,9 +1,9 @@
 package dev.faultline.protocols.mapreduce.master;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.blocks.BlockCluster;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.LocatedBlock;
-import dev.faultline.protocols.blocks.placement.Racks;
+import dev.faultline.protocols.blocks.placement.RackTopology;
 import dev.faultline.protocols.mapreduce.MapReduceCluster;
 import dev.faultline.protocols.mapreduce.OutputLocation;
 import dev.faultline.protocols.mapreduce.TaskLocality;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskGraph {
   private final Context<?> context;
-  private final BlockCluster storage;
-  private final Racks racks;
+  private final BlockStoreClusterSetup storage;
+  private final RackTopology racks;
   private final List<LocatedBlock> input;
   private final List<StageState> stages = new ArrayList<>();
   private final List<Task> tasks = new ArrayList<>();
@@ -134,11 +134,11 @@ final class TaskGraph {
   }
 
   /** Returns the attempts that read a task's output and still lack input. */
-  List<Attempt> readers(Task task) {
+  List<TaskAttemptState> readers(Task task) {
     return task.stage.children.stream()
         .flatMap(child ->
             (child.shuffles() ? child.running : child.task(task.partition).running).stream())
-        .filter(Attempt::isReading)
+        .filter(TaskAttemptState::isReading)
         .toList();
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mapreduce.master;
 
-import dev.faultline.protocols.blocks.placement.Racks;
+import dev.faultline.protocols.blocks.placement.RackTopology;
 import dev.faultline.protocols.mapreduce.TaskLocality;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ final class TaskQueue {
     }
   }
 
-  private final Racks racks;
+  private final RackTopology racks;
   private final Queue<Entry> all = new ArrayDeque<>();
   private final Queue<Entry> failed = new ArrayDeque<>();
 
@@ -37,7 +37,7 @@ final class TaskQueue {
 
   private int size;
 
-  TaskQueue(Racks racks) {
+  TaskQueue(RackTopology racks) {
     this.racks = racks;
   }
 

@@ -14,7 +14,7 @@ import java.util.Set;
 final class WorkerState {
   final NodeId node;
   final int index;
-  final List<Attempt> attempts = new ArrayList<>();
+  final List<TaskAttemptState> attempts = new ArrayList<>();
 
   /** The complete tasks whose output it has. */
   final Set<Task> outputs = new LinkedHashSet<>();

@@ -30,7 +30,7 @@ record GanttChart(MapReduceCluster cluster, long end) {
     }
   }
 
-  Panel of(List<AttemptRecord> attempts) {
+  Panel of(List<TaskAttemptTimeline> attempts) {
     return new Panel.Timeline(
         "Task attempts",
         attempts.stream()
@@ -43,7 +43,7 @@ record GanttChart(MapReduceCluster cluster, long end) {
         Stream.of(Kind.values()).map(kind -> kind.label).toList());
   }
 
-  private Panel.Interval interval(AttemptRecord attempt) {
+  private Panel.Interval interval(TaskAttemptTimeline attempt) {
     return new Panel.Interval(
         attempt.scheduled.worker().name(),
         kind(attempt).label,
@@ -52,7 +52,7 @@ record GanttChart(MapReduceCluster cluster, long end) {
         label(attempt));
   }
 
-  private Kind kind(AttemptRecord attempt) {
+  private Kind kind(TaskAttemptTimeline attempt) {
     if (attempt.discarded()) {
       return attempt.failed() || attempt.crashed || attempt.outcome == AttemptOutcome.WORKER_LOST
           ? Kind.FAILED
@@ -69,7 +69,7 @@ record GanttChart(MapReduceCluster cluster, long end) {
         : Kind.MAP;
   }
 
-  private String label(AttemptRecord attempt) {
+  private String label(TaskAttemptTimeline attempt) {
     AttemptId id = attempt.id();
     StringJoiner label = new StringJoiner(", ");
     label.add("job " + id.master().job()).add(cluster.plan().taskName(id.task()));

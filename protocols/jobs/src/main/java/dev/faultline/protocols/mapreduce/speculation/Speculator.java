@@ -43,9 +43,9 @@ public final class Speculator {
     this.rule =
         switch (settings.policy()) {
           case NONE -> (stage, now) -> List.of();
-          case HADOOP -> new HadoopRule(settings);
-          case PROGRESS_GAP -> new ProgressGapRule(settings);
-          case LATE -> new LateRule(settings, stages, scoreByWorker, slots);
+          case HADOOP -> new HadoopSpeculationRule(settings);
+          case PROGRESS_GAP -> new ProgressGapSpeculationRule(settings);
+          case LATE -> new LateSpeculationRule(settings, stages, scoreByWorker, slots);
         };
   }
 

@@ -3,12 +3,12 @@ package dev.faultline.protocols.mapreduce.system;
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.figures.MetricCollector;
-import dev.faultline.protocols.blocks.BlockCluster;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.DiskStateAtStart;
-import dev.faultline.protocols.blocks.config.BlockTiers;
+import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.blocks.journal.JournalNode;
 import dev.faultline.protocols.blocks.namenode.NameNode;
-import dev.faultline.protocols.blocks.system.BlockSystem;
+import dev.faultline.protocols.blocks.system.BlockStoreComponents;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
@@ -32,11 +32,11 @@ import dev.faultline.protocols.mapreduce.MapReduceMessage.StopMaster;
 import dev.faultline.protocols.mapreduce.MapReduceMessage.Storage;
 import dev.faultline.protocols.mapreduce.client.JobClient;
 import dev.faultline.protocols.mapreduce.config.HadoopConfig;
-import dev.faultline.protocols.mapreduce.config.MapReduceTiers;
+import dev.faultline.protocols.mapreduce.config.MapReduceServerRoles;
 import dev.faultline.protocols.mapreduce.invariants.MapReduceInvariants;
 import dev.faultline.protocols.mapreduce.manager.ResourceManager;
-import dev.faultline.protocols.mapreduce.master.MasterHost;
-import dev.faultline.protocols.mapreduce.metrics.JobMeter;
+import dev.faultline.protocols.mapreduce.master.JobMasterHost;
+import dev.faultline.protocols.mapreduce.metrics.JobMetricCollector;
 import dev.faultline.protocols.mapreduce.worker.WorkerNode;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Misfit;
@@ -56,7 +56,7 @@ import java.util.stream.Stream;
 record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceCluster cluster)
     implements DeclaredDeployment<MapReduceMessage>, MetricCollector.Provider {
   static MapReduceDeployment of(MapReduceCluster cluster) {
-    BlockCluster storage = cluster.storage();
+    BlockStoreClusterSetup storage = cluster.storage();
     DeploymentSpec<MapReduceMessage> spec =
         roles(cluster)
             .client(context -> new JobClient(context, cluster))
@@ -67,9 +67,9 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
             .invariants(() ->
                 Stream.concat(
                         MapReduceInvariants.all(cluster).stream(),
-                        BlockSystem.invariants(storage).stream())
+                        BlockStoreComponents.invariants(storage).stream())
                     .toList())
-            .timeouts(BlockSystem.timeouts(storage))
+            .timeouts(BlockStoreComponents.timeouts(storage))
             .timeouts(
                 List.of(
                     new Timeout(
@@ -87,7 +87,7 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
                             StopMaster.class,
                             JobReport.class,
                             MasterStarted.class))))
-            .recovery(() -> MapReduceRecovery.of(cluster))
+            .recovery(() -> MapReduceRecoveryTimeBounds.of(cluster))
             .mustSee("output-read", OutputRead.class)
             .maySee("master-lost", MasterLost.class)
             .maySee("task-recovered", TaskRecovered.class)
@@ -112,30 +112,30 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
   }
 
   private static DeploymentSpec<MapReduceMessage> roles(MapReduceCluster cluster) {
-    BlockCluster storage = cluster.storage();
+    BlockStoreClusterSetup storage = cluster.storage();
     return new DeploymentSpec<MapReduceMessage>(MapReduceProtocol.NAME)
         .role(
-            MapReduceTiers.WORKERS.name(),
+            MapReduceServerRoles.WORKERS.name(),
             cluster.workers(),
-            BlockSystem.toleratedDataNodes(storage),
+            BlockStoreComponents.toleratedDataNodes(storage),
             context -> new WorkerNode(context, cluster))
         .role(
-            MapReduceTiers.MASTERS.name(),
+            MapReduceServerRoles.MASTERS.name(),
             cluster.masterHosts(),
             cluster.masterHosts().size() - 1,
-            context -> new MasterHost(context, cluster))
+            context -> new JobMasterHost(context, cluster))
         .role(
-            MapReduceTiers.RESOURCE_MANAGERS.name(),
+            MapReduceServerRoles.RESOURCE_MANAGERS.name(),
             List.of(cluster.resourceManager()),
             0,
             context -> new ResourceManager(context, cluster))
         .role(
-            BlockTiers.NAME_NODES.name(),
+            BlockStoreServerRoles.NAME_NODES.name(),
             storage.nameNodes(),
             storage.nameNodes().size() - 1,
             context -> new StorageServer(new NameNode(context.embed(Storage::new), storage)))
         .role(
-            BlockTiers.JOURNAL_NODES.name(),
+            BlockStoreServerRoles.JOURNAL_NODES.name(),
             storage.journalNodes(),
             (storage.journalNodes().size() - 1) / 2,
             context -> new StorageServer(new JournalNode(context.embed(Storage::new), storage)));
@@ -157,7 +157,7 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
   @Override
   public FaultBudget budget(String group) {
     FaultBudget declared = DeclaredDeployment.super.budget(group);
-    return group.equals(MapReduceTiers.WORKERS.name())
+    return group.equals(MapReduceServerRoles.WORKERS.name())
         ? declared
         : new FaultBudget(declared.stopped(), 0, declared.clocks(), false);
   }
@@ -183,6 +183,6 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(new JobMeter(cluster, warmUpNanos, durationNanos));
+    return List.of(new JobMetricCollector(cluster, warmUpNanos, durationNanos));
   }
 }

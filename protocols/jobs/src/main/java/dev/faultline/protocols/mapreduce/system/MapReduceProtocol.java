@@ -1,7 +1,7 @@
 package dev.faultline.protocols.mapreduce.system;
 
 import dev.faultline.network.Topology;
-import dev.faultline.protocols.blocks.config.BlockTiers;
+import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.mapreduce.MapReduceCluster;
@@ -9,7 +9,7 @@ import dev.faultline.protocols.mapreduce.MapReduceRules;
 import dev.faultline.protocols.mapreduce.client.JobsService;
 import dev.faultline.protocols.mapreduce.config.HadoopConfig;
 import dev.faultline.protocols.mapreduce.config.MapReduceConfig;
-import dev.faultline.protocols.mapreduce.config.MapReduceTiers;
+import dev.faultline.protocols.mapreduce.config.MapReduceServerRoles;
 import dev.faultline.protocols.mapreduce.flawed.MapReduceFlaws;
 import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.JobPlan;
@@ -44,12 +44,12 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
                     "Batch jobs on a block store, with locality, backup tasks, recomputation and atomic commit (after Dean and Ghemawat, 2004, and Hadoop).")
                 .services(JobsService.NAME)
                 .tiers(
-                    MapReduceTiers.WORKERS,
-                    MapReduceTiers.MASTERS,
-                    MapReduceTiers.RESOURCE_MANAGERS,
-                    BlockTiers.NAME_NODES,
-                    BlockTiers.JOURNAL_NODES)
-                .tierAlias(BlockTiers.DATA_NODES.name(), MapReduceTiers.WORKERS)));
+                    MapReduceServerRoles.WORKERS,
+                    MapReduceServerRoles.MASTERS,
+                    MapReduceServerRoles.RESOURCE_MANAGERS,
+                    BlockStoreServerRoles.NAME_NODES,
+                    BlockStoreServerRoles.JOURNAL_NODES)
+                .tierAlias(BlockStoreServerRoles.DATA_NODES.name(), MapReduceServerRoles.WORKERS)));
     this.jobs = new JobRegistry(custom);
   }
 
@@ -107,8 +107,8 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
   }
 
   MapReduceDeployment deploy(MapReduceConfig config, List<NodeId> nodes, MapReduceRules rules) {
-    config.storage().checkDataNodes(MapReduceTiers.WORKERS.among(nodes).size());
-    int managers = MapReduceTiers.RESOURCE_MANAGERS.among(nodes).size();
+    config.storage().checkDataNodes(MapReduceServerRoles.WORKERS.among(nodes).size());
+    int managers = MapReduceServerRoles.RESOURCE_MANAGERS.among(nodes).size();
     if (managers != 1) {
       throw new IllegalArgumentException("expected one resource manager, got " + managers);
     }
@@ -120,7 +120,7 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
     return JobPlan.of(
         config.job(),
         config.storage().hdfs().blockSize().bytes(),
-        MapReduceTiers.WORKERS.among(nodes).size(),
+        MapReduceServerRoles.WORKERS.among(nodes).size(),
         jobs,
         rules::functions);
   }

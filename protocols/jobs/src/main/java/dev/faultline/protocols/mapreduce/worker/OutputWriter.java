@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mapreduce.worker;
 
-import dev.faultline.flow.Activity;
+import dev.faultline.flow.FlowHandle;
 import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
 import dev.faultline.protocols.mapreduce.AttemptId;
@@ -8,7 +8,7 @@ import dev.faultline.protocols.mapreduce.JobPaths;
 import java.util.function.Consumer;
 
 /** Writes the files of an attempt of the last stage to the block store, one after another. */
-final class OutputWriter implements Activity {
+final class OutputWriter implements FlowHandle {
   private final FileSystemClient files;
   private final String directory;
   private final int count;
@@ -16,7 +16,7 @@ final class OutputWriter implements Activity {
   private final long digest;
   private final Consumer<Status> done;
   private int written;
-  private Activity current;
+  private FlowHandle current;
 
   OutputWriter(
       WorkerContext worker, AttemptId attempt, long bytes, long digest, Consumer<Status> done) {
@@ -30,7 +30,7 @@ final class OutputWriter implements Activity {
     this.current = writeNext();
   }
 
-  private Activity writeNext() {
+  private FlowHandle writeNext() {
     long share = digest / count + (written == 0 ? digest % count : 0);
     return files.write(JobPaths.file(directory, written), fileBytes, share, this::onWritten);
   }

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.mapreduce.worker;
 
-import dev.faultline.flow.Activity;
-import dev.faultline.flow.Hardware;
-import dev.faultline.flow.Transfer;
+import dev.faultline.flow.BulkTransfer;
+import dev.faultline.flow.FlowHandle;
+import dev.faultline.flow.NodeHardwareModel;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.MapReduceCluster;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Fetches the input of an attempt from the workers that have it. One fetch takes all known outputs
  * of one worker. The master's heartbeats drive its retries and timeouts, so it needs no timer.
  */
-final class Shuffle implements Activity {
+final class Shuffle implements FlowHandle {
   /** A worker that has outputs to fetch. It is in one of the lists ready, fetches and delayed. */
   private static final class Source {
     final int index;
@@ -48,7 +48,7 @@ final class Shuffle implements Activity {
     final long startedAt;
 
     /** Null until the source has responded. */
-    @Nullable Activity transfer;
+    @Nullable FlowHandle transfer;
 
     Fetch(Source source, FetchRequest request, long startedAt) {
       this.source = source;
@@ -59,7 +59,7 @@ final class Shuffle implements Activity {
 
   private final Context<MapReduceMessage> context;
   private final MapReduceCluster cluster;
-  private final Hardware hardware;
+  private final NodeHardwareModel hardware;
   private final AttemptId reader;
   private final Stage stage;
   private final int inputs;
@@ -85,7 +85,7 @@ final class Shuffle implements Activity {
   Shuffle(
       Context<MapReduceMessage> context,
       MapReduceCluster cluster,
-      Hardware hardware,
+      NodeHardwareModel hardware,
       AttemptId reader,
       ObjIntConsumer<List<KeyValue>> done) {
     this.context = context;
@@ -208,7 +208,7 @@ final class Shuffle implements Activity {
     for (int task : fetch.request.tasks()) {
       bytes += stage.bytesFrom(cluster.plan().stageOf(task));
     }
-    Transfer transfer = Transfer.read(nodeOf(fetch), context.self(), bytes);
+    BulkTransfer transfer = BulkTransfer.read(nodeOf(fetch), context.self(), bytes);
     fetch.transfer =
         hardware.transfer(
             transfer,

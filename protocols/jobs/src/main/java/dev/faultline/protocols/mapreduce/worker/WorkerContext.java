@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mapreduce.worker;
 
-import dev.faultline.flow.Hardware;
+import dev.faultline.flow.NodeHardwareModel;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
 import dev.faultline.protocols.mapreduce.MapReduceCluster;
@@ -10,6 +10,6 @@ import dev.faultline.protocols.mapreduce.MapReduceMessage;
 record WorkerContext(
     Context<MapReduceMessage> node,
     MapReduceCluster cluster,
-    Hardware hardware,
+    NodeHardwareModel hardware,
     FileSystemClient files,
-    OutputStore outputs) {}
+    IntermediateOutputStore outputs) {}

@@ -45,7 +45,7 @@ public final class WorkerNode
             cluster,
             NodeHardware.of(context),
             new FileSystemClient(storage, cluster.storage()),
-            new OutputStore(cluster.plan()));
+            new IntermediateOutputStore(cluster.plan()));
     this.masterTimeout = context.timer("master timeout", this::endSession);
     this.masterTimeoutNanos =
         Math.max(

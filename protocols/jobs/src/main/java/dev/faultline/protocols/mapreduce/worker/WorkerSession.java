@@ -22,7 +22,7 @@ final class WorkerSession {
    * Those of the latest assignment, in its order. An attempt that has ended stays until the master
    * knows.
    */
-  private final List<AttemptRunner> attempts = new ArrayList<>();
+  private final List<TaskAttemptRunner> attempts = new ArrayList<>();
 
   private long version;
   private long reports;
@@ -61,7 +61,7 @@ final class WorkerSession {
     for (int i = 0; i < assigned.size(); i++) {
       AttemptSpec spec = assigned.get(i);
       if (i >= kept) {
-        attempts.add(new AttemptRunner(worker, spec.id(), this::report));
+        attempts.add(new TaskAttemptRunner(worker, spec.id(), this::report));
         attempts.getLast().start(spec.block());
       }
       attempts.get(i).update(spec);
@@ -69,7 +69,7 @@ final class WorkerSession {
   }
 
   void onFetchResponse(FetchResponse response) {
-    for (AttemptRunner attempt : attempts) {
+    for (TaskAttemptRunner attempt : attempts) {
       if (attempt.id().equals(response.reader())) {
         attempt.onFetchResponse(response);
       }
@@ -90,10 +90,10 @@ final class WorkerSession {
   }
 
   void close() {
-    attempts.forEach(AttemptRunner::kill);
+    attempts.forEach(TaskAttemptRunner::kill);
   }
 
   List<AttemptId> attemptIds() {
-    return attempts.stream().map(AttemptRunner::id).toList();
+    return attempts.stream().map(TaskAttemptRunner::id).toList();
   }
 }

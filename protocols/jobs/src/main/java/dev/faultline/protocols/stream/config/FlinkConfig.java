@@ -5,15 +5,15 @@ import dev.faultline.values.DataSize;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NotSimulated;
-import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
+import dev.faultline.values.UnsimulatedPropertyCatalog;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Flink's options, with the keys and defaults of release 1.20. */
-@NotSimulated(FlinkKeys.ALL)
+@NotSimulated(FlinkConfigKeys.ALL)
 @NotSimulated(value = "execution.checkpointing.incremental", see = "uploadTime")
 public record FlinkConfig(
     @Spelled("parallelism.default") @About("The number of subtasks of each operator.")
@@ -146,9 +146,9 @@ public record FlinkConfig(
               + maxConcurrentCheckpoints);
     }
 
-    Limits.interval("heartbeat.interval", heartbeatInterval);
-    Limits.interval("heartbeat.timeout", heartbeatTimeout);
-    Limits.require(
+    StreamConfigLimits.interval("heartbeat.interval", heartbeatInterval);
+    StreamConfigLimits.interval("heartbeat.timeout", heartbeatTimeout);
+    StreamConfigLimits.require(
         heartbeatTimeout.compareTo(heartbeatInterval) > 0,
         "heartbeat.timeout",
         "more than heartbeat.interval (" + Durations.format(heartbeatInterval) + ")",
@@ -159,14 +159,15 @@ public record FlinkConfig(
 
     Require.atLeast(0, FIXED_DELAY + "attempts", fixedDelayAttempts);
     Require.withinADay(FIXED_DELAY + "delay", fixedDelay);
-    Limits.interval(EXPONENTIAL_DELAY + "initial-backoff", initialBackoff);
+    StreamConfigLimits.interval(EXPONENTIAL_DELAY + "initial-backoff", initialBackoff);
     Require.atLeast(initialBackoff, EXPONENTIAL_DELAY + "max-backoff", maxBackoff);
     Require.between(EXPONENTIAL_DELAY + "backoff-multiplier", backoffMultiplier, 1, 100);
     Require.between(EXPONENTIAL_DELAY + "jitter-factor", jitterFactor, 0, 1);
-    Limits.interval(EXPONENTIAL_DELAY + "reset-backoff-threshold", resetBackoffThreshold);
+    StreamConfigLimits.interval(
+        EXPONENTIAL_DELAY + "reset-backoff-threshold", resetBackoffThreshold);
 
     Require.atLeast(1, EXPONENTIAL_DELAY + "attempts-before-reset-backoff", attemptsBeforeReset);
-    Limits.interval("pipeline.auto-watermark-interval", watermarkInterval);
+    StreamConfigLimits.interval("pipeline.auto-watermark-interval", watermarkInterval);
     Require.withinADay("execution.buffer-timeout.interval", bufferTimeout);
     if (segmentSize.bytes() < 1 || segmentSize.bytes() > 1 << 30) {
       throw new IllegalArgumentException(
@@ -207,7 +208,7 @@ public record FlinkConfig(
   }
 
   @Override
-  public PropertyCatalog catalog() {
-    return new FlinkCatalog();
+  public UnsimulatedPropertyCatalog catalog() {
+    return new UnsimulatedFlinkOptions();
   }
 }

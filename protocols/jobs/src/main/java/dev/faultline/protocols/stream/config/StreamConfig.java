@@ -56,10 +56,10 @@ public record StreamConfig(
           ConnectorConfig.DEFAULT);
 
   public StreamConfig {
-    Limits.wholeMillis("outOfOrderness", outOfOrderness);
-    idleness.ifPresent(value -> Limits.interval("idleness", value));
+    StreamConfigLimits.wholeMillis("outOfOrderness", outOfOrderness);
+    idleness.ifPresent(value -> StreamConfigLimits.interval("idleness", value));
     Require.notNegative("processingTime", processingTime);
-    Limits.require(
+    StreamConfigLimits.require(
         processingTime.compareTo(Duration.ofSeconds(10)) <= 0,
         "processingTime",
         "at most 10s",

@@ -18,11 +18,11 @@ public record WindowConfig(
       new WindowConfig(Duration.ofSeconds(1), Optional.empty());
 
   public WindowConfig {
-    Limits.interval("size", size);
-    Limits.wholeMillis("size", size);
+    StreamConfigLimits.interval("size", size);
+    StreamConfigLimits.wholeMillis("size", size);
     Duration step = slide.orElse(size);
-    Limits.wholeMillis("slide", step);
-    Limits.require(
+    StreamConfigLimits.wholeMillis("slide", step);
+    StreamConfigLimits.require(
         step.compareTo(size) <= 0 && step.multipliedBy(MAX_WINDOWS_PER_RECORD).compareTo(size) >= 0,
         "slide",
         "at most the size (" + Durations.format(size) + ") and at least a thousandth of it",

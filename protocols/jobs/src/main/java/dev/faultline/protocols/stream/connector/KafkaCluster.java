@@ -3,10 +3,10 @@ package dev.faultline.protocols.stream.connector;
 import dev.faultline.clock.NodeClock;
 import dev.faultline.disk.Disk;
 import dev.faultline.node.Context;
-import dev.faultline.protocols.kafka.KafkaRules;
-import dev.faultline.protocols.kafka.Setup;
-import dev.faultline.protocols.kafka.config.ClusterPlan;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
+import dev.faultline.protocols.kafka.KafkaSafetyRules;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
+import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
@@ -29,7 +29,7 @@ import java.util.function.Function;
 public final class KafkaCluster {
   private final ConnectorConfig config;
   private final ProducerConfig sinkProducer;
-  private final Setup setup;
+  private final KafkaClusterSetup setup;
   private final KafkaDeployment deployment;
 
   /** Throws {@link IllegalArgumentException} if the brokers cannot hold the topics. */
@@ -37,9 +37,9 @@ public final class KafkaCluster {
     this.config = config;
     this.sinkProducer = config.sinkProducer();
     // The sink decides whether there is a transaction log; the clients write only the input topic.
-    ClusterPlan forSink = ClusterPlan.of(config.kafka(sinkProducer), nodes);
-    ClusterPlan plan =
-        new ClusterPlan(
+    ResolvedClusterConfig forSink = ResolvedClusterConfig.of(config.kafka(sinkProducer), nodes);
+    ResolvedClusterConfig plan =
+        new ResolvedClusterConfig(
             config.kafka(config.producer()),
             forSink.brokers(),
             forSink.controllers(),
@@ -49,7 +49,7 @@ public final class KafkaCluster {
                 .filter(topic -> topic.name().equals(ConnectorConfig.INPUT))
                 .toList(),
             List.of());
-    this.setup = new Setup(new ClusterLayout(plan), new KafkaRules());
+    this.setup = new KafkaClusterSetup(new ClusterLayout(plan), new KafkaSafetyRules());
     this.deployment = new KafkaDeployment(setup);
   }
 
@@ -63,8 +63,8 @@ public final class KafkaCluster {
                 name,
                 servers,
                 deployment.budget(name).stopped(),
-                context -> new EmbeddedNode<>(deployment.node(context.embed(wrap)), unwrap)));
-    spec.client(context -> new EmbeddedNode.Producer<>(producer(context.embed(wrap)), unwrap));
+                context -> new EmbeddedKafkaNode<>(deployment.node(context.embed(wrap)), unwrap)));
+    spec.client(context -> new EmbeddedKafkaNode.Producer<>(producer(context.embed(wrap)), unwrap));
   }
 
   private ProducerNode producer(Context<KafkaMessage> context) {
@@ -129,7 +129,7 @@ public final class KafkaCluster {
     return layout().partitions(ConnectorConfig.OUTPUT);
   }
 
-  Setup setup() {
+  KafkaClusterSetup setup() {
     return setup;
   }
 

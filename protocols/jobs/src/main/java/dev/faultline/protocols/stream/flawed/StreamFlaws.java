@@ -1,7 +1,7 @@
 package dev.faultline.protocols.stream.flawed;
 
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.stream.StreamRules;
+import dev.faultline.protocols.stream.StreamProcessingRules;
 import dev.faultline.simulation.Flaw;
 
 /** The injectable bugs of the protocol {@code stream}. */
@@ -15,7 +15,7 @@ public final class StreamFlaws {
             "The sink commits its transaction before the checkpoint is complete.",
             "derived from the documentation of Flink's Kafka connector"),
         () ->
-            new StreamRules() {
+            new StreamProcessingRules() {
               @Override
               public boolean mayCommit(boolean isCheckpointComplete) {
                 return true;

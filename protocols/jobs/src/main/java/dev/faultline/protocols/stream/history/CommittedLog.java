@@ -9,19 +9,19 @@ import dev.faultline.protocols.kafka.KafkaFact.Replicated;
 import dev.faultline.protocols.kafka.KafkaFact.ReplicationFact;
 import dev.faultline.protocols.kafka.KafkaFact.SegmentsDeleted;
 import dev.faultline.protocols.kafka.KafkaFact.Truncated;
-import dev.faultline.protocols.kafka.history.LogTree;
+import dev.faultline.protocols.kafka.history.DivergentLogHistory;
 import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogPosition;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.Objects;
 import java.util.function.Consumer;
 
 /** The batches of one partition below its high watermark. */
 final class CommittedLog {
   private final Consumer<LogEntry> onCommitted;
-  private final LogTree tree = new LogTree();
-  private final NodeTable<LogPosition> replicaEnds = new NodeTable<>();
+  private final DivergentLogHistory tree = new DivergentLogHistory();
+  private final NodeIdMap<LogPosition> replicaEnds = new NodeIdMap<>();
   private LogPosition committed = LogPosition.START;
   private int commitEpoch;
   private long deletedBefore;

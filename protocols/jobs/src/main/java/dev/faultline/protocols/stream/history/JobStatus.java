@@ -1,11 +1,11 @@
 package dev.faultline.protocols.stream.history;
 
 import dev.faultline.protocols.stream.FailureCause;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.JobFailed;
 import dev.faultline.protocols.stream.StreamFact.JobRunning;
 import dev.faultline.protocols.stream.StreamFact.JobStarted;
 import dev.faultline.protocols.stream.StreamFact.TaskStopped;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -21,7 +21,7 @@ public final class JobStatus {
   private boolean failed;
   private Optional<FailureCause> terminal = Optional.empty();
 
-  public JobStatus(Setup setup) {
+  public JobStatus(StreamJobSetup setup) {
     this.jobManager = setup.jobManager();
   }
 

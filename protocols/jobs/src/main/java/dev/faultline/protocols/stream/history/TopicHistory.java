@@ -38,7 +38,7 @@ public final class TopicHistory {
   private final Listener listener;
   private final List<CommittedLog> logs = new ArrayList<>();
   private final List<List<InputRecord>> input = new ArrayList<>();
-  private final List<OutputReader> readers = new ArrayList<>();
+  private final List<OutputTopicReader> readers = new ArrayList<>();
   private Optional<String> loss = Optional.empty();
 
   public TopicHistory(KafkaCluster cluster, Listener listener) {
@@ -53,7 +53,7 @@ public final class TopicHistory {
                 listener.transactionChanged(
                     (TransactionMetadata) entry.batch().records().getFirst())));
       } else {
-        readers.add(new OutputReader(cluster.config().readsCommitted(), listener));
+        readers.add(new OutputTopicReader(cluster.config().readsCommitted(), listener));
         logs.add(new CommittedLog(readers.getLast()::read));
       }
     }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.stream.history;
 
-import dev.faultline.protocols.stream.Setup;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.Event;
 import dev.faultline.protocols.stream.connector.WindowResult;
 import java.util.BitSet;
@@ -12,7 +12,7 @@ public final class WindowedEventSet {
   private final int windowsPerEvent;
   private final @Nullable BitSet[] offsets;
 
-  public WindowedEventSet(Setup setup) {
+  public WindowedEventSet(StreamJobSetup setup) {
     this.slide = setup.config().window().slideMillis();
     this.windowsPerEvent = (int) Math.ceilDiv(setup.config().window().sizeMillis(), slide);
     this.offsets = new BitSet[setup.cluster().inputPartitions() * windowsPerEvent];

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.stream.invariants;
 
 import dev.faultline.check.Sighting;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.JobStarted;
 import dev.faultline.protocols.stream.StreamFact.SourceSnapshot;
 import dev.faultline.protocols.stream.StreamFact.WindowSnapshot;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.config.CheckpointingMode;
 import dev.faultline.protocols.stream.connector.Committable;
 import dev.faultline.protocols.stream.connector.SinkFact.SinkSnapshot;
@@ -26,19 +26,19 @@ final class CheckpointChecker {
   private record WindowCut(List<Integer> processed, WindowContents windows) {}
 
   private static final class Cut {
-    final AttemptModel attempt;
+    final JobAttemptStateModel attempt;
     final long[] offsets;
     final SortedMap<Integer, SourceCut> sources = new TreeMap<>();
     final SortedMap<Integer, WindowCut> windows = new TreeMap<>();
     final Map<Integer, SinkState> sinks = new HashMap<>();
 
-    Cut(AttemptModel attempt) {
+    Cut(JobAttemptStateModel attempt) {
       this.attempt = attempt;
       this.offsets = new long[attempt.splits.size()];
     }
   }
 
-  private final Setup setup;
+  private final StreamJobSetup setup;
   private final StreamInvariants invariants;
 
   /** The latest complete checkpoint and those after it. */
@@ -47,12 +47,12 @@ final class CheckpointChecker {
   private long latest;
   private @Nullable Sighting latestCompletion;
 
-  CheckpointChecker(Setup setup, StreamInvariants invariants) {
+  CheckpointChecker(StreamJobSetup setup, StreamInvariants invariants) {
     this.setup = setup;
     this.invariants = invariants;
   }
 
-  private Cut cut(AttemptModel attempt, long checkpoint) {
+  private Cut cut(JobAttemptStateModel attempt, long checkpoint) {
     Cut cut = cuts.computeIfAbsent(checkpoint, id -> new Cut(attempt));
     if (!cut.attempt.equals(attempt)) {
       invariants.consistentCheckpoints.violated(
@@ -61,7 +61,7 @@ final class CheckpointChecker {
     return cut;
   }
 
-  void snapshot(AttemptModel attempt, SourceSnapshot fact, Sighting seen) {
+  void snapshot(JobAttemptStateModel attempt, SourceSnapshot fact, Sighting seen) {
     Cut cut = cut(attempt, fact.checkpoint());
     cut.sources.put(
         fact.source(),
@@ -87,8 +87,8 @@ final class CheckpointChecker {
     }
   }
 
-  void snapshot(AttemptModel attempt, WindowSnapshot fact) {
-    AttemptModel.Subtask subtask = attempt.subtasks.get(fact.subtask());
+  void snapshot(JobAttemptStateModel attempt, WindowSnapshot fact) {
+    JobAttemptStateModel.Subtask subtask = attempt.subtasks.get(fact.subtask());
     cut(attempt, fact.checkpoint())
         .windows
         .put(
@@ -98,7 +98,7 @@ final class CheckpointChecker {
                 subtask.windows.copy()));
   }
 
-  void snapshot(AttemptModel attempt, SinkSnapshot fact) {
+  void snapshot(JobAttemptStateModel attempt, SinkSnapshot fact) {
     cut(attempt, fact.checkpoint()).sinks.put(fact.subtask(), fact.state());
   }
 
@@ -144,7 +144,7 @@ final class CheckpointChecker {
   }
 
   /** Returns the state with which an attempt must start. */
-  AttemptModel restore(JobStarted fact, Sighting seen) {
+  JobAttemptStateModel restore(JobStarted fact, Sighting seen) {
     invariants.restoresLatest.evaluated();
     // A checkpoint can survive a crash of the job manager before it is reported as complete.
     if (fact.checkpoint() != latest) {
@@ -154,12 +154,12 @@ final class CheckpointChecker {
   }
 
   /** Returns the state in the latest complete checkpoint. */
-  AttemptModel latestState() {
+  JobAttemptStateModel latestState() {
     return stateAt(latest);
   }
 
-  private AttemptModel stateAt(long checkpoint) {
-    AttemptModel attempt = new AttemptModel(setup);
+  private JobAttemptStateModel stateAt(long checkpoint) {
+    JobAttemptStateModel attempt = new JobAttemptStateModel(setup);
     Cut cut = cuts.get(checkpoint);
     if (cut != null) {
       for (int partition = 0; partition < cut.offsets.length; partition++) {
@@ -171,7 +171,8 @@ final class CheckpointChecker {
   }
 
   /** The records that an unaligned barrier overtook return to their channels. */
-  private static void restoreSubtask(AttemptModel attempt, Cut cut, int subtask, WindowCut state) {
+  private static void restoreSubtask(
+      JobAttemptStateModel attempt, Cut cut, int subtask, WindowCut state) {
     attempt.subtasks.get(subtask).windows = state.windows().copy();
     cut.sources.forEach((source, barrier) -> {
       for (int i = state.processed().get(source); i < barrier.emitted().get(subtask); i++) {

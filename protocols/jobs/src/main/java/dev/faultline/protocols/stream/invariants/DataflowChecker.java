@@ -1,47 +1,48 @@
 package dev.faultline.protocols.stream.invariants;
 
 import dev.faultline.check.ViolationMessage;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.LateRecord;
 import dev.faultline.protocols.stream.StreamFact.RecordEmitted;
 import dev.faultline.protocols.stream.StreamFact.RecordProcessed;
 import dev.faultline.protocols.stream.StreamFact.WatermarkAdvanced;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.Event;
 import dev.faultline.protocols.stream.connector.SinkFact.ResultWritten;
 import dev.faultline.protocols.stream.connector.WindowResult;
+import dev.faultline.protocols.stream.history.EventWindowAssigner;
 import dev.faultline.protocols.stream.history.KeyedWindow;
 import dev.faultline.protocols.stream.history.TopicHistory;
 import dev.faultline.protocols.stream.history.WindowedEventSet;
-import dev.faultline.protocols.stream.history.Windows;
 import java.util.List;
 import java.util.Optional;
 
 /** Follows each record from the input topic through its channel and windows into results. */
 final class DataflowChecker {
 
-  private final Setup setup;
+  private final StreamJobSetup setup;
   private final TopicHistory topics;
   private final StreamInvariants invariants;
-  private final Windows windows;
+  private final EventWindowAssigner windows;
   private final WindowedEventSet late;
 
-  DataflowChecker(Setup setup, TopicHistory topics, StreamInvariants invariants) {
+  DataflowChecker(StreamJobSetup setup, TopicHistory topics, StreamInvariants invariants) {
     this.setup = setup;
     this.topics = topics;
     this.invariants = invariants;
-    this.windows = Windows.of(setup.config().window());
+    this.windows = EventWindowAssigner.of(setup.config().window());
     this.late = new WindowedEventSet(setup);
   }
 
-  void emitted(AttemptModel attempt, RecordEmitted fact) {
+  void emitted(JobAttemptStateModel attempt, RecordEmitted fact) {
     Event event = fact.event();
-    AttemptModel.Split split = attempt.splits.get(event.partition());
+    JobAttemptStateModel.Split split = attempt.splits.get(event.partition());
     if (topics.loss().isEmpty()) {
       checkIsNextInLog(event, split.nextOffset);
     }
     if (fact.subtask() != setup.subtaskOf(event.key())) {
       invariants.recordsInOrder.violated(
-          StreamClaims.describe(event) + " went to a subtask that does not own its key");
+          StreamAssertionExtractor.describe(event)
+              + " went to a subtask that does not own its key");
     }
     attempt.channel(fact.source(), fact.subtask()).records.add(event);
     split.emittedAt = fact.nanoTime();
@@ -56,27 +57,27 @@ final class DataflowChecker {
           ViolationMessage.withSignature(
               "a source emitted %s instead of that at offset %s",
               "a source emitted %s instead of the record at offset %s",
-              StreamClaims.describe(event),
+              StreamAssertionExtractor.describe(event),
               next));
     } else if (next >= topics.endOffset(event.partition())
         || !event.equals(topics.event(event.partition(), next))) {
       invariants.recordsInOrder.violated(
-          StreamClaims.describe(event) + " differs from what Kafka has committed");
+          StreamAssertionExtractor.describe(event) + " differs from what Kafka has committed");
     }
   }
 
-  void processed(AttemptModel attempt, RecordProcessed fact) {
+  void processed(JobAttemptStateModel attempt, RecordProcessed fact) {
     invariants.recordsInOrder.evaluated();
     Event event = fact.event();
-    AttemptModel.Subtask subtask = attempt.subtasks.get(fact.subtask());
-    AttemptModel.Channel channel = subtask.inputs.get(fact.source());
+    JobAttemptStateModel.Subtask subtask = attempt.subtasks.get(fact.subtask());
+    JobAttemptStateModel.Channel channel = subtask.inputs.get(fact.source());
     if (channel.processed == channel.records.size()
         || !channel.records.get(channel.processed).equals(event)) {
       invariants.recordsInOrder.violated(
           "subtask "
               + fact.subtask()
               + " processed "
-              + StreamClaims.describe(event)
+              + StreamAssertionExtractor.describe(event)
               + ", which was not the next in its channel");
       return;
     }
@@ -94,22 +95,22 @@ final class DataflowChecker {
   void dropped(LateRecord fact) {
     if (!wasLate(fact.event(), fact.windowEnd())) {
       invariants.windowResults.violated(
-          StreamClaims.describe(fact.event())
+          StreamAssertionExtractor.describe(fact.event())
               + " was dropped before the watermark had passed its window");
     }
   }
 
-  void advanced(AttemptModel attempt, WatermarkAdvanced fact) {
-    AttemptModel.Subtask subtask = attempt.subtasks.get(fact.subtask());
+  void advanced(JobAttemptStateModel attempt, WatermarkAdvanced fact) {
+    JobAttemptStateModel.Subtask subtask = attempt.subtasks.get(fact.subtask());
     checkFired(subtask);
     subtask.watermark = fact.watermark();
   }
 
-  void written(AttemptModel attempt, ResultWritten fact) {
+  void written(JobAttemptStateModel attempt, ResultWritten fact) {
     invariants.windowResults.evaluated();
     WindowResult result = fact.result();
     KeyedWindow window = KeyedWindow.of(result);
-    AttemptModel.Subtask subtask = attempt.subtasks.get(fact.subtask());
+    JobAttemptStateModel.Subtask subtask = attempt.subtasks.get(fact.subtask());
     List<Event> expected = subtask.windows.remove(window);
     if (result.end() - 1 > subtask.watermark) {
       invariants.windowResults.violated(window + " fired before the watermark had passed it");
@@ -126,7 +127,7 @@ final class DataflowChecker {
     }
   }
 
-  private void checkFired(AttemptModel.Subtask subtask) {
+  private void checkFired(JobAttemptStateModel.Subtask subtask) {
     KeyedWindow due = subtask.windows.due(subtask.watermark);
     if (due != null) {
       invariants.windowResults.violated(due + " did not fire when the watermark passed it");
@@ -139,14 +140,14 @@ final class DataflowChecker {
   }
 
   /** Says what the attempt still has to do with the input so far. */
-  Optional<String> backlog(AttemptModel attempt) {
+  Optional<String> backlog(JobAttemptStateModel attempt) {
     for (int partition = 0; partition < attempt.splits.size(); partition++) {
-      AttemptModel.Split split = attempt.splits.get(partition);
+      JobAttemptStateModel.Split split = attempt.splits.get(partition);
       if (split.nextOffset < topics.endOffset(partition)) {
         return Optional.of("the job has not read input-" + partition + " to its end");
       }
     }
-    for (AttemptModel.Subtask subtask : attempt.subtasks) {
+    for (JobAttemptStateModel.Subtask subtask : attempt.subtasks) {
       if (subtask.inputs.stream().anyMatch(channel -> channel.processed < channel.records.size())) {
         return Optional.of("records remain in a channel");
       }

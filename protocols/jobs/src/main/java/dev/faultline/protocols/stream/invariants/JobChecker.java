@@ -4,7 +4,6 @@ import dev.faultline.protocols.kafka.KafkaFact;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.EndTxnRefused;
 import dev.faultline.protocols.kafka.log.LogRecord.TransactionMetadata;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.CheckpointCompleted;
 import dev.faultline.protocols.stream.StreamFact.CheckpointTriggered;
 import dev.faultline.protocols.stream.StreamFact.JobStarted;
@@ -17,6 +16,7 @@ import dev.faultline.protocols.stream.StreamFact.StatusEmitted;
 import dev.faultline.protocols.stream.StreamFact.WatermarkAdvanced;
 import dev.faultline.protocols.stream.StreamFact.WatermarkEmitted;
 import dev.faultline.protocols.stream.StreamFact.WindowSnapshot;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.Committable;
 import dev.faultline.protocols.stream.connector.Event;
 import dev.faultline.protocols.stream.connector.SinkFact;
@@ -28,11 +28,11 @@ import dev.faultline.protocols.stream.connector.SinkFact.ResultWritten;
 import dev.faultline.protocols.stream.connector.SinkFact.SinkOpened;
 import dev.faultline.protocols.stream.connector.SinkFact.SinkSnapshot;
 import dev.faultline.protocols.stream.connector.WindowResult;
+import dev.faultline.protocols.stream.history.EventWindowAssigner;
 import dev.faultline.protocols.stream.history.JobStatus;
 import dev.faultline.protocols.stream.history.KeyedWindow;
 import dev.faultline.protocols.stream.history.TopicHistory;
 import dev.faultline.protocols.stream.history.WindowedEventSet;
-import dev.faultline.protocols.stream.history.Windows;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ import java.util.Set;
  * sequential reference: one pass over the input topic that assigns each record to its windows.
  */
 final class JobChecker implements TopicHistory.Listener {
-  private final Setup setup;
+  private final StreamJobSetup setup;
   private final StreamInvariants invariants;
   private final JobStatus job;
   private final TopicHistory topics;
@@ -58,9 +58,9 @@ final class JobChecker implements TopicHistory.Listener {
   private final WindowedEventSet output;
 
   /** The tasks of a replaced attempt can still be running. */
-  private final Map<Long, AttemptModel> attempts = new HashMap<>();
+  private final Map<Long, JobAttemptStateModel> attempts = new HashMap<>();
 
-  JobChecker(Setup setup, StreamInvariants invariants) {
+  JobChecker(StreamJobSetup setup, StreamInvariants invariants) {
     this.setup = setup;
     this.invariants = invariants;
     this.job = new JobStatus(setup);
@@ -127,7 +127,7 @@ final class JobChecker implements TopicHistory.Listener {
     }
   }
 
-  private AttemptModel attempt(long number) {
+  private JobAttemptStateModel attempt(long number) {
     return Objects.requireNonNull(
         attempts.get(number), "a fact refers to an execution attempt that never started");
   }
@@ -150,7 +150,9 @@ final class JobChecker implements TopicHistory.Listener {
     }
     if (repeated != null) {
       invariants.noDuplicates.violated(
-          StreamClaims.describe(repeated) + " was committed twice in " + KeyedWindow.of(result));
+          StreamAssertionExtractor.describe(repeated)
+              + " was committed twice in "
+              + KeyedWindow.of(result));
     }
   }
 
@@ -176,7 +178,7 @@ final class JobChecker implements TopicHistory.Listener {
       return Optional.of("the job is not running");
     }
 
-    AttemptModel latest = attempt(job.attempt());
+    JobAttemptStateModel latest = attempt(job.attempt());
     return dataflow
         .backlog(latest)
         .or(() -> watermarks.backlog(latest))
@@ -212,10 +214,10 @@ final class JobChecker implements TopicHistory.Listener {
     return missingOutput(checkpoints.latestState(), exempt);
   }
 
-  private Optional<String> missingOutput(AttemptModel state, WindowedEventSet exempt) {
+  private Optional<String> missingOutput(JobAttemptStateModel state, WindowedEventSet exempt) {
     state.subtasks.forEach(subtask -> subtask.windows.addTo(exempt));
     Set<Event> inFlight = state.inFlight();
-    Windows windows = Windows.of(setup.config().window());
+    EventWindowAssigner windows = EventWindowAssigner.of(setup.config().window());
     return topics
         .events()
         .filter(event -> state.hasEmitted(event) && !inFlight.contains(event))
@@ -226,7 +228,7 @@ final class JobChecker implements TopicHistory.Listener {
                 && !dataflow.wasLate(event, end)) {
               missing.accept(
                   "the output lacks "
-                      + StreamClaims.describe(event)
+                      + StreamAssertionExtractor.describe(event)
                       + " in "
                       + new KeyedWindow(end, event.key()));
             }

@@ -4,8 +4,8 @@ import dev.faultline.check.Sighting;
 import dev.faultline.protocols.kafka.log.LogRecord.TransactionMetadata;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.log.RecordBatch;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.SourceSnapshot;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.Committable;
 import dev.faultline.protocols.stream.connector.SinkFact.FencingRequested;
 import dev.faultline.protocols.stream.connector.SinkFact.PreCommitted;
@@ -34,7 +34,7 @@ final class SinkChecker {
 
   private record Slot(NodeId taskManager, int subtask) {}
 
-  private record PreCommit(AttemptModel attempt, Sighting seen) {}
+  private record PreCommit(JobAttemptStateModel attempt, Sighting seen) {}
 
   private static final class Sink {
     int unacknowledged;
@@ -50,7 +50,7 @@ final class SinkChecker {
     final Set<ProducerEpoch> unfinished = new LinkedHashSet<>();
   }
 
-  private final Setup setup;
+  private final StreamJobSetup setup;
   private final JobStatus job;
   private final TransactionLog log;
   private final StreamInvariants invariants;
@@ -69,7 +69,8 @@ final class SinkChecker {
 
   private Map<String, ProducerEpoch> ongoingAtRestart = new LinkedHashMap<>();
 
-  SinkChecker(Setup setup, JobStatus job, TransactionLog log, StreamInvariants invariants) {
+  SinkChecker(
+      StreamJobSetup setup, JobStatus job, TransactionLog log, StreamInvariants invariants) {
     this.setup = setup;
     this.job = job;
     this.log = log;
@@ -141,7 +142,7 @@ final class SinkChecker {
     }
   }
 
-  void triggered(AttemptModel attempt, long checkpoint) {
+  void triggered(JobAttemptStateModel attempt, long checkpoint) {
     completedBeforeTrigger.put(checkpoint, attempt.completedCheckpoint);
   }
 
@@ -205,7 +206,7 @@ final class SinkChecker {
     return !sink.unfinished.isEmpty();
   }
 
-  void preCommitted(AttemptModel attempt, PreCommitted fact, Sighting seen) {
+  void preCommitted(JobAttemptStateModel attempt, PreCommitted fact, Sighting seen) {
     sink(fact.attempt(), fact.subtask()).preCommittedIds.add(fact.transaction().transactionalId());
     preCommits.put(fact.transaction(), new PreCommit(attempt, seen));
   }

@@ -6,10 +6,10 @@ import dev.faultline.check.PropertyStatus;
 import dev.faultline.protocols.kafka.KafkaFact;
 import dev.faultline.protocols.kit.CheckedProperty;
 import dev.faultline.protocols.kit.PropertyChecker;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.SinkFact;
-import dev.faultline.protocols.stream.history.Promises;
+import dev.faultline.protocols.stream.history.ConfiguredJobGuarantees;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -26,63 +26,63 @@ public final class StreamInvariants extends PropertyChecker {
   final CheckedProperty recordsInOrder =
       declare(
           "records-in-order",
-          StreamClaims::ofData,
+          StreamAssertionExtractor::ofData,
           "A record that is skipped, repeated or reordered between Kafka and its window changes a result without any error.");
   final CheckedProperty watermarks =
       declare(
           "watermarks",
-          StreamClaims::ofData,
+          StreamAssertionExtractor::ofData,
           "A watermark that runs ahead of an active partition closes windows early, so records that are on time are dropped as late.");
   final CheckedProperty windowResults =
       declare(
           "window-results",
-          StreamClaims::ofData,
+          StreamAssertionExtractor::ofData,
           "A window must fire when the watermark passes it, with exactly the records that reached it in time, also after a restore.");
   final CheckedProperty consistentCheckpoints =
       declare(
           "consistent-checkpoints",
-          StreamClaims::ofCheckpoint,
+          StreamAssertionExtractor::ofCheckpoint,
           "A restart loses or repeats records unless the offsets and the state of all tasks in a checkpoint cover the same records.");
   final CheckedProperty restoresLatest =
       declare(
           "restores-latest",
-          StreamClaims::ofLatestCheckpoint,
+          StreamAssertionExtractor::ofLatestCheckpoint,
           "Output is committed when a checkpoint completes, so a restart from an older checkpoint would write that output again.");
   final CheckedProperty flushBeforeCheckpoint =
       declare(
           "flush-before-checkpoint",
-          StreamClaims::ofCheckpoint,
+          StreamAssertionExtractor::ofCheckpoint,
           "A result from before a checkpoint is never computed again, so a crash loses it if Kafka has not acknowledged it.");
   final CheckedProperty commitAfterCheckpoint =
       declare(
           "commit-after-checkpoint",
-          StreamClaims::ofCheckpoint,
+          StreamAssertionExtractor::ofCheckpoint,
           "After a commit before its checkpoint, a restart repeats the results. A late commit delays them, and loses them if the transaction times out.");
   final CheckedProperty transactionRecovery =
       declare(
           "transaction-recovery",
-          StreamClaims::ofCheckpoint,
+          StreamAssertionExtractor::ofCheckpoint,
           "A sink must commit the transactions of its checkpoint and abort the later ones, or output is lost or blocks its readers.");
   final CheckedProperty noDuplicates =
       declare(
           "no-duplicates",
-          StreamClaims::ofData,
+          StreamAssertionExtractor::ofData,
           "With exactly-once checkpoints and a transactional sink, readers rely on getting each record once in each of its windows.");
   final CheckedProperty noLoss =
       declare(
           "no-loss",
-          StreamClaims::ofData,
+          StreamAssertionExtractor::ofData,
           "Each input record must be in the output for each of its closed windows, unless it came after the watermark.");
   private final CheckedProperty catchesUp =
       declare(
           "catches-up",
-          StreamClaims::ofData,
+          StreamAssertionExtractor::ofData,
           "Once the faults have ended, a job must run again, process its backlog and commit its output without an operator's help.");
 
   private final JobChecker job;
-  private final Promises promises;
+  private final ConfiguredJobGuarantees promises;
 
-  private StreamInvariants(Setup setup) {
+  private StreamInvariants(StreamJobSetup setup) {
     super(
         List.of(
             StreamFact.class,
@@ -91,7 +91,7 @@ public final class StreamInvariants extends PropertyChecker {
             KafkaFact.EndTxnRefused.class,
             Crashed.class));
     this.job = new JobChecker(setup, this);
-    this.promises = new Promises(setup.config());
+    this.promises = new ConfiguredJobGuarantees(setup.config());
     boolean isTransactional = setup.config().connector().isTransactional();
     recordsInOrder.status(this::undecidedByKafkaLoss);
     consistentCheckpoints.onlyIf(promises.hasCheckpoints());
@@ -105,7 +105,7 @@ public final class StreamInvariants extends PropertyChecker {
   }
 
   /** Creates the invariants for the properties that the settings promise. */
-  public static List<Invariant> all(Setup setup) {
+  public static List<Invariant> all(StreamJobSetup setup) {
     return new StreamInvariants(setup).invariants();
   }
 

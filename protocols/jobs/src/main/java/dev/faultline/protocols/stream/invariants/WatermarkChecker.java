@@ -1,14 +1,14 @@
 package dev.faultline.protocols.stream.invariants;
 
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.PartitionIdle;
 import dev.faultline.protocols.stream.StreamFact.StatusEmitted;
 import dev.faultline.protocols.stream.StreamFact.WatermarkAdvanced;
 import dev.faultline.protocols.stream.StreamFact.WatermarkEmitted;
-import dev.faultline.protocols.stream.invariants.AttemptModel.Channel;
-import dev.faultline.protocols.stream.invariants.AttemptModel.Progress;
-import dev.faultline.protocols.stream.invariants.AttemptModel.Split;
-import dev.faultline.protocols.stream.invariants.AttemptModel.Subtask;
+import dev.faultline.protocols.stream.StreamJobSetup;
+import dev.faultline.protocols.stream.invariants.JobAttemptStateModel.Channel;
+import dev.faultline.protocols.stream.invariants.JobAttemptStateModel.Progress;
+import dev.faultline.protocols.stream.invariants.JobAttemptStateModel.Split;
+import dev.faultline.protocols.stream.invariants.JobAttemptStateModel.Subtask;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -17,23 +17,23 @@ final class WatermarkChecker {
   /** A run does not wait for an idleness timeout that is longer. */
   private static final Duration AWAITED_IDLENESS = Duration.ofMinutes(1);
 
-  private final Setup setup;
+  private final StreamJobSetup setup;
   private final StreamInvariants invariants;
   private final long outOfOrderness;
   private final long idlenessNanos;
 
-  WatermarkChecker(Setup setup, StreamInvariants invariants) {
+  WatermarkChecker(StreamJobSetup setup, StreamInvariants invariants) {
     this.setup = setup;
     this.invariants = invariants;
     this.outOfOrderness = setup.config().outOfOrderness().toMillis();
     this.idlenessNanos = setup.config().idleness().map(Duration::toNanos).orElse(Long.MAX_VALUE);
   }
 
-  void idle(AttemptModel attempt, PartitionIdle fact) {
+  void idle(JobAttemptStateModel attempt, PartitionIdle fact) {
     Split split = attempt.splits.get(fact.partition());
     split.idle = true;
     long silentNanos =
-        split.maxTimestamp == AttemptModel.NONE
+        split.maxTimestamp == JobAttemptStateModel.NONE
             ? fact.silentNanos()
             : fact.nanoTime() - split.emittedAt;
     if (silentNanos < idlenessNanos) {
@@ -41,7 +41,7 @@ final class WatermarkChecker {
     }
   }
 
-  void emitted(AttemptModel attempt, WatermarkEmitted fact) {
+  void emitted(JobAttemptStateModel attempt, WatermarkEmitted fact) {
     Timestamps own = timestamps(attempt, fact.source());
     long expected = watermarkAfter(Math.min(own.slowestActive(), own.fastest()));
     if (fact.watermark() != expected) {
@@ -57,7 +57,7 @@ final class WatermarkChecker {
     broadcast(attempt, fact.source(), fact.watermark(), false);
   }
 
-  void emitted(AttemptModel attempt, StatusEmitted fact) {
+  void emitted(JobAttemptStateModel attempt, StatusEmitted fact) {
     if (fact.idle() && timestamps(attempt, fact.source()).slowestActive() != Long.MAX_VALUE) {
       violated("source " + fact.source() + " became idle although it has an active partition");
     }
@@ -71,9 +71,9 @@ final class WatermarkChecker {
   /** The extremes among the largest timestamps of a source's partitions. */
   private record Timestamps(long slowestActive, long fastest) {}
 
-  private Timestamps timestamps(AttemptModel attempt, int source) {
+  private Timestamps timestamps(JobAttemptStateModel attempt, int source) {
     long slowestActive = Long.MAX_VALUE;
-    long fastest = AttemptModel.NONE;
+    long fastest = JobAttemptStateModel.NONE;
     for (int partition = 0; partition < attempt.splits.size(); partition++) {
       if (setup.sourceOf(partition) == source) {
         Split split = attempt.splits.get(partition);
@@ -84,7 +84,8 @@ final class WatermarkChecker {
     return new Timestamps(slowestActive, fastest);
   }
 
-  private static void broadcast(AttemptModel attempt, int source, long watermark, boolean idle) {
+  private static void broadcast(
+      JobAttemptStateModel attempt, int source, long watermark, boolean idle) {
     for (Subtask subtask : attempt.subtasks) {
       Channel channel = subtask.inputs.get(source);
       channel.unread.addLast(new Progress(channel.records.size(), watermark, idle));
@@ -92,7 +93,7 @@ final class WatermarkChecker {
   }
 
   /** Checks a watermark that the model of its subtask does not have yet. */
-  void advancing(AttemptModel attempt, WatermarkAdvanced fact) {
+  void advancing(JobAttemptStateModel attempt, WatermarkAdvanced fact) {
     invariants.watermarks.evaluated();
     Subtask subtask = attempt.subtasks.get(fact.subtask());
     boolean allowed = true;
@@ -133,7 +134,7 @@ final class WatermarkChecker {
   }
 
   /** Says what remains to be done once the attempt has processed all records. */
-  Optional<String> backlog(AttemptModel attempt) {
+  Optional<String> backlog(JobAttemptStateModel attempt) {
     boolean awaitsIdleness = idlenessNanos <= AWAITED_IDLENESS.toNanos();
     if (awaitsIdleness && !attempt.splits.stream().allMatch(split -> split.idle)) {
       return Optional.of("a partition without new records has not become idle");
@@ -153,7 +154,7 @@ final class WatermarkChecker {
   }
 
   private long watermarkAfter(long maxTimestamp) {
-    return Math.max(AttemptModel.NONE, maxTimestamp - outOfOrderness - 1);
+    return Math.max(JobAttemptStateModel.NONE, maxTimestamp - outOfOrderness - 1);
   }
 
   private void violated(String message) {

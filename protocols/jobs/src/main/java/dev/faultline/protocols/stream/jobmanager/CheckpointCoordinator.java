@@ -4,10 +4,10 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.node.TimerPhase;
 import dev.faultline.protocols.client.TimerQueue;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.CheckpointAborted;
 import dev.faultline.protocols.stream.StreamFact.CheckpointCompleted;
 import dev.faultline.protocols.stream.StreamFact.CheckpointTriggered;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.TimingFact.CheckpointAcknowledged;
 import dev.faultline.protocols.stream.TimingFact.CheckpointBegun;
 import dev.faultline.protocols.stream.config.FlinkConfig;
@@ -36,7 +36,7 @@ final class CheckpointCoordinator {
   }
 
   private final Context<StreamMessage> context;
-  private final Setup setup;
+  private final StreamJobSetup setup;
   private final FlinkConfig config;
   private final JobStore store;
   private final long attempt;
@@ -56,7 +56,7 @@ final class CheckpointCoordinator {
 
   CheckpointCoordinator(
       Context<StreamMessage> context,
-      Setup setup,
+      StreamJobSetup setup,
       JobStore store,
       Consumer<ToTasks> broadcast,
       Runnable failJob) {
@@ -104,7 +104,7 @@ final class CheckpointCoordinator {
       return;
     }
     inProgress++;
-    TimedFacts.report(context, new CheckpointBegun());
+    LocalTimeFactReporter.report(context, new CheckpointBegun());
     store.nextCheckpointId(this::trigger);
   }
 
@@ -112,7 +112,7 @@ final class CheckpointCoordinator {
     if (!stopped) {
       pending.put(checkpoint, new Pending());
       timeouts.set(checkpoint, config.checkpointTimeout());
-      TimedFacts.report(context, new CheckpointTriggered(attempt, checkpoint));
+      LocalTimeFactReporter.report(context, new CheckpointTriggered(attempt, checkpoint));
       broadcast.accept(new TriggerCheckpoint(checkpoint));
     }
   }
@@ -137,7 +137,7 @@ final class CheckpointCoordinator {
             states.sources.size() + states.windows.size(), 2 * config.parallelism())) {
       pending.remove(checkpoint);
       timeouts.cancel(checkpoint);
-      TimedFacts.report(context, new CheckpointAcknowledged(checkpoint));
+      LocalTimeFactReporter.report(context, new CheckpointAcknowledged(checkpoint));
       store.add(
           new Checkpoint(
               checkpoint,
@@ -149,7 +149,7 @@ final class CheckpointCoordinator {
 
   /** A durable checkpoint is complete even if its attempt has failed during the write. */
   private void complete(long checkpoint) {
-    TimedFacts.report(context, new CheckpointCompleted(attempt, checkpoint));
+    LocalTimeFactReporter.report(context, new CheckpointCompleted(attempt, checkpoint));
     if (!stopped) {
       inProgress--;
       expiredInARow = 0;
@@ -162,7 +162,8 @@ final class CheckpointCoordinator {
   private void expire(long checkpoint) {
     pending.remove(checkpoint);
     inProgress--;
-    TimedFacts.report(context, new CheckpointAborted(attempt, checkpoint, /* expired= */ true));
+    LocalTimeFactReporter.report(
+        context, new CheckpointAborted(attempt, checkpoint, /* expired= */ true));
     if (++expiredInARow > config.tolerableFailedCheckpoints()) {
       failJob.run();
     } else {
@@ -175,7 +176,8 @@ final class CheckpointCoordinator {
     interval.cancel();
     for (long checkpoint : pending.keySet()) {
       timeouts.cancel(checkpoint);
-      TimedFacts.report(context, new CheckpointAborted(attempt, checkpoint, /* expired= */ false));
+      LocalTimeFactReporter.report(
+          context, new CheckpointAborted(attempt, checkpoint, /* expired= */ false));
     }
     pending.clear();
   }

@@ -1,9 +1,9 @@
 package dev.faultline.protocols.stream.jobmanager;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.JobRunning;
 import dev.faultline.protocols.stream.StreamFact.JobStarted;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.ClosableContext;
 import dev.faultline.protocols.stream.rpc.Checkpoint;
 import dev.faultline.protocols.stream.rpc.Connections;
@@ -31,7 +31,7 @@ final class JobAttempt {
 
   JobAttempt(
       Context<StreamMessage> node,
-      Setup setup,
+      StreamJobSetup setup,
       JobStore store,
       List<NodeId> placement,
       Runnable onCheckpointsExpired) {
@@ -45,7 +45,8 @@ final class JobAttempt {
   }
 
   void deploy(Checkpoint restore, ToLongFunction<NodeId> instance) {
-    TimedFacts.report(context, new JobStarted(number, restore.id(), restore.offsets(), placement));
+    LocalTimeFactReporter.report(
+        context, new JobStarted(number, restore.id(), restore.offsets(), placement));
     for (NodeId node : taskManagers) {
       connections.send(node, new DeployTasks(instance.applyAsLong(node), placement, restore));
     }
@@ -73,7 +74,7 @@ final class JobAttempt {
 
   private void onTaskRunning() {
     if (++running == placement.size()) {
-      TimedFacts.report(context, new JobRunning(number));
+      LocalTimeFactReporter.report(context, new JobRunning(number));
       coordinator.start();
     }
   }

@@ -6,9 +6,9 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.stream.FailureCause;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.JobFailed;
 import dev.faultline.protocols.stream.StreamFact.JobManagerStarted;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.TimingFact.RestartDelayElapsed;
 import dev.faultline.protocols.stream.rpc.Checkpoint;
 import dev.faultline.protocols.stream.rpc.StreamMessage;
@@ -47,7 +47,7 @@ public final class JobManagerNode
   }
 
   private final Context<StreamMessage> context;
-  private final Setup setup;
+  private final StreamJobSetup setup;
   private final JobStore store;
   private final TaskManagerRegistry registry;
   private final RestartBackoff backoff;
@@ -64,7 +64,7 @@ public final class JobManagerNode
   /** Until the first retry it waits for all task managers, so latency does not decide placement. */
   private boolean awaitsAllTaskManagers = true;
 
-  public JobManagerNode(Context<StreamMessage> context, Setup setup) {
+  public JobManagerNode(Context<StreamMessage> context, StreamJobSetup setup) {
     this.context = context;
     this.setup = setup;
     this.store = new JobStore(context.disk(), Checkpoint.initial(setup));
@@ -83,10 +83,10 @@ public final class JobManagerNode
   @Override
   public void start() {
     boolean intact = store.recover();
-    TimedFacts.report(context, new JobManagerStarted());
+    LocalTimeFactReporter.report(context, new JobManagerStarted());
     registry.start();
     if (!intact) {
-      TimedFacts.report(
+      LocalTimeFactReporter.report(
           context,
           new JobFailed(store.attempt(), FailureCause.METADATA_LOST, /* terminal= */ true));
     }
@@ -146,14 +146,14 @@ public final class JobManagerNode
     cancelling.addAll(failed.taskManagers());
     sendCancellations();
     Optional<Duration> delay = backoff.onFailure(context.nanoTime(), context.random());
-    TimedFacts.report(context, new JobFailed(endedAttempt, cause, delay.isEmpty()));
+    LocalTimeFactReporter.report(context, new JobFailed(endedAttempt, cause, delay.isEmpty()));
     status = delay.isPresent() ? Status.RESTARTING : Status.FAILED;
     delay.ifPresentOrElse(restartDelay::restart, store::markFailed);
   }
 
   private void restart() {
     backoff.onRestart(context.nanoTime());
-    TimedFacts.report(context, new RestartDelayElapsed());
+    LocalTimeFactReporter.report(context, new RestartDelayElapsed());
     prepareAttempt();
   }
 

@@ -4,9 +4,9 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.stream.FailureCause;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.TaskManagerLost;
 import dev.faultline.protocols.stream.StreamFact.TaskManagerRegistered;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.TimingFact.HeartbeatReceived;
 import dev.faultline.protocols.stream.TimingFact.HeartbeatRefused;
 import dev.faultline.protocols.stream.TimingFact.HeartbeatsRequested;
@@ -46,7 +46,7 @@ final class TaskManagerRegistry {
 
   TaskManagerRegistry(
       Context<StreamMessage> context,
-      Setup setup,
+      StreamJobSetup setup,
       LongSupplier endedAttempt,
       BiConsumer<NodeId, FailureCause> onLost) {
     this.context = context;
@@ -66,7 +66,7 @@ final class TaskManagerRegistry {
         "heartbeat",
         config.heartbeatInterval(),
         () -> {
-          TimedFacts.report(context, new HeartbeatsRequested());
+          LocalTimeFactReporter.report(context, new HeartbeatsRequested());
           members.keySet().forEach(this::requestHeartbeat);
         });
   }
@@ -87,10 +87,10 @@ final class TaskManagerRegistry {
     member.instance = response.instance();
     member.refusals = 0;
     timeouts.set(node, config.heartbeatTimeout());
-    TimedFacts.report(context, new HeartbeatReceived(node));
+    LocalTimeFactReporter.report(context, new HeartbeatReceived(node));
     if (!member.registered) {
       member.registered = true;
-      TimedFacts.report(context, new TaskManagerRegistered(node));
+      LocalTimeFactReporter.report(context, new TaskManagerRegistered(node));
     }
   }
 
@@ -100,7 +100,7 @@ final class TaskManagerRegistry {
         && request.jobManager() == incarnation
         && request.number() > member.answered) {
       member.answered = request.number();
-      TimedFacts.report(context, new HeartbeatRefused(node));
+      LocalTimeFactReporter.report(context, new HeartbeatRefused(node));
       if (++member.refusals == config.rpcFailureThreshold()) {
         lose(node, FailureCause.HEARTBEATS_REFUSED);
       }
@@ -120,7 +120,7 @@ final class TaskManagerRegistry {
     if (member.registered) {
       member.registered = false;
       timeouts.cancel(node);
-      TimedFacts.report(context, new TaskManagerLost(node, cause));
+      LocalTimeFactReporter.report(context, new TaskManagerLost(node, cause));
       onLost.accept(node, cause);
     }
   }

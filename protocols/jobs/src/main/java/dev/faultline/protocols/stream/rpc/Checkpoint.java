@@ -1,6 +1,6 @@
 package dev.faultline.protocols.stream.rpc;
 
-import dev.faultline.protocols.stream.Setup;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.Event;
 import dev.faultline.protocols.stream.connector.SinkState;
 import dev.faultline.protocols.stream.connector.SourceOffset;
@@ -34,7 +34,7 @@ public record Checkpoint(long id, List<SourceState> sources, List<WindowState> w
   }
 
   /** Returns the state of a new job, which reads each partition from its beginning. Its id is 0. */
-  public static Checkpoint initial(Setup setup) {
+  public static Checkpoint initial(StreamJobSetup setup) {
     return new Checkpoint(
         0,
         IntStream.range(0, setup.parallelism()).mapToObj(source -> initial(setup, source)).toList(),
@@ -42,7 +42,7 @@ public record Checkpoint(long id, List<SourceState> sources, List<WindowState> w
             setup.parallelism(), new WindowState(List.of(), SinkState.INITIAL, List.of())));
   }
 
-  private static SourceState initial(Setup setup, int source) {
+  private static SourceState initial(StreamJobSetup setup, int source) {
     return new SourceState(
         IntStream.range(0, setup.cluster().inputPartitions())
             .filter(partition -> setup.sourceOf(partition) == source)

@@ -6,7 +6,7 @@ import dev.faultline.protocols.stream.rpc.StreamMessage.FrameAck;
 import dev.faultline.protocols.stream.rpc.StreamMessage.Segment;
 import dev.faultline.protocols.stream.rpc.StreamMessage.TaskFrame;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,7 +28,7 @@ public final class Connections {
   private final Context<StreamMessage> context;
   private final long attempt;
   private final Consumer<TaskMessage> receiver;
-  private final NodeTable<Connection> connections = new NodeTable<>();
+  private final NodeIdMap<Connection> connections = new NodeIdMap<>();
 
   public Connections(Context<StreamMessage> context, long attempt, Consumer<TaskMessage> receiver) {
     this.context = context;

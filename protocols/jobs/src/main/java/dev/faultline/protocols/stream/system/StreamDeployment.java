@@ -6,7 +6,6 @@ import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.kafka.config.ConsumerConfig;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.BackPressured;
 import dev.faultline.protocols.stream.StreamFact.CheckpointAborted;
 import dev.faultline.protocols.stream.StreamFact.CheckpointCompleted;
@@ -15,6 +14,7 @@ import dev.faultline.protocols.stream.StreamFact.JobStarted;
 import dev.faultline.protocols.stream.StreamFact.LateRecord;
 import dev.faultline.protocols.stream.StreamFact.PartitionIdle;
 import dev.faultline.protocols.stream.StreamFact.RecordRestored;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.config.FlinkConfig;
 import dev.faultline.protocols.stream.config.RestartStrategy;
 import dev.faultline.protocols.stream.config.StreamConfig;
@@ -22,7 +22,7 @@ import dev.faultline.protocols.stream.connector.SinkFact;
 import dev.faultline.protocols.stream.invariants.RuntimeInvariants;
 import dev.faultline.protocols.stream.invariants.StreamInvariants;
 import dev.faultline.protocols.stream.jobmanager.JobManagerNode;
-import dev.faultline.protocols.stream.metrics.StreamMeter;
+import dev.faultline.protocols.stream.metrics.StreamJobMetricCollector;
 import dev.faultline.protocols.stream.rpc.Connections;
 import dev.faultline.protocols.stream.rpc.StreamMessage;
 import dev.faultline.protocols.stream.rpc.StreamMessage.KafkaFrame;
@@ -49,11 +49,11 @@ final class StreamDeployment
   /** How often the job may restart in the recovery phase, as earlier faults are detected. */
   private static final int RECOVERY_ROUNDS = 4;
 
-  private final Setup setup;
+  private final StreamJobSetup setup;
   private final DeploymentSpec<StreamMessage> spec = new DeploymentSpec<>(StreamProtocol.NAME);
 
   /** Kafka accepts input while the job is down, so all of the job's own servers may stop. */
-  StreamDeployment(Setup setup) {
+  StreamDeployment(StreamJobSetup setup) {
     this.setup = setup;
     spec.role(
             StreamConfig.TASK_MANAGERS.name(),
@@ -111,7 +111,7 @@ final class StreamDeployment
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(new StreamMeter(setup, warmUpNanos, durationNanos));
+    return List.of(new StreamJobMetricCollector(setup, warmUpNanos, durationNanos));
   }
 
   @Override

@@ -1,12 +1,12 @@
 package dev.faultline.protocols.stream.system;
 
 import dev.faultline.network.Topology;
-import dev.faultline.protocols.kafka.config.ClusterPlan;
+import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.producer.RecordsService;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.stream.Setup;
-import dev.faultline.protocols.stream.StreamRules;
+import dev.faultline.protocols.stream.StreamJobSetup;
+import dev.faultline.protocols.stream.StreamProcessingRules;
 import dev.faultline.protocols.stream.config.CheckpointingMode;
 import dev.faultline.protocols.stream.config.FlinkConfig;
 import dev.faultline.protocols.stream.config.RestartStrategy;
@@ -36,8 +36,8 @@ public final class StreamProtocol extends DeclaredProtocol<StreamConfig> {
                 .tiers(
                     StreamConfig.TASK_MANAGERS,
                     StreamConfig.JOB_MANAGERS,
-                    ClusterPlan.BROKERS,
-                    ClusterPlan.CONTROLLERS)));
+                    ResolvedClusterConfig.BROKERS,
+                    ResolvedClusterConfig.CONTROLLERS)));
   }
 
   @Override
@@ -107,7 +107,8 @@ public final class StreamProtocol extends DeclaredProtocol<StreamConfig> {
 
   @Override
   public Deployment<?> deploy(StreamConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return new StreamDeployment(Setup.of(config, nodes, rules(flaw, StreamRules::new)));
+    return new StreamDeployment(
+        StreamJobSetup.of(config, nodes, rules(flaw, StreamProcessingRules::new)));
   }
 
   @Override

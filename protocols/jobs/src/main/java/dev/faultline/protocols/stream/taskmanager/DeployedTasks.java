@@ -2,7 +2,7 @@ package dev.faultline.protocols.stream.taskmanager;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.NodeHardware;
-import dev.faultline.protocols.stream.Setup;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.ClosableContext;
 import dev.faultline.protocols.stream.connector.KafkaClient;
 import dev.faultline.protocols.stream.connector.SourceOffset;
@@ -41,7 +41,7 @@ final class DeployedTasks {
 
   DeployedTasks(
       Context<StreamMessage> node,
-      Setup setup,
+      StreamJobSetup setup,
       long attempt,
       List<NodeId> placement,
       Runnable onSinkFailure) {

@@ -1,12 +1,12 @@
 package dev.faultline.protocols.stream.taskmanager;
 
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.BackPressured;
 import dev.faultline.protocols.stream.StreamFact.PartitionIdle;
 import dev.faultline.protocols.stream.StreamFact.RecordEmitted;
 import dev.faultline.protocols.stream.StreamFact.SourceSnapshot;
 import dev.faultline.protocols.stream.StreamFact.StatusEmitted;
 import dev.faultline.protocols.stream.StreamFact.WatermarkEmitted;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.Event;
 import dev.faultline.protocols.stream.connector.KafkaSource;
 import dev.faultline.protocols.stream.connector.SourceOffset;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads partitions of the input topic and routes each record to the subtask that owns its key. */
 final class SourceTask implements SourceWatermarks.Source {
   private final TaskEnvironment environment;
-  private final Setup setup;
+  private final StreamJobSetup setup;
   private final long attempt;
   private final int index;
   private final KafkaSource reader;

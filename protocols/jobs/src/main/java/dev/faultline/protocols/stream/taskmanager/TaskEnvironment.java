@@ -1,10 +1,10 @@
 package dev.faultline.protocols.stream.taskmanager;
 
-import dev.faultline.flow.Hardware;
+import dev.faultline.flow.NodeHardwareModel;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.rpc.Connections;
 import dev.faultline.protocols.stream.rpc.StreamMessage;
 import dev.faultline.protocols.stream.rpc.TaskMessage.ToJobManager;
@@ -19,10 +19,10 @@ import java.util.List;
  * @param placement the task manager of each subtask
  */
 record TaskEnvironment(
-    Setup setup,
+    StreamJobSetup setup,
     Context<StreamMessage> context,
     Context<KafkaMessage> kafka,
-    Hardware hardware,
+    NodeHardwareModel hardware,
     long attempt,
     List<NodeId> placement,
     Connections connections) {

@@ -7,8 +7,8 @@ import dev.faultline.node.Shutdown;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
 import dev.faultline.protocols.stream.FailureCause;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.TaskStopped;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.KafkaClient;
 import dev.faultline.protocols.stream.rpc.StreamMessage;
 import dev.faultline.protocols.stream.rpc.StreamMessage.CancelTasks;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class TaskManagerNode
     implements Node<StreamMessage>, ConnectionListener<StreamMessage> {
   private final Context<StreamMessage> context;
-  private final Setup setup;
+  private final StreamJobSetup setup;
   private final Timer heartbeatTimeout;
   private long instance;
   private @Nullable DeployedTasks tasks;
@@ -39,7 +39,7 @@ public final class TaskManagerNode
   /** The latest attempt that has ended here; a delayed deployment of it is ignored. */
   private TasksStopped ended = new TasksStopped(0, FailureCause.CANCELLED);
 
-  public TaskManagerNode(Context<StreamMessage> context, Setup setup) {
+  public TaskManagerNode(Context<StreamMessage> context, StreamJobSetup setup) {
     this.context = context;
     this.setup = setup;
     this.heartbeatTimeout =

@@ -1,13 +1,13 @@
 package dev.faultline.protocols.stream.taskmanager;
 
-import dev.faultline.flow.Activity;
+import dev.faultline.flow.FlowHandle;
 import dev.faultline.protocols.client.TimerQueue;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.LateRecord;
 import dev.faultline.protocols.stream.StreamFact.RecordProcessed;
 import dev.faultline.protocols.stream.StreamFact.RecordRestored;
 import dev.faultline.protocols.stream.StreamFact.WatermarkAdvanced;
 import dev.faultline.protocols.stream.StreamFact.WindowSnapshot;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.Event;
 import dev.faultline.protocols.stream.connector.KafkaSink;
 import dev.faultline.protocols.stream.connector.SinkState;
@@ -33,7 +33,7 @@ final class WindowTask implements InputGate.Task {
   private record Snapshot(long checkpoint, List<WindowResult> windows, SinkState sink) {}
 
   private final TaskEnvironment environment;
-  private final Setup setup;
+  private final StreamJobSetup setup;
   private final long attempt;
   private final int index;
   private final WindowOperator operator;
@@ -45,7 +45,7 @@ final class WindowTask implements InputGate.Task {
   /** Whether the task is restoring, computing, or waiting for its sink. */
   private boolean busy = true;
 
-  private @Nullable Activity computation;
+  private @Nullable FlowHandle computation;
 
   WindowTask(TaskEnvironment environment, int index, Checkpoint restore, Runnable onSinkFailure) {
     this.environment = environment;

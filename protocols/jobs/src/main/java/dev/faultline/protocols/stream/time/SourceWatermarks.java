@@ -1,6 +1,6 @@
 package dev.faultline.protocols.stream.time;
 
-import dev.faultline.protocols.stream.StreamRules;
+import dev.faultline.protocols.stream.StreamProcessingRules;
 import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.connector.Event;
 import dev.faultline.protocols.stream.rpc.StreamElement;
@@ -41,7 +41,7 @@ public final class SourceWatermarks {
   /** Stands in for the partitions of a source that has none, and never has records. */
   private static final int NO_PARTITION = -1;
 
-  private final StreamRules rules;
+  private final StreamProcessingRules rules;
   private final long outOfOrderness;
   private final Optional<Duration> idleness;
   private final Source source;
@@ -50,7 +50,7 @@ public final class SourceWatermarks {
   private boolean idle;
 
   public SourceWatermarks(
-      StreamConfig config, StreamRules rules, List<Integer> assigned, Source source) {
+      StreamConfig config, StreamProcessingRules rules, List<Integer> assigned, Source source) {
     this.rules = rules;
     this.outOfOrderness = config.outOfOrderness().toMillis();
     this.idleness = config.idleness();

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.stream.time;
 
-import dev.faultline.protocols.stream.StreamRules;
+import dev.faultline.protocols.stream.StreamProcessingRules;
 import dev.faultline.protocols.stream.config.WindowConfig;
 import dev.faultline.protocols.stream.connector.Event;
 import dev.faultline.protocols.stream.connector.WindowResult;
@@ -15,7 +15,7 @@ import java.util.function.LongConsumer;
 
 /** Collects events by key and window until the watermark passes the window's end. */
 public final class WindowOperator {
-  private final StreamRules rules;
+  private final StreamProcessingRules rules;
   private final long size;
   private final long slide;
 
@@ -25,7 +25,8 @@ public final class WindowOperator {
   /** As in Flink, it is not part of a snapshot. */
   private long watermark = Long.MIN_VALUE;
 
-  public WindowOperator(WindowConfig config, StreamRules rules, List<WindowResult> restored) {
+  public WindowOperator(
+      WindowConfig config, StreamProcessingRules rules, List<WindowResult> restored) {
     this.rules = rules;
     this.size = config.sizeMillis();
     this.slide = config.slideMillis();

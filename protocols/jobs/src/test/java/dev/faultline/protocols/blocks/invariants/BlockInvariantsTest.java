@@ -7,7 +7,6 @@ import dev.faultline.check.Violation;
 import dev.faultline.network.Bandwidth;
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.blocks.Block;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.BlockAcknowledged;
 import dev.faultline.protocols.blocks.BlockFact.BlockCommitted;
 import dev.faultline.protocols.blocks.BlockFact.BlockRead;
@@ -33,8 +32,9 @@ import dev.faultline.protocols.blocks.BlockFact.SafeModeLeft;
 import dev.faultline.protocols.blocks.BlockFact.ScanFinished;
 import dev.faultline.protocols.blocks.BlockFact.TargetsChosen;
 import dev.faultline.protocols.blocks.BlockFact.TopologyLoaded;
-import dev.faultline.protocols.blocks.BlockRules;
-import dev.faultline.protocols.blocks.config.BlockTiers;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
+import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
+import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.blocks.config.StorageConfig;
 import dev.faultline.protocols.blocks.placement.Placement;
 import dev.faultline.trace.Crashed;
@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each rule catches its violation, in a cluster of six data nodes with two in each rack. */
 class BlockInvariantsTest {
-  private static final List<NodeId> NODES = BlockTiers.DATA_NODES.numbered(6);
+  private static final List<NodeId> NODES = BlockStoreServerRoles.DATA_NODES.numbered(6);
   private static final Block FIRST = new Block(0, 1, 1_000, 7);
   private static final Block SECOND = new Block(0, 2, 2_000, 9);
   private static final Fact STORED = new ReplicaStored(FIRST, Optional.empty());
@@ -166,7 +166,8 @@ class BlockInvariantsTest {
   @Test
   void copiesKeepTheirLimits() {
     invariantRunner =
-        new InvariantRunner(List.of(new RepairLimits(config(Placement.RANDOM, Optional.of(5)))));
+        new InvariantRunner(
+            List.of(new ReReplicationLimitsInvariant(config(Placement.RANDOM, Optional.of(5)))));
     accepts("m1", scheduled(2, 2, 5), scheduled(1, 4, 5));
     finds("m1", scheduled(2, 3, 5), "the limit is 2");
     finds("m1", scheduled(1, 5, 5), "the limit is 4");
@@ -271,9 +272,9 @@ class BlockInvariantsTest {
     InvariantRunner invariantRunner =
         new InvariantRunner(
             BlockInvariants.all(
-                new BlockCluster(
+                new BlockStoreClusterSetup(
                     config(placement, Optional.empty()),
-                    new BlockRules(),
+                    new BlockStoreSafetyRules(),
                     NODES,
                     List.of(),
                     List.of(),

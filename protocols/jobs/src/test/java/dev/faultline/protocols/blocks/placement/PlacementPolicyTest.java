@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PlacementPolicyTest {
   private static final int[] NEW_BLOCK = {};
-  private final Racks racks = Racks.of(60, node -> node / 10);
+  private final RackTopology racks = RackTopology.of(60, node -> node / 10);
   private final PlacementPolicy hdfs = Placement.RACK_AWARE.policy(racks, 3, 0);
   private final RandomGenerator random = new KeyedRandom(1);
 
@@ -67,7 +67,7 @@ class PlacementPolicyTest {
     assertThat(policy.needsAnotherRack(holders)).isTrue();
     assertThat(policy.chooseTargets(1, 0, holders, node -> node < 10, random)).isEmpty();
     for (int remote = 10; remote < 60; remote++) {
-      assertThat(policy.chooseExcess(NodeSets.with(holders, remote), random)).isLessThan(3);
+      assertThat(policy.chooseExcess(DataNodeSets.with(holders, remote), random)).isLessThan(3);
     }
   }
 
@@ -80,7 +80,9 @@ class PlacementPolicyTest {
       int usable = random.nextInt(nodes + 1);
       PlacementPolicy policy =
           placement.policy(
-              Racks.of(nodes, node -> random.nextInt(3)), replication, random.nextInt(nodes));
+              RackTopology.of(nodes, node -> random.nextInt(3)),
+              replication,
+              random.nextInt(nodes));
       assertThat(policy.needsAnotherRack(policy.preloaded(i))).isFalse();
       assertThat(
               Arrays.stream(
@@ -106,10 +108,10 @@ class PlacementPolicyTest {
     PlacementPolicy policy = Placement.COPYSETS.policy(racks, 3, 6);
     Set<List<Integer>> repaired = new HashSet<>();
     for (int[] holders : blocksOf(policy, 7).toList()) {
-      int[] left = NodeSets.without(holders, 7);
+      int[] left = DataNodeSets.without(holders, 7);
       int substitute = policy.chooseTargets(1, left[0], left, node -> node != 7, random)[0];
-      repaired.add(Arrays.stream(NodeSets.with(left, substitute)).sorted().boxed().toList());
-      assertThat(policy.chooseExcess(NodeSets.with(holders, substitute), random))
+      repaired.add(Arrays.stream(DataNodeSets.with(left, substitute)).sorted().boxed().toList());
+      assertThat(policy.chooseExcess(DataNodeSets.with(holders, substitute), random))
           .isEqualTo(substitute);
     }
     assertThat(repaired).hasSize(3);
@@ -127,6 +129,6 @@ class PlacementPolicyTest {
   private static Stream<int[]> blocksOf(PlacementPolicy policy, int node) {
     return IntStream.range(0, 1500)
         .mapToObj(policy::preloaded)
-        .filter(holders -> NodeSets.contains(holders, node));
+        .filter(holders -> DataNodeSets.contains(holders, node));
   }
 }

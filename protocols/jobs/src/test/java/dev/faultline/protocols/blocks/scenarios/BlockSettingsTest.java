@@ -7,7 +7,7 @@ import dev.faultline.protocols.blocks.config.BlockStoreConfig;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.Vocabulary;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -108,7 +108,7 @@ class BlockSettingsTest {
     Scenario scenario =
         scenario("", "faults=[{ at: 1s, disk: { target: " + target + ", corrupt: 5% } }]");
 
-    assertThat(Tolerance.permits(scenario, Scenarios.PROTOCOLS)).isEqualTo(tolerated);
+    assertThat(FaultBudgetCheck.permits(scenario, Scenarios.PROTOCOLS)).isEqualTo(tolerated);
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.faultline.protocols.blocks.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.disk.Disk;
-import dev.faultline.protocols.blocks.BlockRules;
+import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
 import dev.faultline.protocols.blocks.config.HdfsConfig;
 import dev.faultline.protocols.blocks.files.FileOperation;
 import java.time.Duration;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class BrokenMetadataRulesTest {
 
   private static void assertCaught(
-      String invariant, UnaryOperator<ScriptedStore> script, BlockRules broken) {
+      String invariant, UnaryOperator<ScriptedStore> script, BlockStoreSafetyRules broken) {
     assertThat(script.apply(new ScriptedStore()).runFor(3_000).violated()).isEmpty();
     assertThat(script.apply(new ScriptedStore().rules(broken)).runFor(3_000).violated())
         .contains("block-store/" + invariant);
@@ -30,7 +30,7 @@ class BrokenMetadataRulesTest {
                 .at(1_000, "c2", new FileOperation.Delete("k"))
                 .begin()
                 .cut(2_000, "n5 n7 c1", "n6 n8 n9 c2"),
-        new BlockRules() {
+        new BlockStoreSafetyRules() {
           @Override
           public int matchingEdits(boolean sameWriter, int size, int committed) {
             return size;
@@ -43,7 +43,7 @@ class BrokenMetadataRulesTest {
     assertCaught(
         "durable-first",
         store -> store.write(0).begin(),
-        new BlockRules() {
+        new BlockStoreSafetyRules() {
           @Override
           public void syncThenAcknowledge(Disk disk, Runnable acknowledge) {
             acknowledge.run();
@@ -56,7 +56,7 @@ class BrokenMetadataRulesTest {
     assertCaught(
         "edit-log",
         store -> store.write(10).begin().runFor(1).crash("n7", "n8"),
-        new BlockRules() {
+        new BlockStoreSafetyRules() {
           @Override
           public int journalQuorum(int journalNodes) {
             return journalNodes / 2;
@@ -80,7 +80,7 @@ class BrokenMetadataRulesTest {
                 .runFor(10)
                 .crash("c1")
                 .restart("n6", "n7", "c1"),
-        new BlockRules() {
+        new BlockStoreSafetyRules() {
           @Override
           public boolean isNewerLog(
               long writerEpoch, int size, long otherWriterEpoch, int otherSize) {
@@ -94,7 +94,7 @@ class BrokenMetadataRulesTest {
     assertCaught(
         "fencing",
         store -> store.begin().cut(1_000, "n5", "n7 n8 n9").cut(2_000, "n5", "n1 n2 n3 n4"),
-        new BlockRules() {
+        new BlockStoreSafetyRules() {
           @Override
           public boolean isFenced(long epoch, long newestEpoch) {
             return false;
@@ -115,7 +115,7 @@ class BrokenMetadataRulesTest {
                 .runFor(3_000)
                 .crash("n5")
                 .restart("n1"),
-        new BlockRules() {
+        new BlockStoreSafetyRules() {
           @Override
           public boolean hasReportedSinceFailover(long reportedEpoch, long epoch) {
             return true;
@@ -128,7 +128,7 @@ class BrokenMetadataRulesTest {
     assertCaught(
         "lease-limits",
         store -> store.write(0).append(200, "c1").append(210, "c2").begin(),
-        new BlockRules() {
+        new BlockStoreSafetyRules() {
           @Override
           public boolean hasLeaseExpired(long ageNanos, Duration limit) {
             return ageNanos > limit.toMillis() * 1_000;
@@ -142,7 +142,7 @@ class BrokenMetadataRulesTest {
         "pipeline-replacement",
         store ->
             store.set("replication", 4).write(0).append(200, "c1").begin().runFor(100).crash("n1"),
-        new BlockRules() {
+        new BlockStoreSafetyRules() {
           @Override
           public boolean replacesFailedNode(int survivors, boolean append, HdfsConfig config) {
             return false;

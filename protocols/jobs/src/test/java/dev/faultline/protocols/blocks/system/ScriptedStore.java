@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.history.Outcome;
-import dev.faultline.protocols.blocks.BlockCluster;
-import dev.faultline.protocols.blocks.BlockRules;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
+import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
 import dev.faultline.protocols.blocks.config.BlockStoreConfig;
 import dev.faultline.protocols.blocks.config.HadoopSize;
 import dev.faultline.protocols.blocks.config.HdfsConfig;
 import dev.faultline.protocols.blocks.files.FileOperation;
 import dev.faultline.protocols.blocks.files.FileService;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
@@ -28,11 +28,11 @@ import java.util.stream.IntStream;
  * A scripted run with the data nodes n1 to n4, the name nodes n5 and n6, and the journal nodes n7
  * to n9. A block takes 100 ms on a disk, and a data node is dead after 1.2 s.
  */
-final class ScriptedStore extends Story<ScriptedStore> {
+final class ScriptedStore extends SteppedSimulationFixture<ScriptedStore> {
   private HdfsConfig hdfs = HdfsConfig.DEFAULT;
 
   private BlockStoreConfig config = BlockStoreConfig.DEFAULT;
-  private BlockRules rules = new BlockRules();
+  private BlockStoreSafetyRules rules = new BlockStoreSafetyRules();
 
   ScriptedStore() {
     super(FileService.NAME, 9);
@@ -80,7 +80,7 @@ final class ScriptedStore extends Story<ScriptedStore> {
         .findFirst();
   }
 
-  ScriptedStore rules(BlockRules other) {
+  ScriptedStore rules(BlockStoreSafetyRules other) {
     rules = other;
     return this;
   }
@@ -120,7 +120,7 @@ final class ScriptedStore extends Story<ScriptedStore> {
   @Override
   protected Deployment<?> system() {
     return BlockStoreDeployment.of(
-        new BlockCluster(
+        new BlockStoreClusterSetup(
             config.storage(),
             rules,
             servers().subList(0, 4),

@@ -52,7 +52,7 @@ import dev.faultline.protocols.mapreduce.SmallCluster;
 import dev.faultline.protocols.mapreduce.TaskLocality;
 import dev.faultline.protocols.mapreduce.config.MapReduceConfig;
 import dev.faultline.protocols.mapreduce.job.JobPlan;
-import dev.faultline.protocols.mapreduce.job.SequentialReference;
+import dev.faultline.protocols.mapreduce.job.SequentialJobOracle;
 import dev.faultline.protocols.mapreduce.job.TestJobs;
 import dev.faultline.protocols.mapreduce.speculation.SpeculationPolicy;
 import dev.faultline.protocols.mapreduce.speculation.StragglerSearch;
@@ -88,7 +88,7 @@ class MapReduceInvariantsTest {
   void findsOutputThatDiffersFromTheReference() {
     check = "correct-output";
     long block = cluster().inputDigest(0);
-    SequentialReference reference = new SequentialReference(PLAN, cluster()::inputDigest);
+    SequentialJobOracle reference = new SequentialJobOracle(PLAN, cluster()::inputDigest);
     Fact correct = new AttemptComputed(id(0, 1), block, 0, reference.digest(0));
     finds("other data than its block", correct, new AttemptComputed(id(1, 1), block, 0, 0));
     finds("used 1 outputs", new AttemptComputed(id(2, 1), 0, 1, reference.digest(2)));

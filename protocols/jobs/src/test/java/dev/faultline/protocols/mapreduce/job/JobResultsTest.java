@@ -71,8 +71,8 @@ class JobResultsTest {
         .toList();
   }
 
-  private static SequentialReference reference(JobPlan plan) {
-    return new SequentialReference(plan, block -> block);
+  private static SequentialJobOracle reference(JobPlan plan) {
+    return new SequentialJobOracle(plan, block -> block);
   }
 
   @Test
@@ -138,7 +138,7 @@ class JobResultsTest {
   @Test
   void dependenceOnTheOrderHasACounterexample() {
     JobPlan plan = plan(job("own", 5, 1), new Custom("own", values -> values.subList(0, 1)));
-    SequentialReference.OrderDependence found = reference(plan).orderDependence(5).orElseThrow();
+    SequentialJobOracle.OrderDependence found = reference(plan).orderDependence(5).orElseThrow();
     assertThat(found.otherValues()).containsExactlyInAnyOrderElementsOf(found.values());
     assertThat(found.otherOutput())
         .containsExactly(new KeyValue("k", found.otherValues().getFirst()))

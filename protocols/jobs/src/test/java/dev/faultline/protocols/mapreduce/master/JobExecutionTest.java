@@ -19,8 +19,8 @@ import dev.faultline.protocols.mapreduce.config.MapReduceConfig;
 import dev.faultline.protocols.mapreduce.job.JobSettings;
 import dev.faultline.protocols.mapreduce.job.StageSettings;
 import dev.faultline.protocols.mapreduce.job.TaskCost;
+import dev.faultline.testkit.ConfigOverrides;
 import dev.faultline.testkit.FakeContext;
-import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -111,7 +111,7 @@ class JobExecutionTest {
 
   @Test
   void aMapWaitsForItsWorkerAndThenRunsElsewhere() {
-    configure(Settings.with(SmallCluster.config(), "localityWait", Duration.ofSeconds(3)));
+    configure(ConfigOverrides.with(SmallCluster.config(), "localityWait", Duration.ofSeconds(3)));
     report(0, Phase.READING);
     assertThat(tasksOn(0)).containsExactly(2);
     report(0, Phase.SUCCEEDED);
@@ -194,8 +194,10 @@ class JobExecutionTest {
   void onlyTheLostPartitionsThatAreStillNeededAreRecomputed() {
     List<StageSettings> chain = List.of(stage("a", "input"), stage("b", "a"), stage("c", "b"));
     configure(
-        Settings.with(
-            SmallCluster.config(), "job", Settings.with(JobSettings.DEFAULT, "stages", chain)));
+        ConfigOverrides.with(
+            SmallCluster.config(),
+            "job",
+            ConfigOverrides.with(JobSettings.DEFAULT, "stages", chain)));
     completeMaps();
     reportAll(Phase.SUCCEEDED);
     report(1, Phase.SUCCEEDED);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Violation;
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.flow.Activity;
+import dev.faultline.flow.FlowHandle;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
@@ -33,7 +33,7 @@ class StuckJobTest {
     MapReduceRules neverCommits =
         new MapReduceRules() {
           @Override
-          public Activity commitJob(FileSystemClient files, int job, Consumer<Status> done) {
+          public FlowHandle commitJob(FileSystemClient files, int job, Consumer<Status> done) {
             return super.commitJob(files, job, status -> {});
           }
         };

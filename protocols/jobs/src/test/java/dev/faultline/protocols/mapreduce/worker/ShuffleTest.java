@@ -2,9 +2,9 @@ package dev.faultline.protocols.mapreduce.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.flow.Activity;
-import dev.faultline.flow.Hardware;
-import dev.faultline.flow.Transfer;
+import dev.faultline.flow.BulkTransfer;
+import dev.faultline.flow.FlowHandle;
+import dev.faultline.flow.NodeHardwareModel;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.MapReduceMessage;
 import dev.faultline.protocols.mapreduce.MapReduceMessage.FetchRequest;
@@ -36,13 +36,13 @@ class ShuffleTest {
           (records, outputs) -> input.addAll(records));
 
   /** Its activities end when the test says so. */
-  private static final class ManualHardware implements Hardware {
+  private static final class ManualHardware implements NodeHardwareModel {
     private final List<Runnable> running = new ArrayList<>();
 
     @Override
-    public Activity compute(long nanos, Runnable done) {
+    public FlowHandle compute(long nanos, Runnable done) {
       running.add(done);
-      return new Activity() {
+      return new FlowHandle() {
         @Override
         public double progress() {
           return 0.5;
@@ -56,8 +56,8 @@ class ShuffleTest {
     }
 
     @Override
-    public Activity transfer(
-        Transfer transfer, long timeoutNanos, Runnable done, Consumer<NodeId> failed) {
+    public FlowHandle transfer(
+        BulkTransfer transfer, long timeoutNanos, Runnable done, Consumer<NodeId> failed) {
       return compute(0, done);
     }
 

@@ -18,7 +18,7 @@ import dev.faultline.protocols.stream.TimingFact.HeartbeatRefused;
 import dev.faultline.protocols.stream.TimingFact.HeartbeatsRequested;
 import dev.faultline.protocols.stream.TimingFact.RestartDelayElapsed;
 import dev.faultline.protocols.stream.config.StreamConfig;
-import dev.faultline.testkit.Hearing;
+import dev.faultline.testkit.FilteringInvariantHarness;
 import dev.faultline.testkit.InvariantHarness;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.DataSize;
@@ -186,7 +186,7 @@ class RuntimeInvariantsTest {
   void metadataIsDurableFirst() {
     for (Fact fact :
         List.of(STARTED, new CheckpointTriggered(1, 1), new CheckpointCompleted(1, 1))) {
-      new Hearing(RuntimeInvariants.all(CONFIG), "stream/durable-first")
+      new FilteringInvariantHarness(RuntimeInvariants.all(CONFIG), "stream/durable-first")
           .reports("j1", fact)
           .findsNothing()
           .reports("j1", fact, "log")

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.network.Envelope;
 import dev.faultline.protocols.stream.FailureCause;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.JobFailed;
 import dev.faultline.protocols.stream.StreamFact.JobStarted;
+import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.TestJobs;
 import dev.faultline.protocols.stream.config.RestartStrategy;
 import dev.faultline.protocols.stream.connector.SinkState;
@@ -41,7 +41,7 @@ class JobManagerTest {
   private static final List<SourceOffset> OFFSETS = List.of(new SourceOffset(0, 7));
 
   private final FakeContext<StreamMessage> context = new FakeContext<>("j1");
-  private final Setup setup =
+  private final StreamJobSetup setup =
       TestJobs.setup(
           Map.of(
               "execution.checkpointing.interval",

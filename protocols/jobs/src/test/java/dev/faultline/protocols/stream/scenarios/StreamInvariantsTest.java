@@ -2,8 +2,8 @@ package dev.faultline.protocols.stream.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.InvariantRunner;
-import dev.faultline.check.SharedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
@@ -120,7 +120,7 @@ class StreamInvariantsTest {
     InvariantRunner invariantRunner =
         new InvariantRunner(
             RUN.scenario().prepare(Scenarios.PROTOCOLS).invariants().stream()
-                .filter(SharedInvariant.class::isInstance)
+                .filter(CheckerBackedInvariant.class::isInstance)
                 .toList());
     facts.forEach(seen -> invariantRunner.on(seen.fact(), seen.node(), seen.time(), seen.event()));
     invariantRunner.atRest(0, 0);

@@ -13,13 +13,13 @@ import dev.faultline.check.Verdict;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.kafka.KafkaFact.EndTxnRefused;
-import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.RecordEmitted;
-import dev.faultline.protocols.stream.StreamRules;
+import dev.faultline.protocols.stream.StreamJobSetup;
+import dev.faultline.protocols.stream.StreamProcessingRules;
 import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.connector.SinkFact.ResultWritten;
 import dev.faultline.protocols.stream.history.KeyedWindow;
-import dev.faultline.protocols.stream.metrics.StreamMeter;
+import dev.faultline.protocols.stream.metrics.StreamJobMetricCollector;
 import dev.faultline.scenario.ScenarioException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -214,9 +214,11 @@ class StreamOutcomesTest {
 
   @Test
   void aRunThatEndsWithinTheWarmUpHasNoLag() {
-    Setup setup = Setup.of(StreamConfig.DEFAULT, JobRun.servers(), new StreamRules());
+    StreamJobSetup setup =
+        StreamJobSetup.of(StreamConfig.DEFAULT, JobRun.servers(), new StreamProcessingRules());
     Measurements early =
-        new StreamMeter(setup, 10_000_000_000L, 60_000_000_000L).measure(1_000_000_000L);
+        new StreamJobMetricCollector(setup, 10_000_000_000L, 60_000_000_000L)
+            .measure(1_000_000_000L);
     assertThat(
             Stream.of("maxLag", "finalLag", "backPressure")
                 .map(key -> early.value(key).orElseThrow()))

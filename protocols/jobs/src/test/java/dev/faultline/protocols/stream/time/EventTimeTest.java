@@ -4,7 +4,7 @@ import static dev.faultline.protocols.stream.TestJobs.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.protocols.kafka.config.SettingsBuilder;
-import dev.faultline.protocols.stream.StreamRules;
+import dev.faultline.protocols.stream.StreamProcessingRules;
 import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.config.WindowConfig;
 import dev.faultline.protocols.stream.connector.WindowResult;
@@ -44,7 +44,7 @@ class EventTimeTest implements SourceWatermarks.Source {
   private static WindowOperator windows(long size, long slide, List<WindowResult> restored) {
     return new WindowOperator(
         new WindowConfig(Duration.ofMillis(size), Optional.of(Duration.ofMillis(slide))),
-        new StreamRules(),
+        new StreamProcessingRules(),
         restored);
   }
 
@@ -54,7 +54,7 @@ class EventTimeTest implements SourceWatermarks.Source {
             .set("outOfOrderness", Duration.ofMillis(10))
             .set("idleness", Duration.ofSeconds(1))
             .build();
-    return new SourceWatermarks(config, new StreamRules(), List.of(partitions), this);
+    return new SourceWatermarks(config, new StreamProcessingRules(), List.of(partitions), this);
   }
 
   @Test

@@ -8,9 +8,9 @@ import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Shutdown;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.ShutDownCleanly;
-import dev.faultline.protocols.kafka.Setup;
-import dev.faultline.protocols.kafka.config.ClusterPlan;
+import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.group.GroupCoordinator;
 import dev.faultline.protocols.kafka.metadata.MetadataImage;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
@@ -22,6 +22,7 @@ import dev.faultline.protocols.kafka.rpc.KafkaMessage.Connect;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage.QuorumFrame;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage.RequestFrame;
 import dev.faultline.protocols.kafka.rpc.NetworkClient;
+import dev.faultline.protocols.kafka.rpc.OneShotTimeoutPool;
 import dev.faultline.protocols.kafka.rpc.Request;
 import dev.faultline.protocols.kafka.rpc.Request.BrokerRequest;
 import dev.faultline.protocols.kafka.rpc.Request.Fetch;
@@ -35,7 +36,6 @@ import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.MetadataResponse;
 import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
 import dev.faultline.protocols.kafka.rpc.SocketServer;
-import dev.faultline.protocols.kafka.rpc.Timeouts;
 import dev.faultline.protocols.kafka.transaction.LeaderChannel;
 import dev.faultline.protocols.kafka.transaction.TransactionCoordinator;
 import dev.faultline.protocols.kafka.transaction.TransactionParticipant;
@@ -58,7 +58,7 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
   private static final Duration RECONNECT_BACKOFF = Duration.ofMillis(50);
 
   private final Context<KafkaMessage> context;
-  private final Setup setup;
+  private final KafkaClusterSetup setup;
   private final NetworkClient network;
   private final SocketServer server;
   private final ControllerChannel controller;
@@ -71,7 +71,7 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
   private final Map<TopicPartition, TransactionCoordinator> transactions = new HashMap<>();
   private boolean stopping;
 
-  public BrokerNode(Context<KafkaMessage> context, Setup setup) {
+  public BrokerNode(Context<KafkaMessage> context, KafkaClusterSetup setup) {
     this.context = context;
     this.setup = setup;
     Backoff reconnect = new Backoff(RECONNECT_BACKOFF, RECONNECT_BACKOFF);
@@ -92,7 +92,7 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
             network,
             replicas,
             setup.broker().requestTimeout(),
-            new Timeouts(context, "retry backoff"));
+            new OneShotTimeoutPool(context, "retry backoff"));
     this.participant = new TransactionParticipant(setup, replicas, leaders);
     this.produce = new ProduceHandler(context, replicas, participant);
   }
@@ -141,9 +141,9 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
 
   private void loadCoordinator(PartitionLeader leader) {
     String topic = setup.layout().topic(leader.partition()).name();
-    if (topic.equals(ClusterPlan.OFFSETS_TOPIC)) {
+    if (topic.equals(ResolvedClusterConfig.OFFSETS_TOPIC)) {
       groups.put(leader.partition(), new GroupCoordinator(context, setup, leader, participant));
-    } else if (topic.equals(ClusterPlan.TRANSACTIONS_TOPIC)) {
+    } else if (topic.equals(ResolvedClusterConfig.TRANSACTIONS_TOPIC)) {
       transactions.put(
           leader.partition(), new TransactionCoordinator(context, setup.broker(), leader, leaders));
     }

@@ -2,7 +2,7 @@ package dev.faultline.protocols.kafka.broker;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
-import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.metadata.IsrChange;
 import dev.faultline.protocols.kafka.metadata.MetadataImage;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
@@ -25,7 +25,7 @@ final class ControllerChannel {
   private static final Duration RETRY_BACKOFF = Duration.ofMillis(50);
 
   private final Context<?> context;
-  private final Setup setup;
+  private final KafkaClusterSetup setup;
   private final NetworkClient network;
   private final Consumer<MetadataImage> listener;
   private final Timer fetchRetry;
@@ -36,7 +36,10 @@ final class ControllerChannel {
   private boolean altering;
 
   ControllerChannel(
-      Context<?> context, Setup setup, NetworkClient network, Consumer<MetadataImage> listener) {
+      Context<?> context,
+      KafkaClusterSetup setup,
+      NetworkClient network,
+      Consumer<MetadataImage> listener) {
     this.context = context;
     this.setup = setup;
     this.network = network;

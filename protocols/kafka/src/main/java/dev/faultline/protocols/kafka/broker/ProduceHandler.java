@@ -9,11 +9,11 @@ import dev.faultline.protocols.kafka.log.RecordBatch;
 import dev.faultline.protocols.kafka.replica.PartitionLeader;
 import dev.faultline.protocols.kafka.replica.ReplicaManager;
 import dev.faultline.protocols.kafka.rpc.ErrorCode;
+import dev.faultline.protocols.kafka.rpc.OneShotTimeoutPool;
 import dev.faultline.protocols.kafka.rpc.Request.Produce;
 import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.ProduceResponse;
 import dev.faultline.protocols.kafka.rpc.Response.ProduceResult;
-import dev.faultline.protocols.kafka.rpc.Timeouts;
 import dev.faultline.protocols.kafka.transaction.TransactionParticipant;
 import java.util.Arrays;
 import java.util.List;
@@ -23,12 +23,12 @@ import java.util.function.Consumer;
 final class ProduceHandler {
   private final ReplicaManager replicas;
   private final TransactionParticipant transactions;
-  private final Timeouts timeouts;
+  private final OneShotTimeoutPool timeouts;
 
   ProduceHandler(Context<?> context, ReplicaManager replicas, TransactionParticipant transactions) {
     this.replicas = replicas;
     this.transactions = transactions;
-    this.timeouts = new Timeouts(context, "produce timeout");
+    this.timeouts = new OneShotTimeoutPool(context, "produce timeout");
   }
 
   void handle(Produce request, Consumer<Response> respond) {
@@ -42,7 +42,7 @@ final class ProduceHandler {
     private final Produce request;
     private final Consumer<Response> respond;
     private final ProduceResult[] results;
-    private final Timeouts.Handle timeout;
+    private final OneShotTimeoutPool.Handle timeout;
     private int pending;
 
     DelayedProduce(Produce request, Consumer<Response> respond) {

@@ -5,11 +5,11 @@ import dev.faultline.protocols.kafka.config.ClientConfig;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.protocols.kafka.rpc.Backoff;
 import dev.faultline.protocols.kafka.rpc.NetworkClient;
+import dev.faultline.protocols.kafka.rpc.OneShotTimeoutPool;
 import dev.faultline.protocols.kafka.rpc.Request.CoordinatorRequest;
 import dev.faultline.protocols.kafka.rpc.Request.ToCoordinator;
 import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
-import dev.faultline.protocols.kafka.rpc.Timeouts;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -22,7 +22,7 @@ public final class CoordinatorClient {
   private final TopicPartition partition;
   private final Duration requestTimeout;
   private final Backoff backoff;
-  private final Timeouts retries;
+  private final OneShotTimeoutPool retries;
 
   public CoordinatorClient(
       Context<?> context,
@@ -36,7 +36,7 @@ public final class CoordinatorClient {
     this.partition = partition;
     this.requestTimeout = config.requestTimeout();
     this.backoff = new Backoff(config.retryBackoff(), config.retryBackoff());
-    this.retries = new Timeouts(context, "retry backoff");
+    this.retries = new OneShotTimeoutPool(context, "retry backoff");
   }
 
   public TopicPartition partition() {

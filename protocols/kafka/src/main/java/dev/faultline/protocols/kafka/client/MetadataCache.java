@@ -2,7 +2,7 @@ package dev.faultline.protocols.kafka.client;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
-import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.config.ClientConfig;
 import dev.faultline.protocols.kafka.metadata.MetadataImage;
 import dev.faultline.protocols.kafka.metadata.PartitionState;
@@ -41,7 +41,7 @@ public final class MetadataCache {
    */
   public MetadataCache(
       Context<?> context,
-      Setup setup,
+      KafkaClusterSetup setup,
       ClientConfig config,
       NetworkClient network,
       Runnable listener) {

@@ -4,20 +4,20 @@ import dev.faultline.values.About;
 import dev.faultline.values.Alias;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.NotSimulated;
-import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
+import dev.faultline.values.UnsimulatedPropertyCatalog;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The settings of all brokers and controllers, and the feature levels of the cluster. */
 @NotSimulated({
-  KafkaKeys.BROKER,
-  KafkaKeys.COMMON,
-  KafkaKeys.FORMER_BROKER,
-  KafkaKeys.AUTHORIZER,
-  KafkaKeys.BROKER_PREFIXES
+  KafkaConfigKeys.BROKER,
+  KafkaConfigKeys.COMMON,
+  KafkaConfigKeys.FORMER_BROKER,
+  KafkaConfigKeys.AUTHORIZER,
+  KafkaConfigKeys.BROKER_PREFIXES
 })
 public record BrokerConfig(
     @Spelled("num.partitions") @About("The partitions of a topic that states none.")
@@ -198,74 +198,82 @@ public record BrokerConfig(
           /* transactionVersion= */ 2);
 
   public BrokerConfig {
-    Require.between("num.partitions", numPartitions, 1, Limits.PARTITIONS);
+    Require.between("num.partitions", numPartitions, 1, KafkaConfigLimits.PARTITIONS);
     Require.atLeast(1, "default.replication.factor", defaultReplicationFactor);
     Require.atLeast(1, "min.insync.replicas", minInsyncReplicas);
-    Limits.interval("replica.lag.time.max.ms", replicaLagTimeMax);
+    KafkaConfigLimits.interval("replica.lag.time.max.ms", replicaLagTimeMax);
     Require.notNegative("replica.fetch.wait.max.ms", replicaFetchWaitMax);
     Require.notNegative("replica.fetch.backoff.ms", replicaFetchBackoff);
     Require.atLeast(0, "replica.fetch.max.bytes", replicaFetchMaxBytes);
-    Limits.interval("replica.socket.timeout.ms", replicaSocketTimeout);
-    Limits.interval("request.timeout.ms", requestTimeout);
-    Limits.interval(
+    KafkaConfigLimits.interval("replica.socket.timeout.ms", replicaSocketTimeout);
+    KafkaConfigLimits.interval("request.timeout.ms", requestTimeout);
+    KafkaConfigLimits.interval(
         "replica.high.watermark.checkpoint.interval.ms", replicaHighWatermarkCheckpointInterval);
-    Limits.interval("broker.heartbeat.interval.ms", brokerHeartbeatInterval);
-    Limits.interval("broker.session.timeout.ms", brokerSessionTimeout);
-    Limits.interval("controller.quorum.fetch.timeout.ms", controllerQuorumFetchTimeout);
-    Limits.interval("controller.quorum.election.timeout.ms", controllerQuorumElectionTimeout);
-    Limits.interval("leader.imbalance.check.interval.seconds", leaderImbalanceCheckInterval);
+    KafkaConfigLimits.interval("broker.heartbeat.interval.ms", brokerHeartbeatInterval);
+    KafkaConfigLimits.interval("broker.session.timeout.ms", brokerSessionTimeout);
+    KafkaConfigLimits.interval("controller.quorum.fetch.timeout.ms", controllerQuorumFetchTimeout);
+    KafkaConfigLimits.interval(
+        "controller.quorum.election.timeout.ms", controllerQuorumElectionTimeout);
+    KafkaConfigLimits.interval(
+        "leader.imbalance.check.interval.seconds", leaderImbalanceCheckInterval);
     Require.atLeast(1, "log.flush.interval.messages", logFlushIntervalMessages);
-    Require.atLeast(Limits.MIN_SEGMENT_BYTES, "log.segment.bytes", logSegmentBytes);
-    logRollMs.ifPresent(value -> Limits.interval("log.roll.ms", value));
-    Limits.interval("log.roll.hours", logRollHours);
-    Limits.interval("log.retention.check.interval.ms", logRetentionCheckInterval);
+    Require.atLeast(KafkaConfigLimits.MIN_SEGMENT_BYTES, "log.segment.bytes", logSegmentBytes);
+    logRollMs.ifPresent(value -> KafkaConfigLimits.interval("log.roll.ms", value));
+    KafkaConfigLimits.interval("log.roll.hours", logRollHours);
+    KafkaConfigLimits.interval("log.retention.check.interval.ms", logRetentionCheckInterval);
     Require.atLeast(1, "offsets.topic.replication.factor", offsetsTopicReplicationFactor);
     Require.atLeast(
         1, "transaction.state.log.replication.factor", transactionStateLogReplicationFactor);
     Require.atLeast(1, "transaction.state.log.min.isr", transactionStateLogMinIsr);
-    Limits.interval("transaction.max.timeout.ms", transactionMaxTimeout);
-    Limits.interval(
+    KafkaConfigLimits.interval("transaction.max.timeout.ms", transactionMaxTimeout);
+    KafkaConfigLimits.interval(
         "transaction.abort.timed.out.transaction.cleanup.interval.ms",
         transactionAbortTimedOutTransactionCleanupInterval);
     Require.notNegative("group.initial.rebalance.delay.ms", groupInitialRebalanceDelay);
     Require.notNegative("group.min.session.timeout.ms", groupMinSessionTimeout);
-    Limits.interval("group.max.session.timeout.ms", groupMaxSessionTimeout);
-    Limits.interval("group.consumer.heartbeat.interval.ms", groupConsumerHeartbeatInterval);
-    Limits.interval("group.consumer.min.heartbeat.interval.ms", groupConsumerMinHeartbeatInterval);
-    Limits.interval("group.consumer.max.heartbeat.interval.ms", groupConsumerMaxHeartbeatInterval);
-    Limits.interval("group.consumer.session.timeout.ms", groupConsumerSessionTimeout);
-    Limits.interval("group.consumer.min.session.timeout.ms", groupConsumerMinSessionTimeout);
-    Limits.interval("group.consumer.max.session.timeout.ms", groupConsumerMaxSessionTimeout);
+    KafkaConfigLimits.interval("group.max.session.timeout.ms", groupMaxSessionTimeout);
+    KafkaConfigLimits.interval(
+        "group.consumer.heartbeat.interval.ms", groupConsumerHeartbeatInterval);
+    KafkaConfigLimits.interval(
+        "group.consumer.min.heartbeat.interval.ms", groupConsumerMinHeartbeatInterval);
+    KafkaConfigLimits.interval(
+        "group.consumer.max.heartbeat.interval.ms", groupConsumerMaxHeartbeatInterval);
+    KafkaConfigLimits.interval("group.consumer.session.timeout.ms", groupConsumerSessionTimeout);
+    KafkaConfigLimits.interval(
+        "group.consumer.min.session.timeout.ms", groupConsumerMinSessionTimeout);
+    KafkaConfigLimits.interval(
+        "group.consumer.max.session.timeout.ms", groupConsumerMaxSessionTimeout);
     Require.between("eligible.leader.replicas.version", eligibleLeaderReplicasVersion, 0, 1);
     Require.between("transaction.version", transactionVersion, 0, 2);
-    logRetentionMs.ifPresent(value -> Limits.retention("log.retention.ms", value));
-    logRetentionMinutes.ifPresent(value -> Limits.retention("log.retention.minutes", value));
+    logRetentionMs.ifPresent(value -> KafkaConfigLimits.retention("log.retention.ms", value));
+    logRetentionMinutes.ifPresent(
+        value -> KafkaConfigLimits.retention("log.retention.minutes", value));
     if (logRetentionMs.isEmpty() && logRetentionMinutes.isEmpty()) {
-      Limits.retention("log.retention.hours", logRetentionHours);
+      KafkaConfigLimits.retention("log.retention.hours", logRetentionHours);
     }
-    Limits.atLeast(
+    KafkaConfigLimits.atLeast(
         "replica.socket.timeout.ms",
         replicaSocketTimeout,
         "replica.fetch.wait.max.ms",
         replicaFetchWaitMax);
-    Limits.atLeast(
+    KafkaConfigLimits.atLeast(
         "replica.lag.time.max.ms",
         replicaLagTimeMax,
         "replica.fetch.wait.max.ms",
         replicaFetchWaitMax);
-    Limits.within(
+    KafkaConfigLimits.within(
         "group.consumer.heartbeat.interval.ms",
         groupConsumerHeartbeatInterval,
         "group.consumer.*.heartbeat.interval.ms",
         groupConsumerMinHeartbeatInterval,
         groupConsumerMaxHeartbeatInterval);
-    Limits.within(
+    KafkaConfigLimits.within(
         "group.consumer.session.timeout.ms",
         groupConsumerSessionTimeout,
         "group.consumer.*.session.timeout.ms",
         groupConsumerMinSessionTimeout,
         groupConsumerMaxSessionTimeout);
-    Limits.above(
+    KafkaConfigLimits.above(
         "group.consumer.session.timeout.ms",
         groupConsumerSessionTimeout,
         "group.consumer.heartbeat.interval.ms",
@@ -291,7 +299,7 @@ public record BrokerConfig(
   }
 
   @Override
-  public PropertyCatalog catalog() {
-    return SectionCatalog.BROKER;
+  public UnsimulatedPropertyCatalog catalog() {
+    return KafkaConfigKeyCatalog.BROKER;
   }
 }

@@ -42,12 +42,12 @@ public record ConnectionConfig(
           /* metadataMaxAge= */ Duration.ofMinutes(5));
 
   public ConnectionConfig {
-    Limits.interval("request.timeout.ms", requestTimeout);
+    KafkaConfigLimits.interval("request.timeout.ms", requestTimeout);
     Require.notNegative("retry.backoff.ms", retryBackoff);
     Require.notNegative("retry.backoff.max.ms", retryBackoffMax);
     reconnectBackoff.ifPresent(value -> Require.notNegative("reconnect.backoff.ms", value));
     reconnectBackoffMax.ifPresent(value -> Require.notNegative("reconnect.backoff.max.ms", value));
-    Limits.interval("socket.connection.setup.timeout.ms", socketConnectionSetupTimeout);
-    Limits.interval("metadata.max.age.ms", metadataMaxAge);
+    KafkaConfigLimits.interval("socket.connection.setup.timeout.ms", socketConnectionSetupTimeout);
+    KafkaConfigLimits.interval("metadata.max.age.ms", metadataMaxAge);
   }
 }

@@ -4,21 +4,21 @@ import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NotSimulated;
-import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
+import dev.faultline.values.UnsimulatedPropertyCatalog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The settings of a consumer. */
 @NotSimulated({
-  KafkaKeys.CONSUMER,
-  KafkaKeys.CLIENT,
-  KafkaKeys.COMMON,
-  KafkaKeys.FORMER_CLIENT,
-  KafkaKeys.CLIENT_PREFIXES
+  KafkaConfigKeys.CONSUMER,
+  KafkaConfigKeys.CLIENT,
+  KafkaConfigKeys.COMMON,
+  KafkaConfigKeys.FORMER_CLIENT,
+  KafkaConfigKeys.CLIENT_PREFIXES
 })
 public record ConsumerConfig(
     @Spelled("group.id")
@@ -100,17 +100,19 @@ public record ConsumerConfig(
           /* connection= */ ConnectionConfig.DEFAULT);
 
   public ConsumerConfig {
-    statedSessionTimeout.ifPresent(value -> Limits.interval("session.timeout.ms", value));
-    statedHeartbeatInterval.ifPresent(value -> Limits.interval("heartbeat.interval.ms", value));
-    Limits.interval("max.poll.interval.ms", maxPollInterval);
+    statedSessionTimeout.ifPresent(
+        value -> KafkaConfigLimits.interval("session.timeout.ms", value));
+    statedHeartbeatInterval.ifPresent(
+        value -> KafkaConfigLimits.interval("heartbeat.interval.ms", value));
+    KafkaConfigLimits.interval("max.poll.interval.ms", maxPollInterval);
     Require.atLeast(1, "max.poll.records", maxPollRecords);
     Require.notNegative("auto.commit.interval.ms", autoCommitInterval);
     Require.notNegative("fetch.max.wait.ms", fetchMaxWait);
     Require.atLeast(0, "fetch.min.bytes", fetchMinBytes);
     Require.atLeast(0, "max.partition.fetch.bytes", maxPartitionFetchBytes);
-    Limits.interval("default.api.timeout.ms", defaultApiTimeout);
-    groupId.ifPresent(id -> Limits.notBlank("group.id", id));
-    groupInstanceId.ifPresent(id -> Limits.notBlank("group.instance.id", id));
+    KafkaConfigLimits.interval("default.api.timeout.ms", defaultApiTimeout);
+    groupId.ifPresent(id -> KafkaConfigLimits.notBlank("group.id", id));
+    groupInstanceId.ifPresent(id -> KafkaConfigLimits.notBlank("group.instance.id", id));
     partitionAssignmentStrategy = partitionAssignmentStrategy.map(List::copyOf);
     if (partitionAssignmentStrategy.filter(List::isEmpty).isPresent()) {
       throw new IllegalArgumentException(
@@ -138,7 +140,7 @@ public record ConsumerConfig(
           groupRemoteAssignor,
           groupProtocol,
           "partition.assignment.strategy");
-      Limits.above(
+      KafkaConfigLimits.above(
           "session.timeout.ms",
           statedSessionTimeout.orElse(SESSION_TIMEOUT),
           "heartbeat.interval.ms",
@@ -201,7 +203,7 @@ public record ConsumerConfig(
   }
 
   @Override
-  public PropertyCatalog catalog() {
-    return SectionCatalog.CONSUMER;
+  public UnsimulatedPropertyCatalog catalog() {
+    return KafkaConfigKeyCatalog.CONSUMER;
   }
 }

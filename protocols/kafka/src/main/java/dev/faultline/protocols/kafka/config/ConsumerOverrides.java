@@ -3,20 +3,20 @@ package dev.faultline.protocols.kafka.config;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.NotSimulated;
-import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Spelled;
+import dev.faultline.values.UnsimulatedPropertyCatalog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The settings of {@link ConsumerConfig} that one group states for itself. */
 @NotSimulated({
-  KafkaKeys.CONSUMER,
-  KafkaKeys.CLIENT,
-  KafkaKeys.COMMON,
-  KafkaKeys.FORMER_CLIENT,
-  KafkaKeys.CLIENT_PREFIXES
+  KafkaConfigKeys.CONSUMER,
+  KafkaConfigKeys.CLIENT,
+  KafkaConfigKeys.COMMON,
+  KafkaConfigKeys.FORMER_CLIENT,
+  KafkaConfigKeys.CLIENT_PREFIXES
 })
 public record ConsumerOverrides(
     @Spelled("group.protocol") @About(ABOUT) Optional<GroupProtocol> groupProtocol,
@@ -64,7 +64,7 @@ public record ConsumerOverrides(
   }
 
   @Override
-  public PropertyCatalog catalog() {
-    return SectionCatalog.GROUP;
+  public UnsimulatedPropertyCatalog catalog() {
+    return KafkaConfigKeyCatalog.GROUP;
   }
 }

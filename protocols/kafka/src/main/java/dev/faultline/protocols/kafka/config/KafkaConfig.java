@@ -58,16 +58,16 @@ public record KafkaConfig(
           /* aborts= */ Share.NONE);
 
   public KafkaConfig {
-    Require.between("recordBytes", recordBytes, 1, Limits.RECORD_BYTES);
-    Limits.interval("writeback", writeback);
-    Limits.medianAtMost(
+    Require.between("recordBytes", recordBytes, 1, KafkaConfigLimits.RECORD_BYTES);
+    KafkaConfigLimits.interval("writeback", writeback);
+    KafkaConfigLimits.medianAtMost(
         "leaderChange", leaderChange, "broker.session.timeout.ms", broker.brokerSessionTimeout());
-    Limits.interval("commitInterval", commitInterval);
+    KafkaConfigLimits.interval("commitInterval", commitInterval);
     if (aborts.value() > 0.5) {
       throw new IllegalArgumentException("aborts: expected at most 50%, got " + aborts);
     }
-    Limits.names("topics", topics.keySet(), Limits.TOPICS);
-    Limits.names("groups", groups.keySet(), Limits.GROUPS);
+    KafkaConfigLimits.names("topics", topics.keySet(), KafkaConfigLimits.TOPICS);
+    KafkaConfigLimits.names("groups", groups.keySet(), KafkaConfigLimits.GROUPS);
     topics = Collections.unmodifiableSortedMap(new TreeMap<>(topics));
     groups = Collections.unmodifiableSortedMap(new TreeMap<>(groups));
   }

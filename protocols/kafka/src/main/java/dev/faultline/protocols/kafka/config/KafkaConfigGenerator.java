@@ -30,8 +30,8 @@ public final class KafkaConfigGenerator {
 
   public KafkaConfigGenerator(KafkaConfig base, List<NodeId> servers, SeededRandom random) {
     this.base = base;
-    this.brokers = ClusterPlan.BROKERS.among(servers).size();
-    this.consumers = ClusterPlan.CONSUMERS.among(servers).size();
+    this.brokers = ResolvedClusterConfig.BROKERS.among(servers).size();
+    this.consumers = ResolvedClusterConfig.CONSUMERS.among(servers).size();
     this.random = random;
     this.scaleMillis = random.at("scale").magnitude(700, 1_400);
   }
@@ -63,13 +63,16 @@ public final class KafkaConfigGenerator {
   private void addGroups(
       SortedMap<String, TopicConfig> topics, SortedMap<String, GroupConfig> groups) {
     String name =
-        base.consumer().groupId().filter(Limits::isName).orElse(GroupPlanner.DEFAULT_GROUP);
+        base.consumer()
+            .groupId()
+            .filter(KafkaConfigLimits::isName)
+            .orElse(ConsumerGroupResolver.DEFAULT_GROUP);
     SettingsBuilder<GroupConfig> group = SettingsBuilder.from(GroupConfig.DEFAULT);
     if (chance("output", OUTPUT)
         && !topics.containsKey("results")
-        && topics.size() < Limits.TOPICS) {
+        && topics.size() < KafkaConfigLimits.TOPICS) {
       if (topics.isEmpty()) {
-        topics.put(TopicPlanner.DEFAULT_TOPIC, TopicConfig.DEFAULT);
+        topics.put(TopicConfigResolver.DEFAULT_TOPIC, TopicConfig.DEFAULT);
       }
       topics.put("results", topic("results"));
       group.set("output", "results");

@@ -4,10 +4,10 @@ import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NotSimulated;
-import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
+import dev.faultline.values.UnsimulatedPropertyCatalog;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -15,11 +15,11 @@ import java.util.Optional;
 
 /** The settings of a producer. */
 @NotSimulated({
-  KafkaKeys.PRODUCER,
-  KafkaKeys.CLIENT,
-  KafkaKeys.COMMON,
-  KafkaKeys.FORMER_CLIENT,
-  KafkaKeys.CLIENT_PREFIXES
+  KafkaConfigKeys.PRODUCER,
+  KafkaConfigKeys.CLIENT,
+  KafkaConfigKeys.COMMON,
+  KafkaConfigKeys.FORMER_CLIENT,
+  KafkaConfigKeys.CLIENT_PREFIXES
 })
 public record ProducerConfig(
     @About(
@@ -70,12 +70,14 @@ public record ProducerConfig(
     Require.atLeast(1, "max.in.flight.requests.per.connection", maxInFlightRequestsPerConnection);
     Require.notNegative("linger.ms", linger);
     Require.atLeast(0, "batch.size", batchSize);
-    statedDeliveryTimeout.ifPresent(value -> Limits.interval("delivery.timeout.ms", value));
-    Limits.interval("transaction.timeout.ms", transactionTimeout);
-    transactionalId.ifPresent(id -> Limits.notBlank("transactional.id", id));
-    Duration attempt = Limits.capped(linger.plus(connection.requestTimeout()));
+    statedDeliveryTimeout.ifPresent(
+        value -> KafkaConfigLimits.interval("delivery.timeout.ms", value));
+    KafkaConfigLimits.interval("transaction.timeout.ms", transactionTimeout);
+    transactionalId.ifPresent(id -> KafkaConfigLimits.notBlank("transactional.id", id));
+    Duration attempt = KafkaConfigLimits.capped(linger.plus(connection.requestTimeout()));
     statedDeliveryTimeout.ifPresent(value ->
-        Limits.atLeast("delivery.timeout.ms", value, "linger.ms + request.timeout.ms", attempt));
+        KafkaConfigLimits.atLeast(
+            "delivery.timeout.ms", value, "linger.ms + request.timeout.ms", attempt));
     Optional<String> conflict = idempotenceConflict(acks, retries, enableIdempotence);
     if (conflict.isPresent() && enableIdempotence.orElse(false)) {
       throw new IllegalArgumentException(
@@ -104,7 +106,8 @@ public record ProducerConfig(
 
   public Duration deliveryTimeout() {
     return statedDeliveryTimeout.orElseGet(() ->
-        Collections.max(List.of(DELIVERY_TIMEOUT, Limits.capped(linger.plus(requestTimeout())))));
+        Collections.max(
+            List.of(DELIVERY_TIMEOUT, KafkaConfigLimits.capped(linger.plus(requestTimeout())))));
   }
 
   /** Returns the setting that turns idempotence off, such as {@code acks=1}. */
@@ -124,7 +127,7 @@ public record ProducerConfig(
   }
 
   @Override
-  public PropertyCatalog catalog() {
-    return SectionCatalog.PRODUCER;
+  public UnsimulatedPropertyCatalog catalog() {
+    return KafkaConfigKeyCatalog.PRODUCER;
   }
 }

@@ -4,15 +4,15 @@ import dev.faultline.values.About;
 import dev.faultline.values.Alias;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.NotSimulated;
-import dev.faultline.values.PropertyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
+import dev.faultline.values.UnsimulatedPropertyCatalog;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The settings of one topic; omitted ones are the broker's. */
-@NotSimulated({KafkaKeys.TOPIC, KafkaKeys.FORMER_TOPIC})
+@NotSimulated({KafkaConfigKeys.TOPIC, KafkaConfigKeys.FORMER_TOPIC})
 public record TopicConfig(
     @About("Overrides num.partitions.") @Alias("shards") Optional<Integer> partitions,
     @Spelled("replication.factor")
@@ -50,17 +50,18 @@ public record TopicConfig(
           /* segmentTime= */ Optional.empty());
 
   public TopicConfig {
-    partitions.ifPresent(value -> Require.between("partitions", value, 1, Limits.PARTITIONS));
+    partitions.ifPresent(
+        value -> Require.between("partitions", value, 1, KafkaConfigLimits.PARTITIONS));
     replicationFactor.ifPresent(value -> Require.atLeast(1, "replication.factor", value));
     minInsyncReplicas.ifPresent(value -> Require.atLeast(1, "min.insync.replicas", value));
     flushMessages.ifPresent(value -> Require.atLeast(1, "flush.messages", value));
     segmentBytes.ifPresent(
-        value -> Require.atLeast(Limits.MIN_SEGMENT_BYTES, "segment.bytes", value));
-    segmentTime.ifPresent(value -> Limits.interval("segment.ms", value));
+        value -> Require.atLeast(KafkaConfigLimits.MIN_SEGMENT_BYTES, "segment.bytes", value));
+    segmentTime.ifPresent(value -> KafkaConfigLimits.interval("segment.ms", value));
   }
 
   @Override
-  public PropertyCatalog catalog() {
-    return SectionCatalog.TOPIC;
+  public UnsimulatedPropertyCatalog catalog() {
+    return KafkaConfigKeyCatalog.TOPIC;
   }
 }

@@ -3,7 +3,7 @@
  *
  * <p>The records hold what a scenario states. A component is optional where Kafka distinguishes a
  * stated value from the same default, and an accessor then gives the effective value. {@link
- * dev.faultline.protocols.kafka.config.ClusterPlan} resolves them for the nodes of a run.
+ * dev.faultline.protocols.kafka.config.ResolvedClusterConfig} resolves them for the nodes of a run.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

@@ -4,8 +4,8 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.client.CoordinatorClient;
 import dev.faultline.protocols.kafka.config.ConsumerConfig;
-import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.RebalanceProtocol;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.rpc.ErrorCode;
 import dev.faultline.protocols.kafka.rpc.Request.Heartbeat;
 import dev.faultline.protocols.kafka.rpc.Request.JoinGroup;
@@ -26,7 +26,7 @@ final class ClassicMembership extends GroupMembership {
 
   ClassicMembership(
       Context<?> context,
-      GroupPlan group,
+      ResolvedConsumerGroup group,
       CoordinatorClient coordinator,
       Fetcher fetcher,
       PollLoop loop) {

@@ -3,7 +3,7 @@ package dev.faultline.protocols.kafka.consumer;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.client.CoordinatorClient;
-import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.protocols.kafka.rpc.ErrorCode;
 import dev.faultline.protocols.kafka.rpc.Request.ConsumerGroupHeartbeat;
@@ -25,7 +25,7 @@ final class ConsumerMembership extends GroupMembership {
 
   ConsumerMembership(
       Context<?> context,
-      GroupPlan group,
+      ResolvedConsumerGroup group,
       CoordinatorClient coordinator,
       Fetcher fetcher,
       PollLoop loop,

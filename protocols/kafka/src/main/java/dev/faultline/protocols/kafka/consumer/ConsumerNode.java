@@ -6,16 +6,16 @@ import dev.faultline.node.Node;
 import dev.faultline.node.Shutdown;
 import dev.faultline.node.Timer;
 import dev.faultline.node.TimerPhase;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.PollIntervalExceeded;
 import dev.faultline.protocols.kafka.KafkaFact.Processed;
 import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
-import dev.faultline.protocols.kafka.KafkaRules;
-import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.KafkaSafetyRules;
 import dev.faultline.protocols.kafka.client.CoordinatorClient;
 import dev.faultline.protocols.kafka.client.MetadataCache;
 import dev.faultline.protocols.kafka.config.ConsumerConfig;
-import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.RebalanceProtocol;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.log.LogRecord.CommittedOffset;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
 import dev.faultline.protocols.kafka.rpc.NetworkClient;
@@ -32,8 +32,8 @@ public final class ConsumerNode
   private static final long MIN_COMMIT_INTERVAL_NANOS = 1_000_000;
 
   private final Context<KafkaMessage> context;
-  private final KafkaRules rules;
-  private final GroupPlan group;
+  private final KafkaSafetyRules rules;
+  private final ResolvedConsumerGroup group;
   private final ConsumerConfig config;
   private final List<NetworkClient> networks;
   private final MetadataCache metadata;
@@ -41,7 +41,7 @@ public final class ConsumerNode
   private final Fetcher fetcher;
   private final GroupMembership membership;
   private final RecordProcessor processor;
-  private final @Nullable OutputWriter output;
+  private final @Nullable TransformOutputProducer output;
   private final Timer autoCommit;
   private final Timer pollInterval;
 
@@ -50,7 +50,8 @@ public final class ConsumerNode
 
   private @Nullable Shutdown shutdown;
 
-  public ConsumerNode(Context<KafkaMessage> context, Setup setup, GroupPlan group) {
+  public ConsumerNode(
+      Context<KafkaMessage> context, KafkaClusterSetup setup, ResolvedConsumerGroup group) {
     this.context = context;
     this.rules = setup.rules();
     this.group = group;
@@ -77,7 +78,7 @@ public final class ConsumerNode
         new RecordProcessor(context, group.processing(), this::processed, this::allProcessed);
     this.output =
         group.output().isPresent()
-            ? new OutputWriter(context, setup, group, this::outputsFinished)
+            ? new TransformOutputProducer(context, setup, group, this::outputsFinished)
             : null;
     this.networks = output == null ? List.of(network) : List.of(network, output.network());
     this.autoCommit = context.timer("auto-commit", this::poll);

@@ -3,7 +3,7 @@ package dev.faultline.protocols.kafka.consumer;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.KafkaFact.Assigned;
 import dev.faultline.protocols.kafka.client.CoordinatorClient;
-import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.protocols.kafka.rpc.Request.LeaveGroup;
 import dev.faultline.protocols.kafka.rpc.Request.MemberEpoch;
@@ -28,7 +28,7 @@ abstract sealed class GroupMembership permits ClassicMembership, ConsumerMembers
   }
 
   final Context<?> context;
-  final GroupPlan group;
+  final ResolvedConsumerGroup group;
   final CoordinatorClient coordinator;
   final Fetcher fetcher;
   final PollLoop loop;
@@ -44,7 +44,7 @@ abstract sealed class GroupMembership permits ClassicMembership, ConsumerMembers
 
   GroupMembership(
       Context<?> context,
-      GroupPlan group,
+      ResolvedConsumerGroup group,
       CoordinatorClient coordinator,
       Fetcher fetcher,
       PollLoop loop) {

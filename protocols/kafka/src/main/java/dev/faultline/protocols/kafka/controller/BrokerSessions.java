@@ -13,7 +13,7 @@ import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.BrokerHeartbeatResponse;
 import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -30,7 +30,7 @@ final class BrokerSessions {
   private final Context<?> context;
   private final long timeoutNanos;
   private final Consumer<ControllerCommand> propose;
-  private final NodeTable<BrokerSession> sessions = new NodeTable<>();
+  private final NodeIdMap<BrokerSession> sessions = new NodeIdMap<>();
 
   BrokerSessions(
       Context<?> context,

@@ -3,9 +3,9 @@ package dev.faultline.protocols.kafka.controller;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Timer;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.ControllerActivated;
 import dev.faultline.protocols.kafka.KafkaFact.PartitionChanged;
-import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.controller.ControllerCommand.Activate;
 import dev.faultline.protocols.kafka.controller.ControllerCommand.AlterIsr;
 import dev.faultline.protocols.kafka.controller.ControllerCommand.ElectPreferredLeaders;
@@ -52,7 +52,7 @@ public final class ControllerNode implements Node<KafkaMessage>, LeaderProgram {
   private static final Response NOT_CONTROLLER = new StatusResponse(ErrorCode.NOT_CONTROLLER);
 
   private final Context<KafkaMessage> context;
-  private final Setup setup;
+  private final KafkaClusterSetup setup;
   private final MetadataStateMachine metadata;
   private final LogServer<LogMessage> log;
   private final SocketServer server;
@@ -67,7 +67,7 @@ public final class ControllerNode implements Node<KafkaMessage>, LeaderProgram {
   /** Null unless this controller is active. */
   private @Nullable BrokerSessions sessions;
 
-  public ControllerNode(Context<KafkaMessage> context, Setup setup, InnerLog quorum) {
+  public ControllerNode(Context<KafkaMessage> context, KafkaClusterSetup setup, InnerLog quorum) {
     this.context = context;
     this.setup = setup;
     this.metadata = new MetadataStateMachine(setup, this::applied);

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.kafka.controller;
 
-import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.controller.ControllerCommand.Activate;
 import dev.faultline.protocols.kafka.controller.ControllerCommand.AlterIsr;
 import dev.faultline.protocols.kafka.controller.ControllerCommand.ChangeStatus;
@@ -27,10 +27,11 @@ final class MetadataStateMachine implements StateMachine<ControllerCommand, Stat
   /** Is told of each applied command, with the image before it. */
   private final BiConsumer<ControllerCommand, MetadataImage> listener;
 
-  private final Setup setup;
+  private final KafkaClusterSetup setup;
   private MetadataImage image;
 
-  MetadataStateMachine(Setup setup, BiConsumer<ControllerCommand, MetadataImage> listener) {
+  MetadataStateMachine(
+      KafkaClusterSetup setup, BiConsumer<ControllerCommand, MetadataImage> listener) {
     this.setup = setup;
     this.listener = listener;
     this.image = setup.layout().initialImage();

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.kafka.controller;
 
-import dev.faultline.protocols.kafka.Setup;
-import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
+import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.protocols.kafka.metadata.PartitionState;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.values.NodeId;
@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 
 /** Derives the next state of a partition from a new ISR: its eligible replicas and its leader. */
 final class PartitionChangeBuilder {
-  private final Setup setup;
-  private final TopicPlan topic;
+  private final KafkaClusterSetup setup;
+  private final ResolvedTopicConfig topic;
   private final List<NodeId> replicas;
   private final PartitionState current;
   private final Predicate<NodeId> isActive;
@@ -21,7 +21,10 @@ final class PartitionChangeBuilder {
   private boolean prefersFirstReplica;
 
   PartitionChangeBuilder(
-      Setup setup, TopicPartition partition, PartitionState current, Predicate<NodeId> isActive) {
+      KafkaClusterSetup setup,
+      TopicPartition partition,
+      PartitionState current,
+      Predicate<NodeId> isActive) {
     this.setup = setup;
     this.topic = setup.layout().topic(partition);
     this.replicas = setup.layout().replicas(partition);

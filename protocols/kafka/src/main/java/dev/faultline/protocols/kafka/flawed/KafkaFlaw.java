@@ -1,17 +1,17 @@
 package dev.faultline.protocols.kafka.flawed;
 
-import dev.faultline.protocols.kafka.KafkaRules;
+import dev.faultline.protocols.kafka.KafkaSafetyRules;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 
 /** The injectable bugs of the protocol {@code kafka}, by id. */
-public enum KafkaFlaw implements KnownFlaw<KafkaRules> {
+public enum KafkaFlaw implements KnownFlaw<KafkaSafetyRules> {
   A03(
       "A new follower truncates its log to its own high watermark, and drops committed records.",
       "KIP-101, scenario 1") {
     @Override
-    public KafkaRules rules() {
-      return new KafkaRules() {
+    public KafkaSafetyRules rules() {
+      return new KafkaSafetyRules() {
         @Override
         public long offsetToKeepAsFollower(long logEndOffset, long highWatermark) {
           return highWatermark;
@@ -23,8 +23,8 @@ public enum KafkaFlaw implements KnownFlaw<KafkaRules> {
       "A replica that lost records in an unclean shutdown can still be elected.",
       "KIP-966, the last replica standing") {
     @Override
-    public KafkaRules rules() {
-      return new KafkaRules() {
+    public KafkaSafetyRules rules() {
+      return new KafkaSafetyRules() {
         @Override
         public boolean staysEligibleAfterRestart(boolean shutDownCleanly) {
           return true;
@@ -36,8 +36,8 @@ public enum KafkaFlaw implements KnownFlaw<KafkaRules> {
       "The controller elects an out-of-sync replica although unclean election is off.",
       "Kingsbury, Jepsen: Kafka, 2013") {
     @Override
-    public KafkaRules rules() {
-      return new KafkaRules() {
+    public KafkaSafetyRules rules() {
+      return new KafkaSafetyRules() {
         @Override
         public boolean mayElectOutOfSync(boolean uncleanElectionEnabled) {
           return true;
@@ -47,8 +47,8 @@ public enum KafkaFlaw implements KnownFlaw<KafkaRules> {
   },
   A09("A delayed write is appended after the abort marker of its transaction.", "KIP-890") {
     @Override
-    public KafkaRules rules() {
-      return new KafkaRules() {
+    public KafkaSafetyRules rules() {
+      return new KafkaSafetyRules() {
         @Override
         public boolean mayAppendToTransaction(boolean isOngoing) {
           return true;
@@ -60,8 +60,8 @@ public enum KafkaFlaw implements KnownFlaw<KafkaRules> {
       "A consumer commits offsets before it has processed the records.",
       "known from practice as at-most-once delivery; no one publication") {
     @Override
-    public KafkaRules rules() {
-      return new KafkaRules() {
+    public KafkaSafetyRules rules() {
+      return new KafkaSafetyRules() {
         @Override
         public boolean commitsBeforeProcessing() {
           return true;

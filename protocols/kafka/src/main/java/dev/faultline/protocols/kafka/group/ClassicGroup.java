@@ -2,11 +2,11 @@ package dev.faultline.protocols.kafka.group;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.RebalanceCompleted;
 import dev.faultline.protocols.kafka.KafkaFact.RebalanceStarted;
-import dev.faultline.protocols.kafka.Setup;
-import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.RebalanceProtocol;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.log.GroupMember;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.protocols.kafka.rpc.ErrorCode;
@@ -34,7 +34,8 @@ final class ClassicGroup extends Group {
   private boolean rebalancing;
   private int membersBeforeDelay;
 
-  ClassicGroup(Context<?> context, Setup setup, GroupPlan plan, GroupStore store) {
+  ClassicGroup(
+      Context<?> context, KafkaClusterSetup setup, ResolvedConsumerGroup plan, GroupStore store) {
     super(context, setup, plan, store, plan.consumer().sessionTimeout());
     this.initialDelay = setup.broker().groupInitialRebalanceDelay();
     this.initialDelayTimer = context.timer("initial rebalance delay", this::delayOrComplete);

@@ -2,10 +2,10 @@ package dev.faultline.protocols.kafka.group;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.RebalanceCompleted;
 import dev.faultline.protocols.kafka.KafkaFact.RebalanceStarted;
-import dev.faultline.protocols.kafka.Setup;
-import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.log.GroupMember;
 import dev.faultline.protocols.kafka.log.LogRecord.CommittedOffset;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
@@ -32,7 +32,8 @@ final class ConsumerGroup extends Group {
 
   private Map<Long, List<TopicPartition>> target;
 
-  ConsumerGroup(Context<?> context, Setup setup, GroupPlan plan, GroupStore store) {
+  ConsumerGroup(
+      Context<?> context, KafkaClusterSetup setup, ResolvedConsumerGroup plan, GroupStore store) {
     super(context, setup, plan, store, setup.broker().groupConsumerSessionTimeout());
     this.revocations = new TimerQueue<>(context, "rebalance timeout", this::fenceIfRevoking);
     this.target = assign(GroupMember::assigned);

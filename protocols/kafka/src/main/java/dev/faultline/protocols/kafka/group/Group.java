@@ -2,9 +2,9 @@ package dev.faultline.protocols.kafka.group;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.MemberSessionExpired;
-import dev.faultline.protocols.kafka.Setup;
-import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.log.GroupMember;
 import dev.faultline.protocols.kafka.log.LogRecord.GroupMetadata;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
@@ -29,7 +29,7 @@ import java.util.function.Function;
 /** The members of a group and their sessions, under either rebalance protocol. */
 abstract sealed class Group permits ClassicGroup, ConsumerGroup {
   final Context<?> context;
-  final GroupPlan plan;
+  final ResolvedConsumerGroup plan;
   final GroupStore store;
   final Map<Long, GroupMember> members = new LinkedHashMap<>();
   int generation;
@@ -39,7 +39,11 @@ abstract sealed class Group permits ClassicGroup, ConsumerGroup {
   private final TimerQueue<Long> sessions;
 
   Group(
-      Context<?> context, Setup setup, GroupPlan plan, GroupStore store, Duration sessionTimeout) {
+      Context<?> context,
+      KafkaClusterSetup setup,
+      ResolvedConsumerGroup plan,
+      GroupStore store,
+      Duration sessionTimeout) {
     this.context = context;
     this.plan = plan;
     this.store = store;

@@ -1,9 +1,9 @@
 package dev.faultline.protocols.kafka.group;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.kafka.Setup;
-import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.config.RebalanceProtocol;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.log.GroupMember;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.replica.PartitionLeader;
@@ -34,13 +34,13 @@ public final class GroupCoordinator {
   /** Loads the group from the log; every member gets a new session. */
   public GroupCoordinator(
       Context<?> context,
-      Setup setup,
+      KafkaClusterSetup setup,
       PartitionLeader leader,
       TransactionParticipant transactions) {
     this.leader = leader;
     this.transactions = transactions;
     this.store = new GroupStore(leader);
-    GroupPlan plan = setup.layout().groupStoredIn(leader.partition());
+    ResolvedConsumerGroup plan = setup.layout().groupStoredIn(leader.partition());
     this.group =
         plan.consumer().rebalanceProtocol() == RebalanceProtocol.CONSUMER
             ? new ConsumerGroup(context, setup, plan, store)

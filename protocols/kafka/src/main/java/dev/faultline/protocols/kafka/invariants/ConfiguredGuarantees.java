@@ -2,12 +2,12 @@ package dev.faultline.protocols.kafka.invariants;
 
 import dev.faultline.protocols.kafka.config.Acks;
 import dev.faultline.protocols.kafka.config.BrokerConfig;
-import dev.faultline.protocols.kafka.config.ClusterPlan;
-import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.KafkaConfig;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
-import dev.faultline.protocols.kafka.config.TopicPlan;
-import dev.faultline.random.Draws;
+import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
+import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
+import dev.faultline.random.RandomValues;
 import dev.faultline.random.Sampler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,11 +22,13 @@ import java.util.stream.IntStream;
 public final class ConfiguredGuarantees {
   private ConfiguredGuarantees() {}
 
-  public static List<String> of(ClusterPlan plan) {
+  public static List<String> of(ResolvedClusterConfig plan) {
     KafkaConfig config = plan.config();
-    List<TopicPlan> topics = plan.topics().stream().filter(topic -> !topic.isInternal()).toList();
+    List<ResolvedTopicConfig> topics =
+        plan.topics().stream().filter(topic -> !topic.isInternal()).toList();
     List<String> promises =
-        new ArrayList<>(labelled(topics, TopicPlan::name, topic -> durability(config, topic)));
+        new ArrayList<>(
+            labelled(topics, ResolvedTopicConfig::name, topic -> durability(config, topic)));
     promises.add(duplicates(config.producer()));
     if (config.usesTransactions()) {
       promises.add(
@@ -34,7 +36,8 @@ public final class ConfiguredGuarantees {
               ? "transactions are atomic, unless committed records are lost"
               : "with transaction.version=1, a delayed request can end the wrong transaction");
     }
-    promises.addAll(labelled(plan.groups(), GroupPlan::name, group -> processing(config, group)));
+    promises.addAll(
+        labelled(plan.groups(), ResolvedConsumerGroup::name, group -> processing(config, group)));
     return promises;
   }
 
@@ -53,7 +56,7 @@ public final class ConfiguredGuarantees {
         .toList();
   }
 
-  private static String durability(KafkaConfig config, TopicPlan topic) {
+  private static String durability(KafkaConfig config, ResolvedTopicConfig topic) {
     return switch (config.producer().acks()) {
       case NONE -> "with acks=0, records can be lost whenever a connection or a leader fails";
       case LEADER -> "with acks=1, acknowledged records can be lost when a leader fails";
@@ -61,7 +64,7 @@ public final class ConfiguredGuarantees {
     };
   }
 
-  private static String durabilityOfCommitted(BrokerConfig broker, TopicPlan topic) {
+  private static String durabilityOfCommitted(BrokerConfig broker, ResolvedTopicConfig topic) {
     if (topic.uncleanElection() && topic.replicationFactor() > 1) {
       return "with unclean leader election, acknowledged records can be lost when all in-sync replicas fail";
     }
@@ -95,7 +98,7 @@ public final class ConfiguredGuarantees {
         : "without idempotence, retries can duplicate and reorder records";
   }
 
-  private static String processing(KafkaConfig config, GroupPlan group) {
+  private static String processing(KafkaConfig config, ResolvedConsumerGroup group) {
     if (group.async()) {
       return "with processing in another thread, records can be skipped when a consumer fails";
     }
@@ -110,24 +113,24 @@ public final class ConfiguredGuarantees {
   /**
    * Returns whether {@code max.poll.records} records fit into a poll interval and a transaction.
    */
-  private static boolean finishesPollsInTime(GroupPlan group) {
+  private static boolean finishesPollsInTime(ResolvedConsumerGroup group) {
     Duration poll = meanProcessingTime(group).multipliedBy(group.consumer().maxPollRecords());
     return poll.compareTo(group.consumer().maxPollInterval()) < 0
         && (!group.exactlyOnce() || poll.compareTo(group.producer().transactionTimeout()) < 0);
   }
 
   /** Returns whether the group gets past every record, instead of repeating a poll without end. */
-  static boolean makesProgress(GroupPlan group) {
+  static boolean makesProgress(ResolvedConsumerGroup group) {
     return group.async() || finishesPollsInTime(group);
   }
 
   /** Estimates the mean processing time of a record from 256 evenly spaced quantiles. */
-  public static Duration meanProcessingTime(GroupPlan group) {
+  public static Duration meanProcessingTime(ResolvedConsumerGroup group) {
     Sampler sampler = group.processing().sampler();
     return Duration.ofNanos(
         (long)
             IntStream.range(0, 256)
-                .mapToLong(i -> sampler.sample(Draws.atQuantile((i + 0.5) / 256)))
+                .mapToLong(i -> sampler.sample(RandomValues.atQuantile((i + 0.5) / 256)))
                 .average()
                 .orElseThrow());
   }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.kafka.invariants;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.PropertyStatus;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.Appended;
@@ -12,16 +13,15 @@ import dev.faultline.protocols.kafka.KafkaFact.Processed;
 import dev.faultline.protocols.kafka.KafkaFact.Resumed;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
 import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
-import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.Acks;
-import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kit.CheckedProperty;
 import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
-import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.PerClassCache;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The invariants of one run, which all need the same reconstruction of the logs. */
 public final class KafkaInvariants extends PropertyChecker {
-  private final ClassTable<long[]> factCounts = new ClassTable<>(type -> new long[1]);
+  private final PerClassCache<long[]> factCounts = new PerClassCache<>(type -> new long[1]);
 
   final CheckedProperty oneLeaderPerEpoch =
       declare(
               "one-leader-per-epoch",
               BecameLeader.class,
               "Two leaders in one epoch write different records that followers cannot tell apart.")
-          .claims(KafkaClaims::ofReplicas);
+          .claims(KafkaAssertionExtractor::ofReplicas);
   final CheckedProperty logMatching =
       declare(
           "log-matching",
@@ -48,13 +48,13 @@ public final class KafkaInvariants extends PropertyChecker {
               "candidate-completeness",
               Committed.class,
               "A replica that can be elected without a committed record loses it by becoming leader.")
-          .claims(KafkaClaims::ofReplicas);
+          .claims(KafkaAssertionExtractor::ofReplicas);
   final CheckedProperty committedIsReplicated =
       declare(
               "committed-is-replicated",
               Committed.class,
               "A record on fewer replicas or disks than the settings demand survives fewer failures than promised.")
-          .claims(KafkaClaims::ofReplicas);
+          .claims(KafkaAssertionExtractor::ofReplicas);
   final CheckedProperty acknowledgedIsCommitted =
       declare(
           "acknowledged-is-committed",
@@ -105,38 +105,46 @@ public final class KafkaInvariants extends PropertyChecker {
               "catches-up",
               Committed.class,
               "Once faults have ended, every replica must be in sync again and every group whose polls fit its timeouts must reach the end of the log.")
-          .claims(KafkaClaims::ofReplicas)
+          .claims(KafkaAssertionExtractor::ofReplicas)
           .checkedAtRest();
 
-  private final Setup setup;
-  private @Nullable ClusterChecker cluster;
+  private final KafkaClusterSetup setup;
+  private @Nullable KafkaInvariantChecker cluster;
 
-  private KafkaInvariants(Setup setup) {
+  private KafkaInvariants(KafkaClusterSetup setup) {
     super(List.of(KafkaFact.class, Crashed.class, WorkPending.class));
     this.setup = setup;
     ProducerConfig producer = setup.config().producer();
-    List<GroupPlan> groups = setup.plan().groups();
+    List<ResolvedConsumerGroup> groups = setup.plan().groups();
     boolean hasTransactions = setup.config().usesTransactions();
-    acknowledgedIsCommitted.onlyIf(producer.acks() == Acks.ALL).status(waiver(Waivers::ofRecords));
+    acknowledgedIsCommitted
+        .onlyIf(producer.acks() == Acks.ALL)
+        .status(waiver(PartialCheckReasons::ofRecords));
     noDuplicates
         .onlyIf(ConfiguredGuarantees.writesOnce(producer))
-        .status(waiver(Waivers::ofDuplicates));
-    partitionOrder.onlyIf(producer.isIdempotent()).status(waiver(Waivers::ofOrder));
+        .status(waiver(PartialCheckReasons::ofDuplicates));
+    partitionOrder.onlyIf(producer.isIdempotent()).status(waiver(PartialCheckReasons::ofOrder));
     atomicTransactions
         .onlyIf(hasTransactions && setup.broker().bumpsEpochPerTransaction())
-        .status(waiver(Waivers::ofAtomicity));
-    noHangingTransaction.onlyIf(hasTransactions).status(waiver(Waivers::ofTransactionEnds));
-    readsAreCommitted.onlyIf(!groups.isEmpty()).status(waiver(Waivers::ofRecords));
-    oneOwnerPerGeneration.onlyIf(!groups.isEmpty()).status(waiver(Waivers::ofGroupState));
+        .status(waiver(PartialCheckReasons::ofAtomicity));
+    noHangingTransaction
+        .onlyIf(hasTransactions)
+        .status(waiver(PartialCheckReasons::ofTransactionEnds));
+    readsAreCommitted.onlyIf(!groups.isEmpty()).status(waiver(PartialCheckReasons::ofRecords));
+    oneOwnerPerGeneration
+        .onlyIf(!groups.isEmpty())
+        .status(waiver(PartialCheckReasons::ofGroupState));
     atLeastOnce
         .onlyIf(groups.stream().anyMatch(group -> !group.async()))
-        .status(waiver(Waivers::ofProcessing));
-    resumesAtCommittedOffset.onlyIf(!groups.isEmpty()).status(waiver(Waivers::ofGroupState));
-    catchesUp.status(waiver(Waivers::ofCatchingUp));
+        .status(waiver(PartialCheckReasons::ofProcessing));
+    resumesAtCommittedOffset
+        .onlyIf(!groups.isEmpty())
+        .status(waiver(PartialCheckReasons::ofGroupState));
+    catchesUp.status(waiver(PartialCheckReasons::ofCatchingUp));
   }
 
   /** Creates the invariants for the properties that the settings promise. */
-  public static List<Invariant> of(Setup setup) {
+  public static List<Invariant> of(KafkaClusterSetup setup) {
     return new KafkaInvariants(setup).invariants();
   }
 
@@ -144,21 +152,21 @@ public final class KafkaInvariants extends PropertyChecker {
   private CheckedProperty declare(String name, Class<? extends KafkaFact> subject, String reason) {
     return property("kafka/" + name, reason)
         .countedBy(() -> factCounts.get(subject)[0])
-        .claims(KafkaClaims::ofCommits);
+        .claims(KafkaAssertionExtractor::ofCommits);
   }
 
   private Supplier<Optional<? extends PropertyStatus>> waiver(
-      Function<Waivers, Optional<String>> reason) {
+      Function<PartialCheckReasons, Optional<String>> reason) {
     return () ->
         reason
-            .apply(new Waivers(setup, cluster(), wasCheckedAtRest()))
+            .apply(new PartialCheckReasons(setup, cluster(), wasCheckedAtRest()))
             .map(PropertyStatus.Waived::new);
   }
 
   /** The checker is created on demand, because invariants are often created just to be listed. */
-  private ClusterChecker cluster() {
+  private KafkaInvariantChecker cluster() {
     if (cluster == null) {
-      cluster = new ClusterChecker(setup, this);
+      cluster = new KafkaInvariantChecker(setup, this);
     }
     return cluster;
   }

@@ -1,15 +1,15 @@
 package dev.faultline.protocols.kafka.invariants;
 
 import dev.faultline.check.ViolationMessage;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
-import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.Acks;
-import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
-import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
+import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.protocols.kafka.history.OpenTransactions;
-import dev.faultline.protocols.kafka.history.RecordOrder;
-import dev.faultline.protocols.kafka.history.RecordSet;
+import dev.faultline.protocols.kafka.history.RecordBitSet;
+import dev.faultline.protocols.kafka.history.RecordOrderClassifier;
 import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogPosition;
 import dev.faultline.protocols.kafka.log.LogRecord;
@@ -32,7 +32,8 @@ import java.util.function.BiConsumer;
 final class PartitionChecker {
   final TopicPartition partition;
   final ReplicationChecker replication;
-  final Set<RecordOrder.Arrival> excusedArrivals = EnumSet.noneOf(RecordOrder.Arrival.class);
+  final Set<RecordOrderClassifier.Arrival> excusedArrivals =
+      EnumSet.noneOf(RecordOrderClassifier.Arrival.class);
 
   private final KafkaInvariants invariants;
   private final TransactionChecker transactions;
@@ -40,7 +41,7 @@ final class PartitionChecker {
   private final boolean waitsForCommit;
   private final boolean isOutput;
   private final boolean promisesNoDuplicates;
-  private final RecordOrder order;
+  private final RecordOrderClassifier order;
   private final List<LogEntry> log = new ArrayList<>();
   private final OpenTransactions open = new OpenTransactions();
   private final Set<Long> abortedBatches = new HashSet<>();
@@ -50,9 +51,9 @@ final class PartitionChecker {
   private final Map<Long, Integer> failedEpochs = new HashMap<>();
 
   PartitionChecker(
-      Setup setup,
+      KafkaClusterSetup setup,
       TopicPartition partition,
-      RecordSet topicRecords,
+      RecordBitSet topicRecords,
       TransactionChecker transactions,
       KafkaInvariants invariants,
       BiConsumer<LogRecord, Long> onGroupRecord) {
@@ -61,16 +62,16 @@ final class PartitionChecker {
     this.transactions = transactions;
     this.onGroupRecord = onGroupRecord;
     this.replication = new ReplicationChecker(setup, partition, invariants, this::committed);
-    this.order = new RecordOrder(topicRecords);
+    this.order = new RecordOrderClassifier(topicRecords);
     ProducerConfig producer = setup.config().producer();
-    Optional<TopicPlan> topic = Optional.of(setup.layout().topic(partition));
+    Optional<ResolvedTopicConfig> topic = Optional.of(setup.layout().topic(partition));
     this.isOutput = !setup.plan().inputs().contains(topic.get());
     this.waitsForCommit = producer.acks() == Acks.ALL;
     this.promisesNoDuplicates =
         setup.plan().groups().stream()
             .filter(group -> group.output().equals(topic))
             .findFirst()
-            .map(GroupPlan::exactlyOnce)
+            .map(ResolvedConsumerGroup::exactlyOnce)
             .orElse(ConfiguredGuarantees.writesOnce(producer));
   }
 
@@ -138,8 +139,8 @@ final class PartitionChecker {
   private void published(LogEntry entry) {
     for (LogRecord record : entry.batch().records()) {
       if (record instanceof Data data) {
-        RecordOrder.Arrival arrival = order.add(data);
-        if (arrival != RecordOrder.Arrival.IN_ORDER && promisesNoDuplicates) {
+        RecordOrderClassifier.Arrival arrival = order.add(data);
+        if (arrival != RecordOrderClassifier.Arrival.IN_ORDER && promisesNoDuplicates) {
           misplaced(entry, arrival);
         }
       } else if (record instanceof CommittedOffset || record instanceof GroupMetadata) {
@@ -148,7 +149,7 @@ final class PartitionChecker {
     }
   }
 
-  private void misplaced(LogEntry entry, RecordOrder.Arrival arrival) {
+  private void misplaced(LogEntry entry, RecordOrderClassifier.Arrival arrival) {
     ProducerEpoch producer = entry.batch().producer();
     // KIP-360: after a failed send the remaining batches get a new epoch, and are not recognized.
     boolean excused =
@@ -159,7 +160,7 @@ final class PartitionChecker {
       excusedArrivals.add(arrival);
     }
     String batch = "the batch at offset " + entry.baseOffset() + " of " + partition;
-    if (!excused && arrival == RecordOrder.Arrival.DUPLICATE) {
+    if (!excused && arrival == RecordOrderClassifier.Arrival.DUPLICATE) {
       invariants.noDuplicates.violated(batch + " repeats an earlier record");
     } else if (!excused && !producer.isNone()) {
       invariants.partitionOrder.violated(batch + " follows a later record of its producer");

@@ -2,6 +2,7 @@ package dev.faultline.protocols.kafka.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.ViolationMessage;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.Appended;
 import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
 import dev.faultline.protocols.kafka.KafkaFact.Committed;
@@ -11,9 +12,8 @@ import dev.faultline.protocols.kafka.KafkaFact.Replicated;
 import dev.faultline.protocols.kafka.KafkaFact.ReplicationFact;
 import dev.faultline.protocols.kafka.KafkaFact.SegmentsDeleted;
 import dev.faultline.protocols.kafka.KafkaFact.Truncated;
-import dev.faultline.protocols.kafka.Setup;
-import dev.faultline.protocols.kafka.config.TopicPlan;
-import dev.faultline.protocols.kafka.history.LogTree;
+import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
+import dev.faultline.protocols.kafka.history.DivergentLogHistory;
 import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogPosition;
 import dev.faultline.protocols.kafka.metadata.PartitionState;
@@ -50,7 +50,7 @@ final class ReplicationChecker {
     }
   }
 
-  final LogTree tree = new LogTree();
+  final DivergentLogHistory tree = new DivergentLogHistory();
   LogPosition committed = LogPosition.START;
   long logStartOffset;
 
@@ -58,7 +58,7 @@ final class ReplicationChecker {
   boolean hasLostCommitted;
 
   private final TopicPartition partition;
-  private final TopicPlan topic;
+  private final ResolvedTopicConfig topic;
   private final boolean hasElr;
   private final KafkaInvariants invariants;
   private final Consumer<LogEntry> onCommitted;
@@ -73,7 +73,7 @@ final class ReplicationChecker {
   private int latestLeaderEpoch;
 
   ReplicationChecker(
-      Setup setup,
+      KafkaClusterSetup setup,
       TopicPartition partition,
       KafkaInvariants invariants,
       Consumer<LogEntry> onCommitted) {

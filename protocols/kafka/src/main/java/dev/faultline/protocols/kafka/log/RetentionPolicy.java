@@ -1,10 +1,10 @@
 package dev.faultline.protocols.kafka.log;
 
-import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import java.util.List;
 
 /** Decides how much of a log has expired. Like Kafka, it deletes only whole segments. */
-public record RetentionPolicy(TopicPlan topic, int recordBytes) {
+public record RetentionPolicy(ResolvedTopicConfig topic, int recordBytes) {
   /** Returns the new log start offset, which never passes the high watermark. */
   public long startOffset(PartitionLog log, long current, long highWatermark, long nowMillis) {
     long start = current;

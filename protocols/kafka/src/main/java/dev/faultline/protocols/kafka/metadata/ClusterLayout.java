@@ -1,8 +1,8 @@
 package dev.faultline.protocols.kafka.metadata;
 
-import dev.faultline.protocols.kafka.config.ClusterPlan;
-import dev.faultline.protocols.kafka.config.GroupPlan;
-import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
+import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,14 +14,14 @@ import java.util.Set;
 
 /** The partitions of a cluster and the brokers that store them, which are fixed for a run. */
 public final class ClusterLayout {
-  private final ClusterPlan plan;
+  private final ResolvedClusterConfig plan;
   private final List<TopicPartition> partitions = new ArrayList<>();
-  private final List<TopicPlan> topics = new ArrayList<>();
+  private final List<ResolvedTopicConfig> topics = new ArrayList<>();
   private final List<List<NodeId>> replicas = new ArrayList<>();
   private final Map<String, List<TopicPartition>> byTopic = new HashMap<>();
   private final MetadataImage initialImage;
 
-  public ClusterLayout(ClusterPlan plan) {
+  public ClusterLayout(ResolvedClusterConfig plan) {
     this.plan = plan;
     plan.topics().forEach(this::add);
     this.initialImage =
@@ -34,7 +34,7 @@ public final class ClusterLayout {
             replicas.stream().map(PartitionState::initial).toList());
   }
 
-  private void add(TopicPlan topic) {
+  private void add(ResolvedTopicConfig topic) {
     int first = partitions.size();
     for (int i = 0; i < topic.partitions(); i++) {
       partitions.add(new TopicPartition(topic.name() + "-" + i, first + i));
@@ -60,7 +60,7 @@ public final class ClusterLayout {
         .toList();
   }
 
-  public ClusterPlan plan() {
+  public ResolvedClusterConfig plan() {
     return plan;
   }
 
@@ -77,7 +77,7 @@ public final class ClusterLayout {
     return byTopic.getOrDefault(topic, List.of());
   }
 
-  public TopicPlan topic(TopicPartition partition) {
+  public ResolvedTopicConfig topic(TopicPartition partition) {
     return topics.get(partition.id());
   }
 
@@ -87,18 +87,18 @@ public final class ClusterLayout {
   }
 
   /** Returns the partition whose leader coordinates a group. */
-  public TopicPartition offsetsPartition(GroupPlan group) {
-    return partitions(ClusterPlan.OFFSETS_TOPIC).get(plan.groups().indexOf(group));
+  public TopicPartition offsetsPartition(ResolvedConsumerGroup group) {
+    return partitions(ResolvedClusterConfig.OFFSETS_TOPIC).get(plan.groups().indexOf(group));
   }
 
   /** Returns the group whose state a partition of the offsets topic stores. */
-  public GroupPlan groupStoredIn(TopicPartition partition) {
-    return plan.groups().get(partitions(ClusterPlan.OFFSETS_TOPIC).indexOf(partition));
+  public ResolvedConsumerGroup groupStoredIn(TopicPartition partition) {
+    return plan.groups().get(partitions(ResolvedClusterConfig.OFFSETS_TOPIC).indexOf(partition));
   }
 
   /** Returns the partition whose leader coordinates the transactions of a producer. */
   public TopicPartition transactionsPartition(String transactionalId) {
-    List<TopicPartition> all = partitions(ClusterPlan.TRANSACTIONS_TOPIC);
+    List<TopicPartition> all = partitions(ResolvedClusterConfig.TRANSACTIONS_TOPIC);
     return all.get(Math.floorMod(transactionalId.hashCode(), all.size()));
   }
 }

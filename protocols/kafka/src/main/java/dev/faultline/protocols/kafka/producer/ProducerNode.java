@@ -5,8 +5,8 @@ import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Shutdown;
 import dev.faultline.node.Timer;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
-import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.LogRecord.Data;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
@@ -43,7 +43,7 @@ public final class ProducerNode
   }
 
   private final Context<KafkaMessage> context;
-  private final Setup setup;
+  private final KafkaClusterSetup setup;
   private final List<List<TopicPartition>> topics;
   private final RecordFactory factory;
   private final Sender sender;
@@ -56,11 +56,12 @@ public final class ProducerNode
   private int records;
   private @Nullable Shutdown shutdown;
 
-  public ProducerNode(Context<KafkaMessage> context, Setup setup) {
+  public ProducerNode(Context<KafkaMessage> context, KafkaClusterSetup setup) {
     this(context, setup, (key, identity) -> identity);
   }
 
-  public ProducerNode(Context<KafkaMessage> context, Setup setup, RecordFactory factory) {
+  public ProducerNode(
+      Context<KafkaMessage> context, KafkaClusterSetup setup, RecordFactory factory) {
     this.factory = factory;
     this.context = context;
     this.setup = setup;

@@ -2,10 +2,10 @@ package dev.faultline.protocols.kafka.producer;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.SendFailed;
 import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
-import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.client.CoordinatorClient;
 import dev.faultline.protocols.kafka.client.MetadataCache;
 import dev.faultline.protocols.kafka.config.Acks;
@@ -60,7 +60,7 @@ public final class Sender {
   private ProducerEpoch producer = ProducerEpoch.NONE;
   private @Nullable Runnable onFlushed;
 
-  public Sender(Context<KafkaMessage> context, Setup setup, ProducerConfig config) {
+  public Sender(Context<KafkaMessage> context, KafkaClusterSetup setup, ProducerConfig config) {
     this.context = context;
     this.config = config;
     this.recordBytes = setup.config().recordBytes();

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.kafka.producer;
 
 import dev.faultline.node.Context;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.CommitRequested;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
-import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.client.CoordinatorClient;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
@@ -58,7 +58,8 @@ public final class TransactionManager {
 
   private boolean commitRequested;
 
-  public TransactionManager(Context<?> context, Setup setup, Sender sender, Listener listener) {
+  public TransactionManager(
+      Context<?> context, KafkaClusterSetup setup, Sender sender, Listener listener) {
     this.context = context;
     this.sender = sender;
     this.listener = listener;

@@ -3,6 +3,7 @@ package dev.faultline.protocols.kafka.replica;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.rpc.Backoff;
 import dev.faultline.protocols.kafka.rpc.ErrorCode;
+import dev.faultline.protocols.kafka.rpc.OneShotTimeoutPool;
 import dev.faultline.protocols.kafka.rpc.Request.Fetch;
 import dev.faultline.protocols.kafka.rpc.Request.FetchIsolation;
 import dev.faultline.protocols.kafka.rpc.Request.FetchPosition;
@@ -11,7 +12,6 @@ import dev.faultline.protocols.kafka.rpc.Response.FetchFailed;
 import dev.faultline.protocols.kafka.rpc.Response.FetchResponse;
 import dev.faultline.protocols.kafka.rpc.Response.FetchResult;
 import dev.faultline.protocols.kafka.rpc.Response.Fetched;
-import dev.faultline.protocols.kafka.rpc.Timeouts;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ final class DelayedFetch {
   private final @Nullable PartitionLeader[] leaders;
 
   private final List<FetchResult> results;
-  private Timeouts.@Nullable Handle timeout;
+  private OneShotTimeoutPool.@Nullable Handle timeout;
   private boolean awake;
 
   DelayedFetch(
@@ -54,7 +54,7 @@ final class DelayedFetch {
     return fetch.params().isolation() == FetchIsolation.LOG_END;
   }
 
-  void start(NodeId from, Timeouts timeouts) {
+  void start(NodeId from, OneShotTimeoutPool timeouts) {
     long now = context.nanoTime();
     for (int i = 0; i < leaders.length; i++) {
       FetchPosition position = fetch.positions().get(i);

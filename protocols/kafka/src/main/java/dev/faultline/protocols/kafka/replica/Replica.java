@@ -2,10 +2,10 @@ package dev.faultline.protocols.kafka.replica;
 
 import dev.faultline.disk.Cell;
 import dev.faultline.node.Context;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.SegmentsDeleted;
 import dev.faultline.protocols.kafka.KafkaFact.Truncated;
-import dev.faultline.protocols.kafka.Setup;
-import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.PartitionLog;
 import dev.faultline.protocols.kafka.log.RetentionPolicy;
@@ -18,9 +18,9 @@ public final class Replica {
   private record Checkpoint(long highWatermark, long logStartOffset) {}
 
   final Context<?> context;
-  final Setup setup;
+  final KafkaClusterSetup setup;
   final TopicPartition partition;
-  final TopicPlan topic;
+  final ResolvedTopicConfig topic;
   final PartitionLog log;
 
   long highWatermark;
@@ -34,7 +34,7 @@ public final class Replica {
   private Runnable onFlushed = () -> {};
   private long unflushedRecords;
 
-  Replica(Context<?> context, Setup setup, TopicPartition partition) {
+  Replica(Context<?> context, KafkaClusterSetup setup, TopicPartition partition) {
     this.context = context;
     this.setup = setup;
     this.partition = partition;

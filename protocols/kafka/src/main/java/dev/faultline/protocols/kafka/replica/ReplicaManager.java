@@ -1,22 +1,22 @@
 package dev.faultline.protocols.kafka.replica;
 
 import dev.faultline.node.Context;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
 import dev.faultline.protocols.kafka.KafkaFact.LeadsFirstPartition;
 import dev.faultline.protocols.kafka.KafkaFact.LogRecovered;
-import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.BrokerConfig;
 import dev.faultline.protocols.kafka.metadata.IsrChange;
 import dev.faultline.protocols.kafka.metadata.MetadataImage;
 import dev.faultline.protocols.kafka.metadata.PartitionState;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.protocols.kafka.rpc.NetworkClient;
+import dev.faultline.protocols.kafka.rpc.OneShotTimeoutPool;
 import dev.faultline.protocols.kafka.rpc.Request.Fetch;
 import dev.faultline.protocols.kafka.rpc.Response;
-import dev.faultline.protocols.kafka.rpc.Timeouts;
 import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,23 +26,26 @@ import org.jspecify.annotations.Nullable;
 /** The replicas of a broker. It makes each a leader or a follower, as the metadata says. */
 public final class ReplicaManager {
   private final Context<?> context;
-  private final Setup setup;
+  private final KafkaClusterSetup setup;
   private final NetworkClient network;
   private final Consumer<IsrChange> controller;
-  private final Timeouts fetchWaits;
+  private final OneShotTimeoutPool fetchWaits;
   private final List<Replica> replicas = new ArrayList<>();
   private final @Nullable PartitionLeader[] leaders;
-  private final NodeTable<ReplicaFetcher> fetchers = new NodeTable<>();
+  private final NodeIdMap<ReplicaFetcher> fetchers = new NodeIdMap<>();
   private MetadataImage image;
   private boolean hasRoles;
 
   public ReplicaManager(
-      Context<?> context, Setup setup, NetworkClient network, Consumer<IsrChange> controller) {
+      Context<?> context,
+      KafkaClusterSetup setup,
+      NetworkClient network,
+      Consumer<IsrChange> controller) {
     this.context = context;
     this.setup = setup;
     this.network = network;
     this.controller = controller;
-    this.fetchWaits = new Timeouts(context, "fetch wait");
+    this.fetchWaits = new OneShotTimeoutPool(context, "fetch wait");
     this.leaders = new PartitionLeader[setup.layout().partitions().size()];
     this.image = setup.layout().initialImage();
   }

@@ -1,29 +1,29 @@
 package dev.faultline.protocols.kafka.results;
 
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.MetricReportSection;
+import dev.faultline.figures.MetricReportSection.Term;
 import dev.faultline.figures.MetricValue;
-import dev.faultline.figures.Section;
-import dev.faultline.figures.Section.Term;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Derives all that the outputs show of a run from its {@link LogAnalysis}. */
+/** Derives all that the outputs show of a run from its {@link KafkaMetricCalculator}. */
 public final class KafkaMeasurements {
   private KafkaMeasurements() {}
 
-  public static Measurements of(LogAnalysis log) {
+  public static Measurements of(KafkaMetricCalculator log) {
     List<MetricValue> values = new ArrayList<>();
     for (KafkaMetric figure : KafkaMetric.values()) {
       Stream.concat(Stream.of(log), log.parts(figure).stream())
           .forEach(part -> values.add(part.value(figure)));
     }
-    Section section =
-        Section.of(values)
-            .withRows(KafkaSummaryText.rows(log))
-            .withJson(LogGate.KEY, LogJson.of(log))
-            .withCharts(new LogCharts(log).all())
+    MetricReportSection section =
+        MetricReportSection.of(values)
+            .withRows(KafkaSummaryFormatter.rows(log))
+            .withJson(KafkaMetricGate.KEY, KafkaMetricsJson.of(log))
+            .withCharts(new KafkaCharts(log).all())
             // Beside the lost records, "lost" would read as data loss.
             .withTerms(
                 Map.of(
@@ -32,6 +32,6 @@ public final class KafkaMeasurements {
                     Term.LEADERSHIP,
                     "leads the first partition in epoch"))
             .withDetails(log);
-    return Measurements.NONE.withSection(section).withProblems(new LogProblems(log).all());
+    return Measurements.NONE.withSection(section).withProblems(new KafkaProblemFinder(log).all());
   }
 }

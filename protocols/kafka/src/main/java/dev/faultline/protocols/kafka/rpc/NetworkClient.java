@@ -6,7 +6,7 @@ import dev.faultline.protocols.kafka.rpc.KafkaMessage.Connect;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage.RequestFrame;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage.Reset;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,7 +27,7 @@ public final class NetworkClient {
     void changed(NodeId peer, boolean isReady);
   }
 
-  private final NodeTable<ClientConnection> connections = new NodeTable<>();
+  private final NodeIdMap<ClientConnection> connections = new NodeIdMap<>();
   private final Function<NodeId, ClientConnection> open;
 
   public NetworkClient(Context<KafkaMessage> context, Settings settings, Listener listener) {

@@ -4,6 +4,7 @@ import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.disk.Disk;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
 import dev.faultline.protocols.kafka.KafkaFact.MemberSessionExpired;
@@ -12,22 +13,21 @@ import dev.faultline.protocols.kafka.KafkaFact.PositionReset;
 import dev.faultline.protocols.kafka.KafkaFact.SendFailed;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionTimedOut;
 import dev.faultline.protocols.kafka.KafkaFact.Truncated;
-import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.broker.BrokerNode;
 import dev.faultline.protocols.kafka.config.BrokerConfig;
 import dev.faultline.protocols.kafka.config.ClientConfig;
-import dev.faultline.protocols.kafka.config.ClusterPlan;
 import dev.faultline.protocols.kafka.config.ConsumerConfig;
-import dev.faultline.protocols.kafka.config.GroupPlan;
-import dev.faultline.protocols.kafka.config.KafkaWarnings;
+import dev.faultline.protocols.kafka.config.KafkaConfigWarnings;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
-import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
+import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.protocols.kafka.consumer.ConsumerNode;
 import dev.faultline.protocols.kafka.controller.ControllerNode;
 import dev.faultline.protocols.kafka.invariants.ConfiguredGuarantees;
 import dev.faultline.protocols.kafka.invariants.KafkaInvariants;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
-import dev.faultline.protocols.kafka.metrics.KafkaMeter;
+import dev.faultline.protocols.kafka.metrics.KafkaMetricCollector;
 import dev.faultline.protocols.kafka.producer.ProducerNode;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
 import dev.faultline.protocols.kit.DeclaredDeployment;
@@ -36,7 +36,7 @@ import dev.faultline.protocols.logs.InnerLog;
 import dev.faultline.protocols.logs.LogKind;
 import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Draws;
+import dev.faultline.random.RandomValues;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.NominalServiceTime;
 import dev.faultline.simulation.Recovery;
@@ -68,14 +68,14 @@ public final class KafkaDeployment
   private static final Duration CATCH_UP = Duration.ofMillis(20);
 
   /** The random bits that a sampler reads as a quantile of about 1 - 1e-6. */
-  private static final long TAIL_BITS = Draws.atQuantile(1 - 0x1.0p-20);
+  private static final long TAIL_BITS = RandomValues.atQuantile(1 - 0x1.0p-20);
 
-  private final Setup setup;
-  private final ClusterPlan plan;
+  private final KafkaClusterSetup setup;
+  private final ResolvedClusterConfig plan;
   private final InnerLog quorum;
   private final DeploymentSpec<KafkaMessage> spec = new DeploymentSpec<>(KafkaProtocol.NAME);
 
-  public KafkaDeployment(Setup setup) {
+  public KafkaDeployment(KafkaClusterSetup setup) {
     this.setup = setup;
     this.plan = setup.plan();
     Duration timeout = setup.broker().controllerQuorumFetchTimeout();
@@ -87,12 +87,12 @@ public final class KafkaDeployment
     int spareReplicas =
         plan.topics().stream().mapToInt(KafkaDeployment::spareReplicas).min().orElseThrow();
     spec.role(
-            ClusterPlan.BROKERS.name(),
+            ResolvedClusterConfig.BROKERS.name(),
             plan.brokers(),
             spareReplicas,
             context -> new BrokerNode(context, setup))
         .role(
-            ClusterPlan.CONTROLLERS.name(),
+            ResolvedClusterConfig.CONTROLLERS.name(),
             plan.controllers(),
             spareControllers(),
             context -> new ControllerNode(context, setup, quorum))
@@ -124,11 +124,14 @@ public final class KafkaDeployment
         .maySee("position-reset", PositionReset.class);
     if (!plan.consumers().isEmpty()) {
       spec.role(
-          ClusterPlan.CONSUMERS.name(), plan.consumers(), plan.consumers().size(), this::consumer);
+          ResolvedClusterConfig.CONSUMERS.name(),
+          plan.consumers(),
+          plan.consumers().size(),
+          this::consumer);
     }
   }
 
-  private static int spareReplicas(TopicPlan topic) {
+  private static int spareReplicas(ResolvedTopicConfig topic) {
     return topic.replicationFactor() - topic.minInSync();
   }
 
@@ -154,7 +157,7 @@ public final class KafkaDeployment
   }
 
   private ConsumerNode consumer(Context<KafkaMessage> context) {
-    GroupPlan group =
+    ResolvedConsumerGroup group =
         plan.groups().stream()
             .filter(each -> each.members().contains(context.self()))
             .findFirst()
@@ -184,14 +187,14 @@ public final class KafkaDeployment
   @Override
   public List<Misfit> misfits(RunSettings run) {
     return Stream.concat(
-            KafkaWarnings.misfits(plan, run).stream(),
+            KafkaConfigWarnings.misfits(plan, run).stream(),
             ReplicaPlacementCheck.of(setup.layout(), run.placement().sites()).stream())
         .toList();
   }
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(new KafkaMeter(setup.layout(), warmUpNanos, durationNanos));
+    return List.of(new KafkaMetricCollector(setup.layout(), warmUpNanos, durationNanos));
   }
 
   /** Every server restarts, because a partition may have to wait for its last known leader. */
@@ -232,7 +235,7 @@ public final class KafkaDeployment
         reconnection(producer));
   }
 
-  private Stream<Duration> groupTimeouts(GroupPlan group) {
+  private Stream<Duration> groupTimeouts(ResolvedConsumerGroup group) {
     ConsumerConfig consumer = group.consumer();
     return Stream.of(
         consumer.sessionTimeout(),

@@ -1,12 +1,12 @@
 package dev.faultline.protocols.kafka.system;
 
 import dev.faultline.network.Topology;
-import dev.faultline.protocols.kafka.KafkaRules;
-import dev.faultline.protocols.kafka.Setup;
-import dev.faultline.protocols.kafka.config.ClusterPlan;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
+import dev.faultline.protocols.kafka.KafkaSafetyRules;
 import dev.faultline.protocols.kafka.config.KafkaConfig;
-import dev.faultline.protocols.kafka.config.KafkaWarnings;
-import dev.faultline.protocols.kafka.flawed.ComparingRules;
+import dev.faultline.protocols.kafka.config.KafkaConfigWarnings;
+import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
+import dev.faultline.protocols.kafka.flawed.FlawTrackingKafkaRules;
 import dev.faultline.protocols.kafka.flawed.KafkaFlaw;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.protocols.kafka.producer.RecordsService;
@@ -34,7 +34,10 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
                 NAME,
                 "A model of Apache Kafka 4: replicated partitions, idempotent and transactional producers, and consumer groups (after its KIPs).")
             .services(RecordsService.NAME)
-            .tiers(ClusterPlan.BROKERS, ClusterPlan.CONTROLLERS, ClusterPlan.CONSUMERS)
+            .tiers(
+                ResolvedClusterConfig.BROKERS,
+                ResolvedClusterConfig.CONTROLLERS,
+                ResolvedClusterConfig.CONSUMERS)
             .flaws(KafkaFlaw.values(), KafkaFlaw::flaw, KafkaFlaw::rules));
   }
 
@@ -51,7 +54,7 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
   @Override
   public List<InactiveSetting> inactiveSettings(KafkaConfig config, RunSettings run) {
     return Stream.of(
-            KafkaWarnings.inactiveSettings(config, run).stream(),
+            KafkaConfigWarnings.inactiveSettings(config, run).stream(),
             InactiveSetting.unless(
                 config.broker().hasEligibleLeaderReplicas(),
                 "eligible.leader.replicas.version: 1",
@@ -61,7 +64,7 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
                 "producer.transactional.id or a group with exactlyOnce",
                 "A09"),
             InactiveSetting.unless(
-                !ClusterPlan.CONSUMERS.among(run.nodes()).isEmpty(),
+                !ResolvedClusterConfig.CONSUMERS.among(run.nodes()).isEmpty(),
                 "at least one consumer in system.nodes",
                 "A10"))
         .flatMap(Function.identity())
@@ -78,7 +81,7 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
 
   @Override
   public Deployment<?> deploy(KafkaConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return deploy(config, nodes, rules(flaw, KafkaRules::new));
+    return deploy(config, nodes, rules(flaw, KafkaSafetyRules::new));
   }
 
   @Override
@@ -88,12 +91,14 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
         deploy(
             config,
             nodes,
-            new ComparingRules(
-                KnownFlaw.variants(KafkaRules.class, List.of(KafkaFlaw.values()), differs))));
+            new FlawTrackingKafkaRules(
+                KnownFlaw.variants(KafkaSafetyRules.class, List.of(KafkaFlaw.values()), differs))));
   }
 
-  private static Deployment<?> deploy(KafkaConfig config, List<NodeId> nodes, KafkaRules rules) {
-    return new KafkaDeployment(new Setup(new ClusterLayout(ClusterPlan.of(config, nodes)), rules));
+  private static Deployment<?> deploy(
+      KafkaConfig config, List<NodeId> nodes, KafkaSafetyRules rules) {
+    return new KafkaDeployment(
+        new KafkaClusterSetup(new ClusterLayout(ResolvedClusterConfig.of(config, nodes)), rules));
   }
 
   @Override

@@ -4,14 +4,14 @@ import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.protocols.kafka.replica.ReplicaManager;
 import dev.faultline.protocols.kafka.rpc.ErrorCode;
 import dev.faultline.protocols.kafka.rpc.NetworkClient;
+import dev.faultline.protocols.kafka.rpc.OneShotTimeoutPool;
 import dev.faultline.protocols.kafka.rpc.Request;
-import dev.faultline.protocols.kafka.rpc.Timeouts;
 import java.time.Duration;
 import java.util.function.Consumer;
 
 /** A broker's requests to the leaders of partitions, which may include itself. */
 public record LeaderChannel(
-    NetworkClient network, ReplicaManager replicas, Duration timeout, Timeouts backoffs) {
+    NetworkClient network, ReplicaManager replicas, Duration timeout, OneShotTimeoutPool backoffs) {
   /** The default of {@code add.partitions.to.txn.retry.backoff.ms}. */
   private static final Duration RETRY_BACKOFF = Duration.ofMillis(20);
 

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.kafka.transaction;
 
-import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.log.ProducerStates;
 import dev.faultline.protocols.kafka.log.RecordBatch;
@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** What the leader of a partition does for transactions: it verifies writes and appends markers. */
-public record TransactionParticipant(Setup setup, ReplicaManager replicas, LeaderChannel channel) {
+public record TransactionParticipant(
+    KafkaClusterSetup setup, ReplicaManager replicas, LeaderChannel channel) {
   /** How often a leader retries while the producer's previous transaction completes. */
   private static final int RETRIES = 5;
 

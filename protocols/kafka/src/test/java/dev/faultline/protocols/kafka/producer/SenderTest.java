@@ -4,7 +4,7 @@ import static dev.faultline.protocols.kafka.fixtures.Fixtures.B1;
 import static dev.faultline.protocols.kafka.fixtures.Fixtures.P0;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.fixtures.NodeContext;
 import dev.faultline.protocols.kafka.fixtures.SetupBuilder;
 import dev.faultline.protocols.kafka.log.LogPosition;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 class SenderTest {
   private final NodeContext context = new NodeContext();
-  private final Setup setup = new SetupBuilder().build();
+  private final KafkaClusterSetup setup = new SetupBuilder().build();
   private final MetadataImage image = setup.layout().initialImage();
   private final Sender sender = new Sender(context, setup, setup.config().producer());
   private final List<RequestFrame> requests = new ArrayList<>();

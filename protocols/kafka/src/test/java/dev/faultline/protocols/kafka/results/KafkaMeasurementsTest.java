@@ -2,15 +2,15 @@ package dev.faultline.protocols.kafka.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.figures.MetricReportSection;
 import dev.faultline.figures.Panel;
-import dev.faultline.figures.Section;
-import dev.faultline.protocols.kafka.results.LogFigures.GroupFigures;
-import dev.faultline.protocols.kafka.results.LogFigures.LagSample;
-import dev.faultline.protocols.kafka.results.LogFigures.PartitionSpan;
-import dev.faultline.protocols.kafka.results.LogFigures.PartitionTimeline;
-import dev.faultline.protocols.kafka.results.LogFigures.Rebalance;
-import dev.faultline.protocols.kafka.results.LogFigures.ReplicationState;
-import dev.faultline.protocols.kafka.results.LogFigures.TopicFigures;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.LagSample;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionSpan;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionTimeline;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.Rebalance;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.ReplicationState;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.TopicFigures;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +25,9 @@ class KafkaMeasurementsTest {
   private static final List<NodeId> BROKERS = Stream.of("n1", "n2", "n3").map(NodeId::of).toList();
 
   /** Every third partition loses its leader at 20 s; higher numbers take longer to get one. */
-  static LogAnalysis run(int partitions, int groups, long electedAt) {
-    LogFigures figures =
-        new LogFigures(
+  static KafkaMetricCalculator run(int partitions, int groups, long electedAt) {
+    KafkaRunMetrics figures =
+        new KafkaRunMetrics(
             List.of("nothing is promised"),
             List.of(new TopicFigures("orders", 12_000, 0, 0, 0, 0)),
             IntStream.range(0, partitions).mapToObj(i -> partition(i, electedAt + i)).toList(),
@@ -35,11 +35,11 @@ class KafkaMeasurementsTest {
     return run(figures);
   }
 
-  private static LogAnalysis run(LogFigures figures) {
-    return new LogAnalysis(figures, 5 * SECONDS, 60 * SECONDS, 90 * SECONDS);
+  private static KafkaMetricCalculator run(KafkaRunMetrics figures) {
+    return new KafkaMetricCalculator(figures, 5 * SECONDS, 60 * SECONDS, 90 * SECONDS);
   }
 
-  private static List<Panel.Interval> intervals(Section.Chart chart) {
+  private static List<Panel.Interval> intervals(MetricReportSection.Chart chart) {
     return ((Panel.Timeline) chart.panels().getLast()).intervals();
   }
 
@@ -75,8 +75,8 @@ class KafkaMeasurementsTest {
         Optional.empty());
   }
 
-  private static List<String> text(LogAnalysis result) {
-    return KafkaSummaryText.rows(result).stream()
+  private static List<String> text(KafkaMetricCalculator result) {
+    return KafkaSummaryFormatter.rows(result).stream()
         .filter(row -> !row.hasSentences())
         .map(row -> row.name() + ": " + String.join("; ", row.items()))
         .toList();
@@ -103,8 +103,8 @@ class KafkaMeasurementsTest {
 
   @Test
   void aLargeSystemShowsItsMostAffectedParts() {
-    LogAnalysis result = run(1_000, 30, 29 * SECONDS);
-    LogSelection selection = new LogSelection(result);
+    KafkaMetricCalculator result = run(1_000, 30, 29 * SECONDS);
+    ChartedPartitionSelection selection = new ChartedPartitionSelection(result);
 
     assertThat(text(result))
         .hasSize(6)
@@ -112,7 +112,7 @@ class KafkaMeasurementsTest {
             "no leader: 9 s on orders-999 from 20 s; the worst of 334 affected partitions",
             "peak lag: 3 000 records at 20 s; group g30, the worst of 30");
     assertThat(selection.lanes())
-        .extracting(PartitionLane::name)
+        .extracting(PartitionLeaderTimeline::name)
         .startsWith("orders-954")
         .endsWith("orders-999");
     assertThat(selection.aboutLanes()).isEqualTo("the 16 most affected of 1 000 partitions");
@@ -132,9 +132,9 @@ class KafkaMeasurementsTest {
   @Test
   void anInternalTopicHasItsLossAndItsFullName() {
     List<ReplicationState> states = partition(1, SECONDS).states();
-    LogAnalysis result =
+    KafkaMetricCalculator result =
         run(
-            new LogFigures(
+            new KafkaRunMetrics(
                 List.of(),
                 List.of(new TopicFigures("orders", 100, 7, 0, 0, 0)),
                 List.of(
@@ -145,15 +145,16 @@ class KafkaMeasurementsTest {
                 List.of()));
 
     assertThat(text(result)).contains("internal loss: 5 committed records of __consumer_offsets");
-    assertThat(intervals(new LogCharts(result).all().getFirst()))
+    assertThat(intervals(new KafkaCharts(result).all().getFirst()))
         .extracting(Panel.Interval::lane)
         .contains("__consumer_offsets-0");
   }
 
   @Test
   void aCurveCountsTheOpenSpansFromTheStart() {
-    LogCurve curve =
-        LogCurve.open(Stream.of(new PartitionSpan("a-0", 1, 4), new PartitionSpan("a-1", 2, 3)));
+    KafkaCountSeries curve =
+        KafkaCountSeries.open(
+            Stream.of(new PartitionSpan("a-0", 1, 4), new PartitionSpan("a-1", 2, 3)));
 
     assertThat(curve.line("open").points())
         .extracting(Panel.Point::y)
@@ -162,10 +163,10 @@ class KafkaMeasurementsTest {
 
   @Test
   void aRunHasChartsOfWhatItHas() {
-    List<Section.Chart> charts = new LogCharts(run(3, 1, 29 * SECONDS)).all();
+    List<MetricReportSection.Chart> charts = new KafkaCharts(run(3, 1, 29 * SECONDS)).all();
 
-    assertThat(new LogCharts(run(3, 0, 61 * SECONDS)).all())
-        .extracting(Section.Chart::file)
+    assertThat(new KafkaCharts(run(3, 0, 61 * SECONDS)).all())
+        .extracting(MetricReportSection.Chart::file)
         .containsExactly("partitions", "comparison-log");
     assertThat(charts.getFirst().finding()).contains("peak lag 100");
     assertThat(intervals(charts.getFirst())).extracting(Panel.Interval::label).contains("r2 left");

@@ -7,12 +7,12 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.faultline.protocols.kafka.config.AssignmentStrategy;
-import dev.faultline.protocols.kafka.config.ClusterPlan;
-import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.KafkaConfig;
-import dev.faultline.protocols.kafka.config.KafkaWarnings;
+import dev.faultline.protocols.kafka.config.KafkaConfigWarnings;
 import dev.faultline.protocols.kafka.config.RebalanceProtocol;
-import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
+import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
+import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioSchema;
 import dev.faultline.scenario.SettingWarnings;
@@ -27,28 +27,31 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EffectiveSettingsTest {
   @Test
   void defaultsGiveOneTopicAndOneGroup() {
-    ClusterPlan plan = Settings.plan("");
+    ResolvedClusterConfig plan = Settings.plan("");
     assertThat(plan.topics())
-        .extracting(TopicPlan::name)
-        .containsExactly("events", ClusterPlan.OFFSETS_TOPIC);
-    assertThat(plan.groups()).extracting(GroupPlan::name).containsExactly("app");
+        .extracting(ResolvedTopicConfig::name)
+        .containsExactly("events", ResolvedClusterConfig.OFFSETS_TOPIC);
+    assertThat(plan.groups()).extracting(ResolvedConsumerGroup::name).containsExactly("app");
     assertThat(Settings.plan("", "system.nodes={ consumers: 0 }").topics()).hasSize(1);
   }
 
   @Test
   void groupsShareTheConsumersAndOverrideSettings() {
-    ClusterPlan plan =
+    ResolvedClusterConfig plan =
         Settings.plan(
             "consumer: { session.timeout.ms: 10s }, topics: { orders: {}, invoices: {} }",
             "system.config.groups.a={ output: invoices, exactlyOnce: true }",
             "system.config.groups.b.consumer.group.protocol=consumer",
             "system.nodes={ consumers: 5 }");
     assertThat(plan.topics())
-        .extracting(TopicPlan::name)
+        .extracting(ResolvedTopicConfig::name)
         .containsExactly(
-            "orders", "invoices", ClusterPlan.OFFSETS_TOPIC, ClusterPlan.TRANSACTIONS_TOPIC);
+            "orders",
+            "invoices",
+            ResolvedClusterConfig.OFFSETS_TOPIC,
+            ResolvedClusterConfig.TRANSACTIONS_TOPIC);
     assertThat(plan.groups()).extracting(group -> group.members().size()).containsExactly(3, 2);
-    GroupPlan first = plan.groups().getFirst();
+    ResolvedConsumerGroup first = plan.groups().getFirst();
     assertThat(first.consumer().readsCommitted()).isTrue();
     assertThat(first.consumer().enableAutoCommit()).isFalse();
     assertThat(first.consumer().sessionTimeout()).hasSeconds(10);
@@ -100,13 +103,15 @@ class EffectiveSettingsTest {
 
   @Test
   void overridesReachDottedKeysOfDottedNames() {
-    ClusterPlan plan =
+    ResolvedClusterConfig plan =
         Settings.plan(
             "topics: { a: {}, a.v1: { replication.factor: 2 } }",
             "system.config.topics.a.v1.replication.factor=3",
             "system.config.broker.min.insync.replicas=2");
-    assertThat(plan.inputs()).extracting(TopicPlan::replicationFactor).containsExactly(1, 3);
-    assertThat(plan.inputs()).extracting(TopicPlan::minInSync).containsExactly(1, 2);
+    assertThat(plan.inputs())
+        .extracting(ResolvedTopicConfig::replicationFactor)
+        .containsExactly(1, 3);
+    assertThat(plan.inputs()).extracting(ResolvedTopicConfig::minInSync).containsExactly(1, 2);
   }
 
   @Test
@@ -115,7 +120,7 @@ class EffectiveSettingsTest {
         "producer: { acks: 1, transaction.timeout.ms: 5s }, broker: { min.insync.replicas: 2 }";
     Scenario scenario = Scenarios.parse(Settings.yaml(config), "network.loss=1%");
     RunSettings run = scenario.prepare(Scenarios.PROTOCOLS).settings();
-    assertThat(KafkaWarnings.misfits(Settings.plan(config), run))
+    assertThat(KafkaConfigWarnings.misfits(Settings.plan(config), run))
         .extracting(Misfit::setting)
         .containsExactly(
             "producer.enable.idempotence",

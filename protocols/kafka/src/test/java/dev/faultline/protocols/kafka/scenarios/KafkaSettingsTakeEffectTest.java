@@ -3,11 +3,11 @@ package dev.faultline.protocols.kafka.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.testkit.scenario.SettingChanges;
-import dev.faultline.testkit.scenario.SettingChanges.Setting;
+import dev.faultline.testkit.scenario.InlineTestScenario;
 import dev.faultline.testkit.scenario.SettingExperiment;
 import dev.faultline.testkit.scenario.SettingExperiment.Effect;
-import dev.faultline.testkit.scenario.Sketch;
+import dev.faultline.testkit.scenario.SettingVariations;
+import dev.faultline.testkit.scenario.SettingVariations.Setting;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 class KafkaSettingsTakeEffectTest {
   /** The leader stops, a consumer dies, and the leader later dies as the last in-sync replica. */
-  private static final Sketch CLUSTER =
-      new Sketch(
+  private static final InlineTestScenario CLUSTER =
+      new InlineTestScenario(
           """
           duration: 30s
           recovery: false
@@ -56,7 +56,7 @@ class KafkaSettingsTakeEffectTest {
 
   private static final String GROUP = "groups.app={}";
 
-  /** Values that those of {@link SettingChanges} lack, by the end of a setting's path. */
+  /** Values that those of {@link SettingVariations} lack, by the end of a setting's path. */
   private static final Map<String, String> VALUES =
       Map.of(
           ".acks", "1",

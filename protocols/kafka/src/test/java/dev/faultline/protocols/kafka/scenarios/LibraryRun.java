@@ -1,8 +1,8 @@
 package dev.faultline.protocols.kafka.scenarios;
 
 import dev.faultline.protocols.kafka.results.KafkaMetric;
-import dev.faultline.protocols.kafka.results.LogAnalysis;
-import dev.faultline.protocols.kafka.results.LogFigures.GroupFigures;
+import dev.faultline.protocols.kafka.results.KafkaMetricCalculator;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 
@@ -19,8 +19,8 @@ record LibraryRun(RunResult result) {
             Scenarios.load("kafka/" + name, Scenarios.prepend("checks=[kafka]", overrides))));
   }
 
-  LogAnalysis log() {
-    return result.measurements().details(LogAnalysis.class).orElseThrow();
+  KafkaMetricCalculator log() {
+    return result.measurements().details(KafkaMetricCalculator.class).orElseThrow();
   }
 
   long count(KafkaMetric measure) {

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.kafka.scenarios;
 
-import dev.faultline.protocols.kafka.config.ClusterPlan;
 import dev.faultline.protocols.kafka.config.KafkaConfig;
+import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.testkit.scenario.Scenarios;
@@ -25,9 +25,9 @@ final class Settings {
     return plan(config, overrides).config();
   }
 
-  static ClusterPlan plan(String config, String... overrides) {
+  static ResolvedClusterConfig plan(String config, String... overrides) {
     Scenario scenario = Scenarios.parse(yaml(config), overrides);
-    return ClusterPlan.of(config(scenario), scenario.system().nodes());
+    return ResolvedClusterConfig.of(config(scenario), scenario.system().nodes());
   }
 
   static String print(Scenario scenario) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.network.Domain;
 import dev.faultline.network.Placement;
-import dev.faultline.protocols.kafka.config.ClusterPlan;
+import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.fixtures.SetupBuilder;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.values.NodeId;
@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReplicaPlacementCheckTest {
-  private final List<NodeId> brokers = ClusterPlan.BROKERS.numbered(6);
+  private final List<NodeId> brokers = ResolvedClusterConfig.BROKERS.numbered(6);
   private final ClusterLayout layout =
       new ClusterLayout(
-          ClusterPlan.of(
+          ResolvedClusterConfig.of(
               new SetupBuilder().broker("num.partitions", 60).build().config(),
               Stream.concat(brokers.stream(), Stream.of(NodeId.of("k1"), NodeId.of("r1")))
                   .toList()));

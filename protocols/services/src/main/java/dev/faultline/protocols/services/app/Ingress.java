@@ -8,9 +8,10 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.services.ApiObject;
-import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.IngressService.Succeeded;
 import dev.faultline.protocols.services.IngressService.Visit;
+import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.GoAway;
 import dev.faultline.protocols.services.ServicesMessage.RegisterTarget;
@@ -18,14 +19,13 @@ import dev.faultline.protocols.services.ServicesMessage.Response;
 import dev.faultline.protocols.services.ServicesMessage.Scope;
 import dev.faultline.protocols.services.ServicesMessage.Scrape;
 import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
-import dev.faultline.protocols.services.ServicesRules;
-import dev.faultline.protocols.services.plan.CallPlan;
-import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ResolvedCall;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.EndpointTable;
 import dev.faultline.protocols.services.watch.InitialState;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Draws;
+import dev.faultline.random.RandomValues;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -40,11 +40,11 @@ public final class Ingress
   private static final Outcome<Succeeded> SUCCEEDED = new Outcome.Ok<>(new Succeeded());
 
   private final Context<ServicesMessage> context;
-  private final Plan plan;
+  private final ResolvedCallGraph plan;
   private final EndpointTable endpoints;
   private final ApiWatch watch;
   private final Tracer tracer;
-  private final Callers callers;
+  private final DownstreamClients callers;
   private final RequestCounters counters;
   private boolean hasEndpoints;
   private long requests;
@@ -53,14 +53,17 @@ public final class Ingress
   private record View(int open, long revision) {}
 
   public Ingress(
-      Context<ServicesMessage> context, Plan plan, InitialState initial, ServicesRules rules) {
+      Context<ServicesMessage> context,
+      ResolvedCallGraph plan,
+      InitialState initial,
+      KubernetesSafetyRules rules) {
     this.context = context;
     this.plan = plan;
     this.endpoints = new EndpointTable(context, plan, initial, rules);
     this.watch = new ApiWatch(context, Scope.NODE, this::changed);
     this.hasEndpoints = watch.isSynced();
     this.tracer = new Tracer(context, CallGraph.INGRESS);
-    this.callers = new Callers(context, plan.ingressEdges(), endpoints, tracer, rules);
+    this.callers = new DownstreamClients(context, plan.ingressEdges(), endpoints, tracer, rules);
     this.counters = new RequestCounters(plan.latencyBounds());
   }
 
@@ -69,7 +72,7 @@ public final class Ingress
     watch.start();
     if (plan.config().monitoring().isPresent()) {
       RegisterTarget register = new RegisterTarget(watch.isSynced());
-      Runnable announce = () -> context.send(Components.MONITORING, register);
+      Runnable announce = () -> context.send(ControlPlaneNodeIds.MONITORING, register);
       announce.run();
       Duration interval = plan.config().monitoring().get().scrapeInterval();
       PeriodicTimer.start(context, "register", interval, announce);
@@ -88,7 +91,7 @@ public final class Ingress
 
   @Override
   public void invoke(Visit visit, long timeoutNanos, Consumer<Outcome<Succeeded>> done) {
-    CallPlan route = route();
+    ResolvedCall route = route();
     long start = context.nanoTime();
     long trace = nextTrace();
     long span = tracer.start(trace, 0, Span.Kind.SERVER, route.name());
@@ -108,9 +111,9 @@ public final class Ingress
         });
   }
 
-  private CallPlan route() {
+  private ResolvedCall route() {
     double left = context.random().nextDouble();
-    for (CallPlan route : plan.routes()) {
+    for (ResolvedCall route : plan.routes()) {
       left -= route.probability();
       if (left < 0) {
         return route;
@@ -122,7 +125,7 @@ public final class Ingress
   /** Returns a trace id, or 0 if the next request is not sampled. */
   private long nextTrace() {
     long bits = Hash.combine(Hash.combine(context.self().key(), callers.session()), ++requests);
-    return Draws.chance(bits, plan.config().traceSampling().value())
+    return RandomValues.chance(bits, plan.config().traceSampling().value())
         ? Hash.combine(bits, 1) | 1
         : 0;
   }

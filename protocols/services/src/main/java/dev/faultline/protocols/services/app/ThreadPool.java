@@ -3,7 +3,7 @@ package dev.faultline.protocols.services.app;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.kit.PeriodicTimer;
-import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Cancel;
 import dev.faultline.protocols.services.ServicesMessage.PodMetric;
@@ -22,7 +22,7 @@ final class ThreadPool {
   private final Context<ServicesMessage> context;
   private final int size;
   private final int queueLimit;
-  private final Deque<Execution> queue = new ArrayDeque<>();
+  private final Deque<RequestExecution> queue = new ArrayDeque<>();
   private final Runnable release = this::release;
   private int busy;
   private Runnable whenIdle = () -> {};
@@ -41,7 +41,7 @@ final class ThreadPool {
     this.reportedNanos = changedNanos;
   }
 
-  void submit(Execution request) {
+  void submit(RequestExecution request) {
     if (busy < size) {
       addBusy(1);
       request.runOn(release);
@@ -54,7 +54,7 @@ final class ThreadPool {
 
   /** Passes a thread to the next request whose propagated deadline has not passed. */
   private void release() {
-    for (Execution next = queue.poll(); next != null; next = queue.poll()) {
+    for (RequestExecution next = queue.poll(); next != null; next = queue.poll()) {
       if (!next.hasExpired()) {
         next.runOn(release);
         return;
@@ -95,7 +95,8 @@ final class ThreadPool {
     addBusy(0);
     double mean = busyNanos / (double) Math.max(1, changedNanos - reportedNanos);
     context.send(
-        Components.CONTROLLER_MANAGER, new PodUsage(context.self(), PodMetric.BUSY_THREADS, mean));
+        ControlPlaneNodeIds.CONTROLLER_MANAGER,
+        new PodUsage(context.self(), PodMetric.BUSY_THREADS, mean));
     busyNanos = 0;
     reportedNanos = changedNanos;
   }

@@ -3,21 +3,23 @@ package dev.faultline.protocols.services.config;
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
-import dev.faultline.values.KeyHint;
 import dev.faultline.values.NotSimulated;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import dev.faultline.values.Spelled;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Optional;
 
 /** An alerting rule with a threshold. */
-@KeyHint(
+@UnknownKeyHint(
     keys = "expr",
     advice =
         "there is no PromQL: write a metric and a threshold, as in { metric: error-ratio, above: 1% }")
-@KeyHint(keys = "threshold", advice = "write above: 1%")
-@KeyHint(keys = "labels", advice = "omit it; the only label is the key severity: page or ticket")
+@UnknownKeyHint(keys = "threshold", advice = "write above: 1%")
+@UnknownKeyHint(
+    keys = "labels",
+    advice = "omit it; the only label is the key severity: page or ticket")
 @NotSimulated("annotations")
 public record AlertRule(
     @About(

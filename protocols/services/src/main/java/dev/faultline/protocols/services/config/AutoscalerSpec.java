@@ -1,13 +1,13 @@
 package dev.faultline.protocols.services.config;
 
 import dev.faultline.values.About;
-import dev.faultline.values.KeyHint;
 import dev.faultline.values.NotSimulated;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.util.Optional;
 
 /** A horizontal pod autoscaler. With two metrics, the higher recommendation applies. */
-@KeyHint(
+@UnknownKeyHint(
     keys = {
       "metrics",
       "averageUtilization",
@@ -17,7 +17,7 @@ import java.util.Optional;
       "target"
     },
     advice = "write the target in percent of the CPU request, as cpuUtilization: 70")
-@KeyHint(
+@UnknownKeyHint(
     keys = "averageValue",
     advice = "write the target for the busy threads of a pod, as busyThreads: 10")
 @NotSimulated("scaleTargetRef")

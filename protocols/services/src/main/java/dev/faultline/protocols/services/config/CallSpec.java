@@ -2,16 +2,16 @@ package dev.faultline.protocols.services.config;
 
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
-import dev.faultline.values.KeyHint;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import dev.faultline.values.Shorthand;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Optional;
 
 /** A call to an endpoint. */
 @Shorthand("call")
-@KeyHint(
+@UnknownKeyHint(
     keys = {
       "retries",
       "attemptTimeout",

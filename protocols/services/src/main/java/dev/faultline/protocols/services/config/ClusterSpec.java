@@ -4,15 +4,15 @@ import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.DurationRange;
-import dev.faultline.values.KeyHint;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 
 /** The hosts, which are all alike, and the timing of the control plane. */
-@KeyHint(
+@UnknownKeyHint(
     keys = {"nodes", "hosts"},
     advice = "write the number of hosts as system.nodes")
-@KeyHint(keys = "zones", advice = "it belongs at network.zones")
+@UnknownKeyHint(keys = "zones", advice = "it belongs at network.zones")
 public record ClusterSpec(
     @About("The allocatable cores of a host; 1 to 1024.") int hostCpu,
     @About("The allocatable memory of a host.") Memory hostMemory,

@@ -4,18 +4,18 @@ import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.DefinesWork;
-import dev.faultline.values.KeyHint;
 import dev.faultline.values.Share;
 import dev.faultline.values.Spelled;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.List;
 
 /** What a request to an endpoint does, in the order of these components. */
-@KeyHint(
+@UnknownKeyHint(
     keys = {"latency", "duration", "time", "delay"},
     advice = "write the CPU time of a request as cpu: 5ms, and its further time as wait: 20ms")
-@KeyHint(keys = "errorRate", advice = "write errors: 1%")
-@KeyHint(
+@UnknownKeyHint(keys = "errorRate", advice = "write errors: 1%")
+@UnknownKeyHint(
     keys = {"timeout", "retries"},
     advice = "set it in the caller, under edges.NAME for this service")
 public record EndpointSpec(

@@ -22,7 +22,7 @@ public record IngressSpec(
   public static final IngressSpec DEFAULT = new IngressSpec(new TreeMap<>(), new TreeMap<>());
 
   public IngressSpec {
-    routes = Names.copyOf("routes", routes, EndpointRef::parse);
+    routes = ServiceNameValidator.copyOf("routes", routes, EndpointRef::parse);
     edges = Collections.unmodifiableSortedMap(new TreeMap<>(edges));
     double sum = routes.values().stream().mapToDouble(Share::value).sum();
     if (!routes.isEmpty() && Math.abs(sum - 1) > TOLERANCE) {

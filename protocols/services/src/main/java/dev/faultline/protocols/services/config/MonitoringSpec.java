@@ -3,10 +3,10 @@ package dev.faultline.protocols.services.config;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
-import dev.faultline.values.KeyHint;
 import dev.faultline.values.NotSimulated;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -24,7 +24,9 @@ import java.util.TreeMap;
 })
 @NotSimulated(value = "rule_files", see = "alerts")
 @NotSimulated(value = "scrape_configs", see = "scrape_interval")
-@KeyHint(keys = "global", advice = "write its settings, such as scrape_interval, directly here")
+@UnknownKeyHint(
+    keys = "global",
+    advice = "write its settings, such as scrape_interval, directly here")
 public record MonitoringSpec(
     @Spelled("scrape_interval") @About("How often each pod and ingress is scraped; whole seconds.")
         Duration scrapeInterval,
@@ -51,7 +53,7 @@ public record MonitoringSpec(
   public MonitoringSpec {
     requireWholeSeconds("scrape_interval", scrapeInterval);
     requireWholeSeconds("evaluation_interval", evaluationInterval);
-    alerts = Names.copyOf("alerts", alerts, Names::requireIdentifier);
+    alerts = ServiceNameValidator.copyOf("alerts", alerts, ServiceNameValidator::requireIdentifier);
     Require.between("alerts", alerts.size(), 0, 100);
     if (scrapeTimeout
         .filter(time -> time.isZero() || time.compareTo(scrapeInterval) > 0)

@@ -1,25 +1,25 @@
 package dev.faultline.protocols.services.config;
 
 import dev.faultline.values.About;
-import dev.faultline.values.KeyHint;
 import dev.faultline.values.NotSimulated;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The settings of a service's pods. A pod has one container. */
-@KeyHint(
+@UnknownKeyHint(
     keys = {"apiVersion", "kind", "metadata", "spec", "template", "containers"},
     advice =
         "write resources and probes directly under the service, or convert the manifest with faultline import kubernetes")
-@KeyHint(keys = "lifecycle", advice = "write the sleep of the preStop hook as preStop: 5s")
-@KeyHint(
+@UnknownKeyHint(keys = "lifecycle", advice = "write the sleep of the preStop hook as preStop: 5s")
+@UnknownKeyHint(
     keys = "affinity",
     advice =
         "write required anti-affinity as podAntiAffinity: kubernetes.io/hostname; other affinities are not simulated")
-@KeyHint(
+@UnknownKeyHint(
     keys = "tolerations",
     advice = "write how long a pod stays on an unreachable host as tolerationSeconds: 300")
 @NotSimulated(value = "initContainers", see = "startupTime")
@@ -74,7 +74,8 @@ public record PodSpec(
   public PodSpec {
     topologySpreadConstraints = List.copyOf(topologySpreadConstraints);
     Require.withinADay("preStop", preStop);
-    Seconds.require("terminationGracePeriodSeconds", terminationGracePeriodSeconds, 0);
+    WholeSecondsValidator.require(
+        "terminationGracePeriodSeconds", terminationGracePeriodSeconds, 0);
     Require.atLeast(0, "tolerationSeconds", tolerationSeconds);
     requireOneSuccess("startupProbe", startupProbe);
     requireOneSuccess("livenessProbe", livenessProbe);

@@ -23,9 +23,9 @@ public record Probe(
   @Defaults public static final Probe DEFAULT = new Probe(0, 10, 1, 3, 1, Optional.empty());
 
   public Probe {
-    Seconds.require("initialDelaySeconds", initialDelaySeconds, 0);
-    Seconds.require("periodSeconds", periodSeconds, 1);
-    Seconds.require("timeoutSeconds", timeoutSeconds, 1);
+    WholeSecondsValidator.require("initialDelaySeconds", initialDelaySeconds, 0);
+    WholeSecondsValidator.require("periodSeconds", periodSeconds, 1);
+    WholeSecondsValidator.require("timeoutSeconds", timeoutSeconds, 1);
     Require.between("failureThreshold", failureThreshold, 1, 10_000);
     Require.between("successThreshold", successThreshold, 1, 10_000);
   }

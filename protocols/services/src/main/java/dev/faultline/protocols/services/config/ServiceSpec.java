@@ -3,8 +3,8 @@ package dev.faultline.protocols.services.config;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Inline;
-import dev.faultline.values.KeyHint;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -12,13 +12,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** One service: what its application does, and the Kubernetes Deployment that runs it. */
-@KeyHint(
+@UnknownKeyHint(
     keys = {"hpa", "autoscaling", "horizontalPodAutoscaler"},
     advice = "write autoscaler: { maxReplicas: 10, cpuUtilization: 70 }")
-@KeyHint(
+@UnknownKeyHint(
     keys = {"pdb", "podDisruptionBudget"},
     advice = "write disruptionBudget: { minAvailable: 1 }")
-@KeyHint(
+@UnknownKeyHint(
     keys = {"dependsOn", "depends_on", "dependencies"},
     advice = "write the calls of an endpoint, as in endpoints: { get: { calls: [db] } }")
 public record ServiceSpec(
@@ -62,9 +62,11 @@ public record ServiceSpec(
 
   public ServiceSpec {
     Require.between("replicas", replicas, 0, MAX_REPLICAS);
-    endpoints = Names.copyOf("endpoints", endpoints, Names::requireIdentifier);
+    endpoints =
+        ServiceNameValidator.copyOf(
+            "endpoints", endpoints, ServiceNameValidator::requireIdentifier);
     edges = Collections.unmodifiableSortedMap(new TreeMap<>(edges));
-    Seconds.require("minReadySeconds", minReadySeconds, 0);
+    WholeSecondsValidator.require("minReadySeconds", minReadySeconds, 0);
     Require.between(
         "progressDeadlineSeconds", progressDeadlineSeconds, minReadySeconds + 1, Integer.MAX_VALUE);
     if (endpoints.isEmpty()) {

@@ -42,7 +42,8 @@ public record ServicesConfig(
           Optional.empty());
 
   public ServicesConfig {
-    services = Names.copyOf("services", services, Names::requireServiceName);
+    services =
+        ServiceNameValidator.copyOf("services", services, ServiceNameValidator::requireServiceName);
     if (services.isEmpty() || services.size() > MAX_SERVICES) {
       throw new IllegalArgumentException(
           "services: expected 1 to " + MAX_SERVICES + " services, got " + services.size());

@@ -3,18 +3,18 @@ package dev.faultline.protocols.services.config;
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
-import dev.faultline.values.KeyHint;
 import dev.faultline.values.Share;
 import dev.faultline.values.Shorthand;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Optional;
 
 /** A service level objective on the share of good requests. */
 @Shorthand("objective")
-@KeyHint(
+@UnknownKeyHint(
     keys = {"target", "availability"},
     advice = "write objective: 99.9%")
-@KeyHint(
+@UnknownKeyHint(
     keys = {"window", "period"},
     advice = "omit it: the burn-rate alerts assume 30 days")
 public record Slo(

@@ -8,7 +8,8 @@ import dev.faultline.protocols.services.ApiObject.HostState;
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.Routing;
 import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
-import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.ControlPlaneNodeIds;
+import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.ServicesFact;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Evict;
@@ -18,9 +19,8 @@ import dev.faultline.protocols.services.ServicesMessage.ShuttingDown;
 import dev.faultline.protocols.services.ServicesMessage.Watch;
 import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
 import dev.faultline.protocols.services.ServicesMessage.Write;
-import dev.faultline.protocols.services.ServicesRules;
 import dev.faultline.protocols.services.config.DisruptionBudget;
-import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.protocols.services.watch.InitialState;
 import dev.faultline.values.NodeId;
@@ -40,10 +40,10 @@ public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.St
 
   private static final int COMPACT_EVERY = 10_000;
 
-  private final Plan plan;
-  private final ServicesRules rules;
+  private final ResolvedCallGraph plan;
+  private final KubernetesSafetyRules rules;
   private final ClusterState state;
-  private final ChangeReporter reporter;
+  private final ApiObjectChangeReporter reporter;
 
   /** The latest version of every object, including deleted pods; never iterated. */
   private final Map<NodeId, Stored> objects = new HashMap<>();
@@ -82,12 +82,15 @@ public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.St
   private record View(long revision, int watchers) {}
 
   public ApiServer(
-      Context<ServicesMessage> context, Plan plan, InitialState initial, ServicesRules rules) {
+      Context<ServicesMessage> context,
+      ResolvedCallGraph plan,
+      InitialState initial,
+      KubernetesSafetyRules rules) {
     super(context, COMPACT_EVERY);
     this.plan = plan;
     this.rules = rules;
     this.state = new ClusterState(initial.objects());
-    this.reporter = new ChangeReporter(context, plan, state);
+    this.reporter = new ApiObjectChangeReporter(context, plan, state);
     this.flush = context.timer("watch", this::flush);
     initial.objects().forEach(object -> objects.put(object.name(), new Stored(0, 0, 0, object)));
   }
@@ -104,7 +107,7 @@ public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.St
       case Write write -> onWrite(write);
       case Evict evict -> onEvict(evict.pod());
       case ShuttingDown(NodeId host) -> onShuttingDown(host);
-      case RenewLease lease -> context.send(Components.CONTROLLER_MANAGER, lease);
+      case RenewLease lease -> context.send(ControlPlaneNodeIds.CONTROLLER_MANAGER, lease);
       default -> {} // No other message is sent to the API server.
     }
   }

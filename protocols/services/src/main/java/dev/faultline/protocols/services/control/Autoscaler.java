@@ -4,9 +4,9 @@ import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
 import dev.faultline.protocols.services.ServicesMessage.PodMetric;
-import dev.faultline.protocols.services.app.Application;
+import dev.faultline.protocols.services.app.PodApplication;
 import dev.faultline.protocols.services.config.AutoscalerSpec;
-import dev.faultline.protocols.services.plan.ServicePlan;
+import dev.faultline.protocols.services.plan.ResolvedService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,13 +24,13 @@ final class Autoscaler {
   private static final Duration INITIAL_READINESS_DELAY = Duration.ofSeconds(30);
 
   private final ControlLoop loop;
-  private final ServicePlan service;
+  private final ResolvedService service;
   private final AutoscalerSpec spec;
   private final PodMetrics metrics;
   private @Nullable ScalingLimiter limiter;
   private long requestedNanos;
 
-  Autoscaler(ControlLoop loop, ServicePlan service, PodMetrics metrics) {
+  Autoscaler(ControlLoop loop, ResolvedService service, PodMetrics metrics) {
     this.loop = loop;
     this.service = service;
     this.spec = service.spec().autoscaler().orElseThrow();
@@ -104,7 +104,7 @@ final class Autoscaler {
     Duration sinceTransition = loop.times().sinceReadinessChanged(pod);
     if (age.compareTo(CPU_INITIALIZATION_PERIOD) < 0) {
       return !pod.status().isReady()
-          || sinceTransition.compareTo(sample.age().plus(Application.METRIC_RESOLUTION)) < 0;
+          || sinceTransition.compareTo(sample.age().plus(PodApplication.METRIC_RESOLUTION)) < 0;
     }
     return !pod.status().isReady()
         && age.minus(sinceTransition).compareTo(INITIAL_READINESS_DELAY) < 0;

@@ -2,7 +2,9 @@ package dev.faultline.protocols.services.control;
 
 import dev.faultline.trace.SilentFact;
 
-/** The beginning and the end of a rollout or a drain, for {@link CommandMeter}. */
+/**
+ * The beginning and the end of a rollout or a drain, for {@link RolloutAndDrainMetricCollector}.
+ */
 sealed interface CommandFact extends SilentFact {
   enum Kind {
     ROLLOUT,

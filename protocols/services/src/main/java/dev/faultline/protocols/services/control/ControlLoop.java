@@ -1,17 +1,17 @@
 package dev.faultline.protocols.services.control;
 
 import dev.faultline.node.Context;
+import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.ServicesMessage;
-import dev.faultline.protocols.services.ServicesRules;
-import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.ClusterState;
 
 /** What the controllers of the controller manager share. */
 record ControlLoop(
     Context<ServicesMessage> context,
-    Plan plan,
-    ServicesRules rules,
+    ResolvedCallGraph plan,
+    KubernetesSafetyRules rules,
     ClusterState state,
-    PodTimes times,
+    PodTransitionTimes times,
     ApiWatch watch) {}

@@ -4,14 +4,14 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.services.ApiObject;
 import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.PodUsage;
 import dev.faultline.protocols.services.ServicesMessage.Pong;
 import dev.faultline.protocols.services.ServicesMessage.RenewLease;
 import dev.faultline.protocols.services.ServicesMessage.Scope;
 import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
-import dev.faultline.protocols.services.ServicesRules;
-import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.protocols.services.watch.InitialState;
@@ -31,14 +31,17 @@ public final class ControllerManager implements Node<ServicesMessage> {
   private record View(long revision) {}
 
   public ControllerManager(
-      Context<ServicesMessage> context, Plan plan, InitialState initial, ServicesRules rules) {
+      Context<ServicesMessage> context,
+      ResolvedCallGraph plan,
+      InitialState initial,
+      KubernetesSafetyRules rules) {
     this.loop =
         new ControlLoop(
             context,
             plan,
             rules,
             new ClusterState(initial.objects()),
-            new PodTimes(context),
+            new PodTransitionTimes(context),
             new ApiWatch(context, Scope.ALL, this::changed));
     this.deployments = new DeploymentController(loop);
     this.nodes = new NodeLifecycleController(loop);

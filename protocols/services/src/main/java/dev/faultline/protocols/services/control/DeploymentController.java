@@ -12,7 +12,7 @@ import dev.faultline.protocols.services.ApiObject.ReplicaSet;
 import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
 import dev.faultline.protocols.services.ApiObject.Template;
 import dev.faultline.protocols.services.ServicesFact;
-import dev.faultline.protocols.services.plan.ServicePlan;
+import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ final class DeploymentController {
   }
 
   /** Returns a pending pod. A database's pod starts as a standby. */
-  static Pod newPod(ServicePlan service, int number, Template template) {
+  static Pod newPod(ResolvedService service, int number, Template template) {
     return new Pod(
         service.pod(number),
         service.index(),
@@ -86,7 +86,7 @@ final class DeploymentController {
   }
 
   private void reconcile(int index) {
-    ServicePlan service = loop.plan().service(index);
+    ResolvedService service = loop.plan().service(index);
     ServiceDeployment deployment = loop.state().deployment(index);
     Collection<Pod> all = loop.state().pods(index);
     List<Pod> active = all.stream().filter(Pod::isActive).toList();
@@ -116,7 +116,7 @@ final class DeploymentController {
 
   /** Adds the pods to create and to delete; returns the number of the latest pod. */
   private int matchPods(
-      ServicePlan service,
+      ResolvedService service,
       ServiceDeployment deployment,
       List<ReplicaSet> sets,
       List<Pod> active,
@@ -143,7 +143,7 @@ final class DeploymentController {
   }
 
   /** {@code ActivePodsWithRanks}, but a database's primary goes last. */
-  private Comparator<Pod> deletionOrder(ServicePlan service, List<Pod> active) {
+  private Comparator<Pod> deletionOrder(ResolvedService service, List<Pod> active) {
     Map<Optional<NodeId>, Long> perHost =
         active.stream().collect(Collectors.groupingBy(Pod::host, Collectors.counting()));
     return Comparator.comparing((Pod pod) -> pod.host().isPresent())
@@ -157,28 +157,28 @@ final class DeploymentController {
         .thenComparingInt(pod -> -pod.number());
   }
 
-  private int countedAvailable(ServicePlan service, List<Pod> active, Template template) {
+  private int countedAvailable(ResolvedService service, List<Pod> active, Template template) {
     int existing = (int) active.stream().filter(pod -> pod.template().equals(template)).count();
     return loop.rules().availableForRollout(available(service, active, template), existing);
   }
 
-  private int available(ServicePlan service, List<Pod> active, Template template) {
+  private int available(ResolvedService service, List<Pod> active, Template template) {
     return (int)
         active.stream()
             .filter(pod -> pod.template().equals(template) && isAvailable(service, pod))
             .count();
   }
 
-  private boolean isAvailable(ServicePlan service, Pod pod) {
+  private boolean isAvailable(ResolvedService service, Pod pod) {
     return pod.status().isReady() && !untilAvailable(service, pod).isPositive();
   }
 
-  private Duration untilAvailable(ServicePlan service, Pod pod) {
+  private Duration untilAvailable(ResolvedService service, Pod pod) {
     return Duration.ofSeconds(service.spec().minReadySeconds())
         .minus(loop.times().sinceReadinessChanged(pod));
   }
 
-  private void awaitAvailability(ServicePlan service, List<Pod> active) {
+  private void awaitAvailability(ResolvedService service, List<Pod> active) {
     active.stream()
         .filter(pod -> pod.status().isReady())
         .map(pod -> untilAvailable(service, pod))
@@ -187,7 +187,8 @@ final class DeploymentController {
         .ifPresent(wait -> availability.set(service.index(), wait));
   }
 
-  private void trackProgress(ServicePlan service, ServiceDeployment deployment, List<Pod> active) {
+  private void trackProgress(
+      ResolvedService service, ServiceDeployment deployment, List<Pod> active) {
     if (deployment.isComplete()) {
       progress.remove(service.index());
       progressDeadlines.cancel(service.index());

@@ -4,7 +4,7 @@ import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.Routing;
 import dev.faultline.protocols.services.ServicesMessage.Ping;
-import dev.faultline.protocols.services.plan.ServicePlan;
+import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class FailoverController {
   private static final Duration PING_INTERVAL = Duration.ofSeconds(1);
 
   private final ControlLoop loop;
-  private final ServicePlan service;
+  private final ResolvedService service;
   private final long failoverNanos;
 
   /** When each pod last responded; never iterated. */
@@ -35,7 +35,7 @@ final class FailoverController {
   /** When the primary last responded while it was ready, or else was first seen as the primary. */
   private long servedNanos;
 
-  FailoverController(ControlLoop loop, ServicePlan service) {
+  FailoverController(ControlLoop loop, ResolvedService service) {
     this.loop = loop;
     this.service = service;
     this.failoverNanos = service.spec().database().orElseThrow().failover().toNanos();

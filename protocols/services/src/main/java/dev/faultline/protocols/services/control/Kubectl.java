@@ -3,19 +3,19 @@ package dev.faultline.protocols.services.control;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Timer;
-import dev.faultline.order.Operator;
+import dev.faultline.order.ClusterOperator;
 import dev.faultline.order.Release;
 import dev.faultline.protocols.services.ApiObject;
 import dev.faultline.protocols.services.ApiObject.HostState;
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
 import dev.faultline.protocols.services.ApiObject.Template;
-import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Evict;
 import dev.faultline.protocols.services.ServicesMessage.Scope;
 import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
-import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.protocols.services.watch.InitialState;
@@ -29,17 +29,17 @@ import java.util.SequencedMap;
 /**
  * Executes the faults {@code rollout} and {@code drain}, and repeats each step until it is stored.
  */
-public final class Kubectl implements Node<ServicesMessage>, Operator {
+public final class Kubectl implements Node<ServicesMessage>, ClusterOperator {
 
   /** As {@code kubectl drain} after a disruption budget has refused an eviction. */
   private static final Duration EVICTION_RETRY = Duration.ofSeconds(5);
 
   private final Context<ServicesMessage> context;
-  private final Plan plan;
+  private final ResolvedCallGraph plan;
   private final ClusterState state;
   private final ApiWatch watch;
   private final Timer evictions;
-  private final CommandReporter progress;
+  private final RolloutAndDrainStatusReporter progress;
 
   /** For each service that was ever rolled out: its versions that are not rolled back, in order. */
   private final SequencedMap<Integer, List<Version>> versions = new LinkedHashMap<>();
@@ -62,13 +62,13 @@ public final class Kubectl implements Node<ServicesMessage>, Operator {
 
   private record View(int rollouts, long revision) {}
 
-  public Kubectl(Context<ServicesMessage> context, Plan plan, InitialState initial) {
+  public Kubectl(Context<ServicesMessage> context, ResolvedCallGraph plan, InitialState initial) {
     this.context = context;
     this.plan = plan;
     this.state = new ClusterState(initial.objects());
     this.watch = new ApiWatch(context, Scope.ALL, this::changed);
     this.evictions = context.timer("evict", this::evict);
-    this.progress = new CommandReporter(context, plan, state);
+    this.progress = new RolloutAndDrainStatusReporter(context, plan, state);
   }
 
   @Override
@@ -168,7 +168,7 @@ public final class Kubectl implements Node<ServicesMessage>, Operator {
             .pods()
             .filter(pod -> pod.isActive() && pod.host().filter(this::isDraining).isPresent())
             .toList();
-    left.forEach(pod -> context.send(Components.API_SERVER, new Evict(pod.name())));
+    left.forEach(pod -> context.send(ControlPlaneNodeIds.API_SERVER, new Evict(pod.name())));
     if (!left.isEmpty()) {
       evictions.restart(EVICTION_RETRY);
     }

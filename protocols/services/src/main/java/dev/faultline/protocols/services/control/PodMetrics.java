@@ -5,7 +5,7 @@ import dev.faultline.protocols.services.ApiObject.Lifecycle;
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ServicesMessage.PodMetric;
 import dev.faultline.protocols.services.ServicesMessage.PodUsage;
-import dev.faultline.protocols.services.app.Application;
+import dev.faultline.protocols.services.app.PodApplication;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ import java.util.Optional;
 final class PodMetrics {
 
   /** A sample is missing once the next one is overdue. */
-  private static final Duration MAX_AGE = Application.METRIC_RESOLUTION.multipliedBy(2);
+  private static final Duration MAX_AGE = PodApplication.METRIC_RESOLUTION.multipliedBy(2);
 
   private final Context<?> context;
 

@@ -15,8 +15,8 @@ import dev.faultline.protocols.services.config.Resources;
 import dev.faultline.protocols.services.config.SpreadConstraint;
 import dev.faultline.protocols.services.config.SpreadConstraint.WhenUnsatisfiable;
 import dev.faultline.protocols.services.config.TopologyKey;
-import dev.faultline.protocols.services.plan.Plan;
-import dev.faultline.protocols.services.plan.ServicePlan;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
+import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.protocols.services.watch.InitialState;
 import dev.faultline.values.Hash;
@@ -56,7 +56,7 @@ public final class PodPlacer {
   private static final long DEFAULT_MILLICORES = 100;
   private static final long DEFAULT_BYTES = 200L << 20;
 
-  private final Plan plan;
+  private final ResolvedCallGraph plan;
   private final ClusterSpec cluster;
   private final SequencedMap<NodeId, Slot> hosts = new LinkedHashMap<>();
   private final List<List<Pod>> placed = new ArrayList<>();
@@ -85,7 +85,7 @@ public final class PodPlacer {
   }
 
   /** Creates a placer that knows the pods which are bound in a state of the cluster. */
-  PodPlacer(Plan plan, ClusterState state, Function<NodeId, Locality> localities) {
+  PodPlacer(ResolvedCallGraph plan, ClusterState state, Function<NodeId, Locality> localities) {
     this.plan = plan;
     this.cluster = plan.config().cluster();
     Map<String, Integer> zoneIndexes = new HashMap<>();
@@ -107,10 +107,10 @@ public final class PodPlacer {
 
   /** Returns the cluster at time 0; a pod that fits no host is left pending. */
   public static InitialState initialState(
-      Plan plan, List<NodeId> hosts, Function<NodeId, Locality> localities) {
+      ResolvedCallGraph plan, List<NodeId> hosts, Function<NodeId, Locality> localities) {
     List<ApiObject> objects = new ArrayList<>();
     List<Pod> pods = new ArrayList<>();
-    for (ServicePlan service : plan.services()) {
+    for (ResolvedService service : plan.services()) {
       int replicas = service.spec().replicas();
       DeploymentStatus status =
           new DeploymentStatus(

@@ -8,7 +8,7 @@ import dev.faultline.protocols.services.ServicesFact;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Scope;
 import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
-import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.protocols.services.watch.InitialState;
@@ -23,7 +23,7 @@ import java.util.SequencedMap;
 public final class Scheduler implements Node<ServicesMessage> {
 
   private final Context<ServicesMessage> context;
-  private final Plan plan;
+  private final ResolvedCallGraph plan;
   private final ClusterState state;
   private final ApiWatch watch;
 
@@ -34,7 +34,7 @@ public final class Scheduler implements Node<ServicesMessage> {
 
   private record View(int pending, long revision) {}
 
-  public Scheduler(Context<ServicesMessage> context, Plan plan, InitialState initial) {
+  public Scheduler(Context<ServicesMessage> context, ResolvedCallGraph plan, InitialState initial) {
     this.context = context;
     this.plan = plan;
     this.state = new ClusterState(initial.objects());

@@ -3,16 +3,16 @@ package dev.faultline.protocols.services.flawed;
 import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.Routing;
-import dev.faultline.protocols.services.ServicesRules;
+import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 
 /** The injectable bugs of the protocol {@code services}, by id. */
-public enum ServicesFlaw implements KnownFlaw<ServicesRules> {
+public enum ServicesFlaw implements KnownFlaw<KubernetesSafetyRules> {
   K01("A terminating pod stays among the endpoints for as long as it is ready.") {
     @Override
-    public ServicesRules rules() {
-      return new ServicesRules() {
+    public KubernetesSafetyRules rules() {
+      return new KubernetesSafetyRules() {
         @Override
         public Routing routing(Pod pod) {
           return pod.routing() == Routing.TERMINATING ? Routing.READY : pod.routing();
@@ -22,8 +22,8 @@ public enum ServicesFlaw implements KnownFlaw<ServicesRules> {
   },
   K02("A rolling update counts pods as available as soon as they exist.") {
     @Override
-    public ServicesRules rules() {
-      return new ServicesRules() {
+    public KubernetesSafetyRules rules() {
+      return new KubernetesSafetyRules() {
         @Override
         public int availableForRollout(int available, int existing) {
           return existing;
@@ -33,8 +33,8 @@ public enum ServicesFlaw implements KnownFlaw<ServicesRules> {
   },
   K03("A disruption budget counts terminating pods as healthy.") {
     @Override
-    public ServicesRules rules() {
-      return new ServicesRules() {
+    public KubernetesSafetyRules rules() {
+      return new KubernetesSafetyRules() {
         @Override
         public boolean countsForBudget(Pod pod) {
           return pod.status().isReady();
@@ -44,8 +44,8 @@ public enum ServicesFlaw implements KnownFlaw<ServicesRules> {
   },
   K04("A request that the network has duplicated is handled twice.") {
     @Override
-    public ServicesRules rules() {
-      return new ServicesRules() {
+    public KubernetesSafetyRules rules() {
+      return new KubernetesSafetyRules() {
         @Override
         public boolean accepts(boolean isFirstCopy) {
           return true;
@@ -55,8 +55,8 @@ public enum ServicesFlaw implements KnownFlaw<ServicesRules> {
   },
   K05("A call whose connection is reset never ends.") {
     @Override
-    public ServicesRules rules() {
-      return new ServicesRules() {
+    public KubernetesSafetyRules rules() {
+      return new KubernetesSafetyRules() {
         @Override
         public boolean endsCall(Answer answer) {
           return answer != Answer.RESET;

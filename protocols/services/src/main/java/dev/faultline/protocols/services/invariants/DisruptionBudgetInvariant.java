@@ -4,14 +4,14 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.services.ServicesFact;
-import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
 /** An eviction leaves as many pods ready as the service's disruption budget requires. */
-public record DisruptionBudgetInvariant(Plan plan) implements Invariant {
+public record DisruptionBudgetInvariant(ResolvedCallGraph plan) implements Invariant {
 
   @Override
   public String name() {

@@ -5,13 +5,13 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.services.ApiObject.Routing;
-import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.ServicesFact;
 import dev.faultline.protocols.services.TrafficFact;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
+import dev.faultline.values.NodeIdMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +22,7 @@ import java.util.Optional;
 public final class RemovedEndpointInvariant implements Invariant {
 
   /** The pods that are not among the endpoints. */
-  private final NodeTable<Removal> removals = new NodeTable<>();
+  private final NodeIdMap<Removal> removals = new NodeIdMap<>();
 
   private record Removal(long revision, Sighting sighting) {}
 
@@ -70,7 +70,7 @@ public final class RemovedEndpointInvariant implements Invariant {
       case ServicesFact.EndpointChanged change ->
           removals.put(change.pod(), new Removal(change.revision(), verdicts.sighting()));
       // The API server may have lost the changes that were not yet durable.
-      case Crashed crashed when node.equals(Components.API_SERVER) -> removals.clear();
+      case Crashed crashed when node.equals(ControlPlaneNodeIds.API_SERVER) -> removals.clear();
       default -> {}
     }
   }

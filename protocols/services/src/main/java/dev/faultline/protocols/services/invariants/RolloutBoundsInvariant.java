@@ -5,7 +5,7 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.services.ServicesFact;
 import dev.faultline.protocols.services.config.Strategy;
-import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * A rolling update creates no pod beyond its surge, and ends none that it needs to stay available.
  */
-public record RolloutBoundsInvariant(Plan plan) implements Invariant {
+public record RolloutBoundsInvariant(ResolvedCallGraph plan) implements Invariant {
 
   @Override
   public String name() {

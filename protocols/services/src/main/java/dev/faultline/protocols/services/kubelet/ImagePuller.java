@@ -2,7 +2,7 @@ package dev.faultline.protocols.services.kubelet;
 
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.services.ApiObject.Pod;
-import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.ServicesFact;
 import dev.faultline.protocols.services.ServicesMessage.PullImage;
 import dev.faultline.protocols.services.config.PodSpec;
@@ -15,9 +15,9 @@ final class ImagePuller {
 
   private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(30);
 
-  private final HostServices host;
+  private final KubeletContext host;
   private final NodeId pod;
-  private final HostServices.Image image;
+  private final KubeletContext.Image image;
   private final boolean alwaysPulls;
   private final Runnable done;
   private final Timer timeout;
@@ -27,10 +27,10 @@ final class ImagePuller {
   private long pulls;
   private long failedNanos;
 
-  ImagePuller(HostServices host, Pod pod, PodSpec spec, Runnable done) {
+  ImagePuller(KubeletContext host, Pod pod, PodSpec spec, Runnable done) {
     this.host = host;
     this.pod = pod.name();
-    this.image = new HostServices.Image(pod.service(), pod.template().image());
+    this.image = new KubeletContext.Image(pod.service(), pod.template().image());
     this.alwaysPulls = spec.imagePullPolicy() == PodSpec.ImagePullPolicy.ALWAYS;
     this.done = done;
     this.timeout = host.context().timer("image pull timeout", this::failed);
@@ -42,7 +42,7 @@ final class ImagePuller {
     if (isPresent() && !alwaysPulls) {
       done.run();
     } else {
-      host.context().send(Components.REGISTRY, new PullImage(pod, ++pulls));
+      host.context().send(ControlPlaneNodeIds.REGISTRY, new PullImage(pod, ++pulls));
       timeout.restart(REGISTRY_TIMEOUT);
     }
   }

@@ -9,7 +9,8 @@ import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.services.ApiObject;
 import dev.faultline.protocols.services.ApiObject.Lifecycle;
 import dev.faultline.protocols.services.ApiObject.Pod;
-import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.ControlPlaneNodeIds;
+import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.ImageAvailable;
 import dev.faultline.protocols.services.ServicesMessage.PodMetric;
@@ -22,11 +23,10 @@ import dev.faultline.protocols.services.ServicesMessage.RenewLease;
 import dev.faultline.protocols.services.ServicesMessage.Scope;
 import dev.faultline.protocols.services.ServicesMessage.ShuttingDown;
 import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
-import dev.faultline.protocols.services.ServicesRules;
-import dev.faultline.protocols.services.app.Application;
+import dev.faultline.protocols.services.app.PodApplication;
 import dev.faultline.protocols.services.config.AutoscalerSpec;
-import dev.faultline.protocols.services.plan.Plan;
-import dev.faultline.protocols.services.plan.ServicePlan;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
+import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.EndpointTable;
 import dev.faultline.protocols.services.watch.InitialState;
@@ -47,7 +47,7 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
 
   private final Context<ServicesMessage> context;
   private final ApiWatch watch;
-  private final HostServices host;
+  private final KubeletContext host;
 
   /** The pods that are bound to this host, as the API server last showed them. */
   private final SequencedMap<NodeId, Pod> pods = new LinkedHashMap<>();
@@ -60,11 +60,14 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
   private record View(int pods, long ready, long revision) {}
 
   public Kubelet(
-      Context<ServicesMessage> context, Plan plan, InitialState initial, ServicesRules rules) {
+      Context<ServicesMessage> context,
+      ResolvedCallGraph plan,
+      InitialState initial,
+      KubernetesSafetyRules rules) {
     this.context = context;
     this.watch = new ApiWatch(context, Scope.NODE, this::changed);
     this.host =
-        new HostServices(
+        new KubeletContext(
             context,
             plan,
             rules,
@@ -86,18 +89,20 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
     PeriodicTimer.start(context, "lease", LEASE_RENEW_INTERVAL, this::sendHeartbeat);
     usageReadNanos = context.nanoTime();
     if (host.plan().services().stream().anyMatch(Kubelet::scalesOnCpu)) {
-      PeriodicTimer.start(context, "cpu usage", Application.METRIC_RESOLUTION, this::reportUsage);
+      PeriodicTimer.start(
+          context, "cpu usage", PodApplication.METRIC_RESOLUTION, this::reportUsage);
     }
   }
 
-  private static boolean scalesOnCpu(ServicePlan service) {
+  private static boolean scalesOnCpu(ResolvedService service) {
     return service.spec().autoscaler().flatMap(AutoscalerSpec::cpuUtilization).isPresent();
   }
 
   private void sendHeartbeat() {
     NodeId self = context.self();
     context.send(
-        Components.API_SERVER, shutdown == null ? new RenewLease(self) : new ShuttingDown(self));
+        ControlPlaneNodeIds.API_SERVER,
+        shutdown == null ? new RenewLease(self) : new ShuttingDown(self));
   }
 
   private void reportUsage() {
@@ -109,7 +114,7 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
             .takeCpuNanos()
             .ifPresent(used ->
                 context.send(
-                    Components.CONTROLLER_MANAGER,
+                    ControlPlaneNodeIds.CONTROLLER_MANAGER,
                     new PodUsage(
                         worker.name(),
                         PodMetric.MILLICORES,

@@ -10,12 +10,12 @@ import dev.faultline.protocols.services.ServicesFact;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.ProbeKind;
 import dev.faultline.protocols.services.ServicesMessage.ProbeResponse;
-import dev.faultline.protocols.services.app.Application;
+import dev.faultline.protocols.services.app.PodApplication;
 import dev.faultline.protocols.services.config.Cpu;
 import dev.faultline.protocols.services.config.PodSpec;
 import dev.faultline.protocols.services.config.Resources;
 import dev.faultline.protocols.services.config.ServiceSpec;
-import dev.faultline.protocols.services.plan.ServicePlan;
+import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.CpuLimits;
 import java.time.Duration;
@@ -36,10 +36,10 @@ final class PodWorker {
   /** The lowest {@code cpu.shares} of a container, in cores. */
   private static final double MIN_WEIGHT = 2.0 / 1024;
 
-  private final HostServices host;
+  private final KubeletContext host;
   private final Context<ServicesMessage> context;
   private final Pod pod;
-  private final ServicePlan service;
+  private final ResolvedService service;
   private final PodSpec spec;
   private final Container<ServicesMessage> container;
   private final ImagePuller image;
@@ -59,7 +59,7 @@ final class PodWorker {
   private long cpuReadNanos;
   private boolean ranSinceCpuRead;
 
-  PodWorker(HostServices host, Pod pod) {
+  PodWorker(KubeletContext host, Pod pod) {
     this.host = host;
     this.context = host.context();
     this.pod = pod;
@@ -73,7 +73,7 @@ final class PodWorker {
     this.restarts = pod.status().restarts();
     this.cpuReadNanos = container.cpuNanos();
     for (ProbeKind kind : ProbeKind.values()) {
-      Application.probeOf(spec, kind)
+      PodApplication.probeOf(spec, kind)
           .ifPresent(probe ->
               probers.put(kind, new Prober(context, pod.name(), kind, probe, this::probed)));
     }
@@ -106,10 +106,10 @@ final class PodWorker {
       context.report(new Telemetry.Restarted(service.index(), failedProbe));
       failedProbe = Optional.empty();
     }
-    Application.Environment environment =
-        new Application.Environment(
+    PodApplication.Environment environment =
+        new PodApplication.Environment(
             host.plan(), service, pod.template().release(), host.endpoints(), host.rules(), isWarm);
-    container.start((own, process) -> new Application(own, process, environment), this::exited);
+    container.start((own, process) -> new PodApplication(own, process, environment), this::exited);
     hasRun = true;
     isRunning = true;
     isReady = isWarm;
@@ -239,7 +239,7 @@ final class PodWorker {
     return pod.name();
   }
 
-  ServicePlan service() {
+  ResolvedService service() {
     return service;
   }
 

@@ -8,11 +8,11 @@ import dev.faultline.callgraph.CallGraphFigures.Replicas;
 import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.callgraph.ClusterEvent;
 import dev.faultline.callgraph.Telemetry;
-import dev.faultline.fault.GroupTraffic;
+import dev.faultline.fault.ContainerGroupTraffic;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
-import dev.faultline.figures.Section;
+import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.Windows;
 import dev.faultline.protocols.services.ServicesFact.AlertFired;
 import dev.faultline.protocols.services.ServicesFact.AlertResolved;
@@ -35,12 +35,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the {@link CallGraphFigures} of a run from the facts that its services report. */
-public final class CallGraphCollector implements MetricCollector, GroupTraffic {
+public final class CallGraphCollector implements MetricCollector, ContainerGroupTraffic {
 
   private final CallGraph graph;
   private final Period period;
   private final boolean isMonitored;
-  private final List<CallCounter> edges;
+  private final List<CallEdgeStats> edges;
   private final List<List<Replicas>> replicas;
   private final long[] restarts;
 
@@ -51,7 +51,7 @@ public final class CallGraphCollector implements MetricCollector, GroupTraffic {
   private final Map<String, CpuUsage> cpu = new HashMap<>();
 
   private final TraceCollector traces = new TraceCollector();
-  private final ClusterLogCollector cluster = new ClusterLogCollector();
+  private final KubernetesEventCollector cluster = new KubernetesEventCollector();
   private final List<Alert> alerts = new ArrayList<>();
 
   /** The position in {@link #alerts} of each alert that is firing. */
@@ -64,7 +64,7 @@ public final class CallGraphCollector implements MetricCollector, GroupTraffic {
     this.graph = graph;
     this.isMonitored = isMonitored;
     this.period = new Period(warmUpNanos, durationNanos, Windows.of(durationNanos).length());
-    this.edges = graph.edges().stream().map(edge -> new CallCounter(period)).toList();
+    this.edges = graph.edges().stream().map(edge -> new CallEdgeStats(period)).toList();
     this.replicas =
         graph.services().stream().<List<Replicas>>map(name -> new ArrayList<>()).toList();
     this.restarts = new long[graph.services().size()];
@@ -181,21 +181,21 @@ public final class CallGraphCollector implements MetricCollector, GroupTraffic {
   public Measurements measure(long end) {
     CallGraphFigures figures = figures(end);
     boolean endedInWarmUp = end < period.from();
-    Section section =
-        CallGraphJson.addTo(Section.of(CallGraphMetrics.values(figures)), figures)
-            .at(Section.Position.SERVERS)
+    MetricReportSection section =
+        CallGraphJson.addTo(MetricReportSection.of(CallGraphMetrics.values(figures)), figures)
+            .at(MetricReportSection.Position.SERVERS)
             .withTables(endedInWarmUp ? List.of() : CallGraphTables.of(figures))
             .withDetails(figures);
     return Measurements.NONE.withSection(section);
   }
 
   private CallGraphFigures figures(long end) {
-    Map<String, CallCounter> incoming = new HashMap<>();
+    Map<String, CallEdgeStats> incoming = new HashMap<>();
     List<EdgeFigures> ofEdges = new ArrayList<>();
     for (int i = 0; i < edges.size(); i++) {
       CallGraph.Edge edge = graph.edges().get(i);
       ofEdges.add(new EdgeFigures(edge, edges.get(i).stats(end)));
-      incoming.computeIfAbsent(edge.to(), name -> new CallCounter(period)).addAll(edges.get(i));
+      incoming.computeIfAbsent(edge.to(), name -> new CallEdgeStats(period)).addAll(edges.get(i));
     }
     List<ServiceFigures> ofServices = new ArrayList<>();
     for (int i = 0; i < restarts.length; i++) {
@@ -205,7 +205,7 @@ public final class CallGraphCollector implements MetricCollector, GroupTraffic {
       ofServices.add(
           new ServiceFigures(
               name,
-              incoming.computeIfAbsent(name, uncalled -> new CallCounter(period)).stats(end),
+              incoming.computeIfAbsent(name, uncalled -> new CallEdgeStats(period)).stats(end),
               replicas.get(i),
               ready.getCount() == 0 ? 0 : ready.getMin(),
               ready.getCount() == 0 ? 0 : ready.getMax(),

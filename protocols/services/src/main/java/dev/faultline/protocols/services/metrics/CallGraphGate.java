@@ -11,8 +11,8 @@ import static dev.faultline.protocols.services.metrics.CallGraphMetrics.RESTARTS
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.check.Ending;
 import dev.faultline.figures.Metric;
-import dev.faultline.metrics.FigureThreshold;
 import dev.faultline.metrics.GateAlias;
+import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.Threshold;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +89,7 @@ public sealed interface CallGraphGate extends GateAlias {
     }
 
     @Override
-    public boolean boundsLosses(FigureThreshold gate) {
+    public boolean boundsLosses(MetricThreshold gate) {
       return gate.key().equals(AVAILABILITY.key())
           && gate.subject().getFirst().equals(CallGraph.INGRESS);
     }
@@ -101,22 +101,22 @@ public sealed interface CallGraphGate extends GateAlias {
   }
 
   @Override
-  default Optional<String> doubt(FigureThreshold gate, Ending ending) {
-    return GatedCalls.of(gate, ending).flatMap(GatedCalls::doubt);
+  default Optional<String> doubt(MetricThreshold gate, Ending ending) {
+    return GateCallSample.of(gate, ending).flatMap(GateCallSample::doubt);
   }
 
   @Override
-  default Optional<String> assumption(FigureThreshold gate, Ending ending) {
-    return GatedCalls.of(gate, ending)
-        .flatMap(GatedCalls::missing)
+  default Optional<String> assumption(MetricThreshold gate, Ending ending) {
+    return GateCallSample.of(gate, ending)
+        .flatMap(GateCallSample::missing)
         .map(missing -> missing.describe() + ", which the limit tolerates");
   }
 
   /** Counts all calls, failed ones too, or else the changes of the service's replicas. */
   @Override
-  default OptionalLong evaluations(FigureThreshold gate, Ending ending) {
+  default OptionalLong evaluations(MetricThreshold gate, Ending ending) {
     return OptionalLong.of(
-        GatedCalls.of(gate, ending)
+        GateCallSample.of(gate, ending)
             .map(gated -> gated.calls().calls())
             .orElseGet(() ->
                 (long)

@@ -5,7 +5,7 @@ import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
 import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.callgraph.CallStats;
 import dev.faultline.callgraph.ClusterEvent;
-import dev.faultline.figures.Section;
+import dev.faultline.figures.MetricReportSection;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class CallGraphJson {
 
   private CallGraphJson() {}
 
-  static Section addTo(Section section, CallGraphFigures figures) {
+  static MetricReportSection addTo(MetricReportSection section, CallGraphFigures figures) {
     return section
         .withJson("services", figures.services().stream().map(CallGraphJson::service).toList())
         .withJson("edges", figures.edges().stream().map(CallGraphJson::edge).toList())

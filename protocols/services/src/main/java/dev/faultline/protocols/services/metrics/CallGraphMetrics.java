@@ -10,7 +10,7 @@ import dev.faultline.figures.MetricAlias;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
-import dev.faultline.metrics.ThresholdResults;
+import dev.faultline.metrics.ThresholdResultBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -98,7 +98,8 @@ final class CallGraphMetrics {
         ? share
             .withSample(calls.calls(), "calls")
             .withStatement(
-                statement(AVAILABILITY, ThresholdResults.share(calls.succeeded(), calls.calls())))
+                statement(
+                    AVAILABILITY, ThresholdResultBuilder.share(calls.succeeded(), calls.calls())))
         : share;
   }
 
@@ -108,7 +109,7 @@ final class CallGraphMetrics {
         : own(metric)
             .percentile(percent, nanos, calls.succeeded())
             .withSample(calls.succeeded(), "successful calls")
-            .withStatement(statement(metric, ThresholdResults.time(nanos)));
+            .withStatement(statement(metric, ThresholdResultBuilder.time(nanos)));
   }
 
   /** A limit on this mean needs as large a sample as one on a median. */
@@ -119,7 +120,8 @@ final class CallGraphMetrics {
             .percentile(50, (double) calls.attempts() / (double) calls.calls(), calls.calls())
             .withSample(calls.calls(), "calls")
             .withStatement(
-                statement(ATTEMPTS, ThresholdResults.decimal(calls.attempts(), calls.calls())));
+                statement(
+                    ATTEMPTS, ThresholdResultBuilder.decimal(calls.attempts(), calls.calls())));
   }
 
   private List<MetricValue> ofPods(ServiceFigures service) {

@@ -11,13 +11,13 @@ import java.util.OptionalLong;
 final class AlertState {
 
   private final Context<?> context;
-  private final Rule rule;
+  private final AlertingRule rule;
   private final long lagNanos;
   private OptionalLong activeSince = OptionalLong.empty();
   private OptionalLong absentSince = OptionalLong.empty();
   private boolean isFiring;
 
-  AlertState(Context<?> context, Rule rule, MonitoringSpec spec) {
+  AlertState(Context<?> context, AlertingRule rule, MonitoringSpec spec) {
     this.context = context;
     this.rule = rule;
     // An incident leaves the shortest window that long after its end; "for" adds nothing then.
@@ -51,7 +51,7 @@ final class AlertState {
     }
   }
 
-  Rule rule() {
+  AlertingRule rule() {
     return rule;
   }
 

@@ -16,7 +16,7 @@ import dev.faultline.protocols.services.ServicesMessage.Scope;
 import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
 import dev.faultline.protocols.services.config.MonitoringSpec;
 import dev.faultline.protocols.services.monitoring.ScrapeJob.Origin;
-import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.protocols.services.watch.InitialState;
@@ -37,7 +37,7 @@ public final class Prometheus implements Node<ServicesMessage> {
   public static final double FAST_BURN_RATE = 14.4;
 
   private final Context<ServicesMessage> context;
-  private final Plan plan;
+  private final ResolvedCallGraph plan;
   private final MonitoringSpec spec;
   private final ClusterState state;
   private final ApiWatch watch;
@@ -57,7 +57,8 @@ public final class Prometheus implements Node<ServicesMessage> {
 
   private record View(int targets, List<String> firing) {}
 
-  public Prometheus(Context<ServicesMessage> context, Plan plan, InitialState initial) {
+  public Prometheus(
+      Context<ServicesMessage> context, ResolvedCallGraph plan, InitialState initial) {
     this.context = context;
     this.plan = plan;
     this.spec = plan.config().monitoring().orElseThrow();
@@ -67,15 +68,18 @@ public final class Prometheus implements Node<ServicesMessage> {
 
     this.scrapes = new TimerQueue<>(context, "scrape", this::scrape);
     this.evaluation = context.timer("evaluate", this::evaluate);
-    this.alerts = Rules.of(plan).stream().map(rule -> new AlertState(context, rule, spec)).toList();
+    this.alerts =
+        AlertingRuleFactory.of(plan).stream()
+            .map(rule -> new AlertState(context, rule, spec))
+            .toList();
   }
 
   @Override
   public void start() {
     Duration firstEvaluation = TimerPhase.firstDelay(context, spec.evaluationInterval());
     evaluation.restart(firstEvaluation);
-    List<Rule> rules = alerts.stream().map(AlertState::rule).toList();
-    for (Rule rule : rules) {
+    List<AlertingRule> rules = alerts.stream().map(AlertState::rule).toList();
+    for (AlertingRule rule : rules) {
       jobs.computeIfAbsent(
           rule.service(), name -> new ScrapeJob(plan, rules, context.nanoTime(), firstEvaluation));
     }
@@ -151,14 +155,14 @@ public final class Prometheus implements Node<ServicesMessage> {
     alerts.forEach(alert -> alert.evaluate(holds(alert.rule())));
   }
 
-  private boolean holds(Rule rule) {
+  private boolean holds(AlertingRule rule) {
     ScrapeJob job = Objects.requireNonNull(jobs.get(rule.service()));
     long now = context.nanoTime();
     return switch (rule.condition()) {
-      case Rule.BadRequests(List<Integer> counters, List<Duration> windows, double above) ->
+      case AlertingRule.BadRequests(List<Integer> counters, List<Duration> windows, double above) ->
           windows.stream().allMatch(window -> job.ratio(counters, window, now) > above);
-      case Rule.TargetsDown(double above) -> job.shareDown(now) > above;
-      case Rule.UnavailableReplicas(int service, double above) -> {
+      case AlertingRule.TargetsDown(double above) -> job.shareDown(now) > above;
+      case AlertingRule.UnavailableReplicas(int service, double above) -> {
         int desired = state.deployment(service).replicas();
         yield watch.isSynced() && (double) (desired - state.healthyPods(service)) / desired > above;
       }

@@ -3,7 +3,7 @@ package dev.faultline.protocols.services.monitoring;
 import dev.faultline.protocols.services.ServicesMessage.Metrics;
 import dev.faultline.protocols.services.ServicesMessage.Scrape;
 import dev.faultline.protocols.services.config.MonitoringSpec;
-import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.values.NodeId;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -67,7 +67,7 @@ final class ScrapeJob {
     }
   }
 
-  ScrapeJob(Plan plan, List<Rule> rules, long now, Duration firstEvaluation) {
+  ScrapeJob(ResolvedCallGraph plan, List<AlertingRule> rules, long now, Duration firstEvaluation) {
     MonitoringSpec spec = plan.config().monitoring().orElseThrow();
     this.startNanos = now;
     this.intervalNanos = spec.scrapeInterval().toNanos();

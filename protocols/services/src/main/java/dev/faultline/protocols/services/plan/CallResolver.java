@@ -3,8 +3,8 @@ package dev.faultline.protocols.services.plan;
 import dev.faultline.protocols.services.config.CallSpec;
 import dev.faultline.protocols.services.config.EndpointSpec;
 import dev.faultline.protocols.services.config.Step;
-import dev.faultline.protocols.services.plan.Declarations.Endpoint;
-import dev.faultline.protocols.services.plan.EndpointPlan.StepPlan;
+import dev.faultline.protocols.services.plan.ResolvedEndpoint.StepPlan;
+import dev.faultline.protocols.services.plan.ServiceReferenceResolver.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,18 +15,19 @@ import java.util.Optional;
  * @param called the names of its callees
  * @param outgoing its edges, in the same order
  */
-record CallResolver(Declarations declared, List<String> called, List<EdgePlan> outgoing) {
+record CallResolver(
+    ServiceReferenceResolver declared, List<String> called, List<ResolvedCallEdge> outgoing) {
 
-  EndpointPlan endpoint(Endpoint endpoint) {
+  ResolvedEndpoint endpoint(Endpoint endpoint) {
     EndpointSpec spec = declared.spec(endpoint);
     List<StepPlan> steps = new ArrayList<>();
     for (Step step : spec.calls()) {
-      List<CallPlan> calls = new ArrayList<>();
-      Declarations.callsOf(endpoint, steps.size(), step)
+      List<ResolvedCall> calls = new ArrayList<>();
+      ServiceReferenceResolver.callsOf(endpoint, steps.size(), step)
           .forEach((path, call) -> calls.add(call(call, path)));
       steps.add(new StepPlan(List.copyOf(calls), !step.parallel().isEmpty()));
     }
-    return new EndpointPlan(
+    return new ResolvedEndpoint(
         endpoint.name(),
         spec.cpu().sampler(),
         spec.errors().value(),
@@ -34,20 +35,20 @@ record CallResolver(Declarations declared, List<String> called, List<EdgePlan> o
         List.copyOf(steps));
   }
 
-  private CallPlan call(CallSpec call, String path) {
-    Optional<CallPlan> fallback =
+  private ResolvedCall call(CallSpec call, String path) {
+    Optional<ResolvedCall> fallback =
         call.fallback().map(other -> route(declared.resolve(other, path), 1));
     return resolved(declared.callee(call, path), call, call.probability().value(), fallback);
   }
 
-  CallPlan route(Endpoint callee, double share) {
+  ResolvedCall route(Endpoint callee, double share) {
     return resolved(callee, CallSpec.DEFAULT, share, Optional.empty());
   }
 
-  private CallPlan resolved(
-      Endpoint callee, CallSpec call, double probability, Optional<CallPlan> fallback) {
+  private ResolvedCall resolved(
+      Endpoint callee, CallSpec call, double probability, Optional<ResolvedCall> fallback) {
     int edge = called.indexOf(callee.service());
-    return new CallPlan(
+    return new ResolvedCall(
         edge,
         declared.indexOf(callee),
         callee.toString(),

@@ -6,15 +6,15 @@ import dev.faultline.figures.MetricCollector;
 import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
-import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.ControlPlaneNodeIds;
+import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.ServicesMessage;
-import dev.faultline.protocols.services.ServicesRules;
 import dev.faultline.protocols.services.app.Ingress;
 import dev.faultline.protocols.services.control.ApiServer;
-import dev.faultline.protocols.services.control.CommandMeter;
 import dev.faultline.protocols.services.control.ControllerManager;
 import dev.faultline.protocols.services.control.Kubectl;
 import dev.faultline.protocols.services.control.PodPlacer;
+import dev.faultline.protocols.services.control.RolloutAndDrainMetricCollector;
 import dev.faultline.protocols.services.control.Scheduler;
 import dev.faultline.protocols.services.invariants.DisruptionBudgetInvariant;
 import dev.faultline.protocols.services.invariants.RemovedEndpointInvariant;
@@ -24,8 +24,8 @@ import dev.faultline.protocols.services.kubelet.ImageRegistry;
 import dev.faultline.protocols.services.kubelet.Kubelet;
 import dev.faultline.protocols.services.metrics.CallGraphCollector;
 import dev.faultline.protocols.services.monitoring.Prometheus;
-import dev.faultline.protocols.services.plan.CallPlan;
-import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ResolvedCall;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.InitialState;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
@@ -59,16 +59,16 @@ final class ServicesDeployment
   /** Limits memory: each client has a watch, and state for each pod that it calls. */
   private static final int MAX_CLIENTS = 1000;
 
-  private final Plan plan;
+  private final ResolvedCallGraph plan;
   private final List<NodeId> hosts;
-  private final ServicesRules rules;
+  private final KubernetesSafetyRules rules;
 
   /** The latest initial state. It is a pure function of the topology, so nodes can share it. */
   private @Nullable Layout layout;
 
   private record Layout(Topology topology, InitialState state) {}
 
-  ServicesDeployment(Plan plan, List<NodeId> hosts, ServicesRules rules) {
+  ServicesDeployment(ResolvedCallGraph plan, List<NodeId> hosts, KubernetesSafetyRules rules) {
     this.plan = plan;
     this.hosts = List.copyOf(hosts);
     this.rules = rules;
@@ -88,14 +88,15 @@ final class ServicesDeployment
     List<NodeId> infrastructure =
         new ArrayList<>(
             List.of(
-                Components.API_SERVER,
-                Components.SCHEDULER,
-                Components.CONTROLLER_MANAGER,
-                Components.REGISTRY));
+                ControlPlaneNodeIds.API_SERVER,
+                ControlPlaneNodeIds.SCHEDULER,
+                ControlPlaneNodeIds.CONTROLLER_MANAGER,
+                ControlPlaneNodeIds.REGISTRY));
     if (isMonitored()) {
-      infrastructure.add(Components.MONITORING);
+      infrastructure.add(ControlPlaneNodeIds.MONITORING);
     }
-    return new Orchestration(infrastructure, Components.KUBECTL, plan.graph(), isMonitored());
+    return new Orchestration(
+        infrastructure, ControlPlaneNodeIds.KUBECTL, plan.graph(), isMonitored());
   }
 
   private boolean isMonitored() {
@@ -106,17 +107,17 @@ final class ServicesDeployment
   public Node<ServicesMessage> node(Context<ServicesMessage> context) {
     InitialState initial = initialState(context.topology());
     NodeId self = context.self();
-    if (self.equals(Components.API_SERVER)) {
+    if (self.equals(ControlPlaneNodeIds.API_SERVER)) {
       return new ApiServer(context, plan, initial, rules);
-    } else if (self.equals(Components.SCHEDULER)) {
+    } else if (self.equals(ControlPlaneNodeIds.SCHEDULER)) {
       return new Scheduler(context, plan, initial);
-    } else if (self.equals(Components.CONTROLLER_MANAGER)) {
+    } else if (self.equals(ControlPlaneNodeIds.CONTROLLER_MANAGER)) {
       return new ControllerManager(context, plan, initial, rules);
-    } else if (self.equals(Components.REGISTRY)) {
+    } else if (self.equals(ControlPlaneNodeIds.REGISTRY)) {
       return new ImageRegistry(context);
-    } else if (self.equals(Components.MONITORING)) {
+    } else if (self.equals(ControlPlaneNodeIds.MONITORING)) {
       return new Prometheus(context, plan, initial);
-    } else if (self.equals(Components.KUBECTL)) {
+    } else if (self.equals(ControlPlaneNodeIds.KUBECTL)) {
       return new Kubectl(context, plan, initial);
     }
     return new Kubelet(context, plan, initial, rules);
@@ -150,7 +151,7 @@ final class ServicesDeployment
   @Override
   public List<Timeout> timeouts() {
     return plan.routes().stream()
-        .max(Comparator.comparingLong(CallPlan::timeoutNanos))
+        .max(Comparator.comparingLong(ResolvedCall::timeoutNanos))
         .map(route ->
             new Timeout(
                 "ingress.edges."
@@ -168,7 +169,7 @@ final class ServicesDeployment
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(
         new CallGraphCollector(plan.graph(), isMonitored(), warmUpNanos, durationNanos),
-        new CommandMeter(durationNanos));
+        new RolloutAndDrainMetricCollector(durationNanos));
   }
 
   @Override
@@ -193,7 +194,7 @@ final class ServicesDeployment
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    return new MisfitFinder(
+    return new ConfigMismatchFinder(
             plan, run, PodPlacer.initialState(plan, hosts, run.placement()::locality))
         .all();
   }
@@ -214,7 +215,7 @@ final class ServicesDeployment
     Optional<Duration> configured = plan.config().recoverWithin();
     return new Recovery(
             new Distribution.Constant(Duration.ofMillis(1)),
-            configured.orElseGet(() -> RecoveryTime.of(plan)),
+            configured.orElseGet(() -> ServicesRecoveryTimeBound.of(plan)),
             hosts.size())
         .provenBy(
             configured.isPresent() ? Recovery.Proof.GOODPUT : Recovery.Proof.GOODPUT_AFTER_BACKLOG);

@@ -3,11 +3,11 @@ package dev.faultline.protocols.services.system;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.services.IngressService;
-import dev.faultline.protocols.services.ServicesRules;
+import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.config.ServicesConfig;
-import dev.faultline.protocols.services.flawed.ComparingRules;
+import dev.faultline.protocols.services.flawed.FlawTrackingKubernetesRules;
 import dev.faultline.protocols.services.flawed.ServicesFlaw;
-import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FamilyModule;
 import dev.faultline.simulation.InactiveSetting;
@@ -55,20 +55,22 @@ public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig> {
 
   @Override
   public List<InactiveSetting> inactiveSettings(ServicesConfig config, RunSettings run) {
-    return new InactiveSettingsFinder(config, run).all();
+    return new UnusedSettingsFinder(config, run).all();
   }
 
   @Override
   public Deployment<?> deploy(ServicesConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return new ServicesDeployment(Plan.of(config), nodes, rules(flaw, ServicesRules::new));
+    return new ServicesDeployment(
+        ResolvedCallGraph.of(config), nodes, rules(flaw, KubernetesSafetyRules::new));
   }
 
   @Override
   public Optional<Deployment<?>> deployComparing(
       ServicesConfig config, List<NodeId> nodes, Consumer<String> differs) {
-    ServicesRules rules =
-        new ComparingRules(
-            KnownFlaw.variants(ServicesRules.class, List.of(ServicesFlaw.values()), differs));
-    return Optional.of(new ServicesDeployment(Plan.of(config), nodes, rules));
+    KubernetesSafetyRules rules =
+        new FlawTrackingKubernetesRules(
+            KnownFlaw.variants(
+                KubernetesSafetyRules.class, List.of(ServicesFlaw.values()), differs));
+    return Optional.of(new ServicesDeployment(ResolvedCallGraph.of(config), nodes, rules));
   }
 }

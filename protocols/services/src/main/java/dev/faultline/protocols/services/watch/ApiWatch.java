@@ -4,7 +4,7 @@ import dev.faultline.node.ContainerRuntime;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.services.ApiObject;
-import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Scope;
 import dev.faultline.protocols.services.ServicesMessage.Watch;
@@ -45,7 +45,7 @@ public final class ApiWatch {
   }
 
   public void start() {
-    context.send(Components.API_SERVER, new Watch(scope, revision));
+    context.send(ControlPlaneNodeIds.API_SERVER, new Watch(scope, revision));
     resync.restart(RESYNC_PERIOD);
   }
 
@@ -72,7 +72,7 @@ public final class ApiWatch {
   /** Writes objects, unless one of them has changed since this watch last saw it. */
   public void write(List<? extends ApiObject> objects) {
     if (isSynced && !objects.isEmpty()) {
-      context.send(Components.API_SERVER, new Write(revision, List.copyOf(objects)));
+      context.send(ControlPlaneNodeIds.API_SERVER, new Write(revision, List.copyOf(objects)));
     }
   }
 }

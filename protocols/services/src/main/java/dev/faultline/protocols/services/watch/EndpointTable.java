@@ -5,8 +5,8 @@ import dev.faultline.node.Timer;
 import dev.faultline.protocols.services.ApiObject;
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.Routing;
-import dev.faultline.protocols.services.ServicesRules;
-import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.KubernetesSafetyRules;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.random.Sampler;
 import dev.faultline.values.NodeId;
 import java.util.ArrayDeque;
@@ -23,7 +23,7 @@ import java.util.List;
 public final class EndpointTable {
 
   private final Context<?> context;
-  private final ServicesRules rules;
+  private final KubernetesSafetyRules rules;
   private final Sampler propagation;
   private final Timer timer;
   private final List<List<NodeId>> ready;
@@ -33,7 +33,11 @@ public final class EndpointTable {
 
   private record Update(long dueNanos, long revision, List<Pod> pods) {}
 
-  public EndpointTable(Context<?> context, Plan plan, InitialState initial, ServicesRules rules) {
+  public EndpointTable(
+      Context<?> context,
+      ResolvedCallGraph plan,
+      InitialState initial,
+      KubernetesSafetyRules rules) {
     this.context = context;
     this.rules = rules;
     this.propagation = plan.config().cluster().endpointPropagation().sampler();

@@ -10,9 +10,9 @@ import dev.faultline.callgraph.CallStats;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation.Judgement;
 import dev.faultline.check.Verdict;
-import dev.faultline.metrics.FigureLimit;
-import dev.faultline.metrics.FigureThreshold;
 import dev.faultline.metrics.GateAlias;
+import dev.faultline.metrics.MetricLimit;
+import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.Threshold;
 import java.util.List;
 import java.util.Optional;
@@ -70,12 +70,12 @@ class CallGraphGateTest {
       String limit,
       Verdict verdict,
       String why) {
-    List<FigureLimit> limits = List.of(FigureLimit.of(Threshold.parse(limit)));
-    FigureThreshold gate =
+    List<MetricLimit> limits = List.of(MetricLimit.of(Threshold.parse(limit)));
+    MetricThreshold gate =
         caller == null
-            ? new FigureThreshold(
+            ? new MetricThreshold(
                 Optional.of(new CallGraphGate.OfService()), List.of(service), figure, limits)
-            : new FigureThreshold(
+            : new MetricThreshold(
                 Optional.of(new CallGraphGate.OfEdge()), List.of(caller, service), figure, limits);
 
     Judgement judgement = gate.judge(ending);
@@ -92,7 +92,7 @@ class CallGraphGateTest {
 
     assertThat(
             edge.boundsLosses(
-                new FigureThreshold(Optional.of(edge), List.of(caller, "db"), figure, List.of())))
+                new MetricThreshold(Optional.of(edge), List.of(caller, "db"), figure, List.of())))
         .isEqualTo(bounds);
   }
 

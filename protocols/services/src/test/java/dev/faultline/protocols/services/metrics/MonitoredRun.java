@@ -9,7 +9,7 @@ import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
-import dev.faultline.figures.Section;
+import dev.faultline.figures.MetricReportSection;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
@@ -43,7 +43,7 @@ final class MonitoredRun {
     @Override
     public Measurements measure(long end) {
       return Measurements.NONE.withSection(
-          Section.of(CallGraphMetrics.values(figures)).withDetails(figures));
+          MetricReportSection.of(CallGraphMetrics.values(figures)).withDetails(figures));
     }
   }
 

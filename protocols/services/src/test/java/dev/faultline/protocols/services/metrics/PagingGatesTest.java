@@ -16,15 +16,15 @@ class PagingGatesTest {
   private final MonitoredRun run = new MonitoredRun();
 
   private Judgement timeToPage(String limit) {
-    return new TimeToPage(Optional.empty(), Threshold.parse(limit)).judge(run.ending());
+    return new TimeToPageThreshold(Optional.empty(), Threshold.parse(limit)).judge(run.ending());
   }
 
   private Judgement timeToPage(String fault, String limit) {
-    return new TimeToPage(Optional.of(fault), Threshold.parse(limit)).judge(run.ending());
+    return new TimeToPageThreshold(Optional.of(fault), Threshold.parse(limit)).judge(run.ending());
   }
 
   private Judgement falsePages(String limit) {
-    return new FalsePages(Threshold.parse(limit)).judge(run.ending());
+    return new FalseAlertThreshold(Threshold.parse(limit)).judge(run.ending());
   }
 
   private static void assertJudged(Judgement judgement, Verdict verdict, String why) {
@@ -104,8 +104,8 @@ class PagingGatesTest {
 
     for (Validation gate :
         List.of(
-            new FalsePages(Threshold.parse("< 1")),
-            new TimeToPage(Optional.empty(), Threshold.parse("< 1s")))) {
+            new FalseAlertThreshold(Threshold.parse("< 1")),
+            new TimeToPageThreshold(Optional.empty(), Threshold.parse("< 1s")))) {
       assertJudged(gate.judge(ending), Verdict.UNDECIDED, "the system has no monitoring");
     }
   }

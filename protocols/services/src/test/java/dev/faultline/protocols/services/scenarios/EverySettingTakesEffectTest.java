@@ -7,10 +7,10 @@ import dev.faultline.protocols.services.config.ServicesConfig;
 import dev.faultline.protocols.services.scenarios.SettingCases.Case;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Retention;
-import dev.faultline.testkit.scenario.SettingChanges;
+import dev.faultline.testkit.scenario.InlineTestScenario;
 import dev.faultline.testkit.scenario.SettingExperiment;
 import dev.faultline.testkit.scenario.SettingExperiment.Observation;
-import dev.faultline.testkit.scenario.Sketch;
+import dev.faultline.testkit.scenario.SettingVariations;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,7 +45,9 @@ class EverySettingTakesEffectTest {
         overrides,
         key ->
             new SettingExperiment(
-                new Sketch(SettingCases.SCENARIO), key, EverySettingTakesEffectTest::observe));
+                new InlineTestScenario(SettingCases.SCENARIO),
+                key,
+                EverySettingTakesEffectTest::observe));
   }
 
   /** Not the fingerprint, which also changes if a value is only carried in a message. */
@@ -80,7 +82,7 @@ class EverySettingTakesEffectTest {
 
   @Test
   void everySettingHasACase() {
-    List<String> settings = SettingChanges.paths(ServicesConfig.class);
+    List<String> settings = SettingVariations.paths(ServicesConfig.class);
     Stream<String> covered =
         cases().stream()
             .map(each ->

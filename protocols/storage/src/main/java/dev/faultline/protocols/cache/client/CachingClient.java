@@ -3,10 +3,10 @@ package dev.faultline.protocols.cache.client;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
+import dev.faultline.protocols.cache.BackingStoreAdapter;
 import dev.faultline.protocols.cache.CacheFact.AnswerSource;
 import dev.faultline.protocols.cache.CacheMessage;
 import dev.faultline.protocols.cache.CacheSetup;
-import dev.faultline.protocols.cache.StoreAdapter;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.random.Distribution;
@@ -19,12 +19,12 @@ import java.util.function.Consumer;
 public final class CachingClient
     implements Client<Object, Object, Object>, ConnectionListener<Object> {
   private final Context<CacheMessage> context;
-  private final StoreAdapter store;
+  private final BackingStoreAdapter store;
   private final Client<Object, Object, Object> storeClient;
   private final CacheRouter router;
-  private final Database database;
-  private final ReadPath reads;
-  private final WritePath writes;
+  private final BackingStoreClient database;
+  private final CacheReadPath reads;
+  private final CacheWritePath writes;
   private RequestId latest;
 
   public CachingClient(
@@ -33,9 +33,9 @@ public final class CachingClient
     this.store = setup.store();
     this.storeClient = storeClient;
     this.router = new CacheRouter(context, setup);
-    this.database = new Database(context, storeClient);
-    this.reads = new ReadPath(context, setup, router, database);
-    this.writes = new WritePath(context, setup, router, database);
+    this.database = new BackingStoreClient(context, storeClient);
+    this.reads = new CacheReadPath(context, setup, router, database);
+    this.writes = new CacheWritePath(context, setup, router, database);
     this.latest = new RequestId(new Session(context.self(), 0), 0);
   }
 
@@ -53,7 +53,9 @@ public final class CachingClient
   @Override
   public void invoke(Object operation, long timeoutNanos, Consumer<Outcome<Object>> done) {
     latest = new RequestId(latest.session(), latest.number() + 1);
-    Call call = new Call(context, latest, operation, context.nanoTime() + timeoutNanos, done);
+    PendingCacheOperation call =
+        new PendingCacheOperation(
+            context, latest, operation, context.nanoTime() + timeoutNanos, done);
     Optional<String> read = store.keyRead(operation);
     Optional<String> written = store.keyWritten(operation);
     if (read.isPresent()) {

@@ -3,9 +3,9 @@ package dev.faultline.protocols.cache.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.InvariantGroup;
+import dev.faultline.protocols.cache.BackingStoreAdapter;
 import dev.faultline.protocols.cache.CacheConfig;
 import dev.faultline.protocols.cache.CacheFact;
-import dev.faultline.protocols.cache.StoreAdapter;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -21,16 +21,16 @@ public final class CacheInvariants {
   private CacheInvariants() {}
 
   /** Creates the invariants that apply to a configuration. */
-  public static List<Invariant> all(CacheConfig config, StoreAdapter store) {
+  public static List<Invariant> all(CacheConfig config, BackingStoreAdapter store) {
     List<Invariant> all =
         new ArrayList<>(
             List.of(
-                new LiveEntries(config),
-                new ValuesFromDatabase(store),
-                new WritesInvalidate(store)));
-    config.leases().ifPresent(leases -> all.add(new LeaseSafety(leases.interval())));
+                new CacheExpiryInvariant(config),
+                new CachedValueValidityInvariant(store),
+                new InvalidationAfterWriteInvariant(store)));
+    config.leases().ifPresent(leases -> all.add(new CacheLeaseInvariant(leases.interval())));
     if (config.ejectFor().isEmpty()) {
-      all.add(new OneNodePerKey());
+      all.add(new OneNodePerKeyInvariant());
     }
     return all;
   }

@@ -31,15 +31,17 @@ public final class CacheConfigGenerator {
   /** Adds cache nodes for some seeds, unless the scenario has its own. */
   public static List<NodeId> drawServers(List<NodeId> servers, SeededRandom random) {
     boolean adds =
-        Caching.TIER.among(servers).isEmpty() && random.at("cache").chance(CACHE_PROBABILITY);
+        CacheLayerFactory.TIER.among(servers).isEmpty()
+            && random.at("cache").chance(CACHE_PROBABILITY);
     int count = adds ? random.at("caches").whole(1, 3) : 0;
-    return Stream.concat(servers.stream(), Caching.TIER.numbered(count).stream()).toList();
+    return Stream.concat(servers.stream(), CacheLayerFactory.TIER.numbered(count).stream())
+        .toList();
   }
 
   /** Draws the settings if there are cache nodes, with times around the store's time scale. */
   public static Optional<CacheConfig> draw(
       List<NodeId> servers, Duration scale, SeededRandom random) {
-    if (Caching.TIER.among(servers).isEmpty()) {
+    if (CacheLayerFactory.TIER.among(servers).isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(

@@ -7,7 +7,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.disk.Disk;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
-import dev.faultline.node.Incarnations;
+import dev.faultline.node.FirstIncarnationCheck;
 import dev.faultline.node.Node;
 import dev.faultline.order.Administrator;
 import dev.faultline.protocols.cache.CacheMessage;
@@ -16,15 +16,15 @@ import dev.faultline.protocols.cache.CacheSetup;
 import dev.faultline.protocols.cache.client.CachingClient;
 import dev.faultline.protocols.cache.invariants.CacheInvariants;
 import dev.faultline.protocols.cache.invariants.DatabaseHistoryCheck;
-import dev.faultline.protocols.cache.metrics.DatabaseLoadMeter;
-import dev.faultline.protocols.cache.metrics.StaleEntryMeter;
-import dev.faultline.protocols.cache.metrics.StampedeMeter;
-import dev.faultline.service.ConsistencyChecks;
+import dev.faultline.protocols.cache.metrics.CacheStampedeMetricCollector;
+import dev.faultline.protocols.cache.metrics.DatabaseLoadMetricCollector;
+import dev.faultline.protocols.cache.metrics.StaleEntryMetricCollector;
+import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.ForwardingDeployment;
-import dev.faultline.simulation.GuaranteedModels;
+import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.LayeredDeployment;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
@@ -70,7 +70,7 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
     Node<?> node =
         isCache(context.self())
             ? new CacheServer(
-                context.embed(message -> message), cache, Incarnations.isRestart(context))
+                context.embed(message -> message), cache, FirstIncarnationCheck.isRestart(context))
             : backend.node(context);
     return (Node<Object>) node;
   }
@@ -95,7 +95,8 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
   public Optional<Function<Context<Object>, Administrator<Object>>> administrator() {
     return backend
         .administrator()
-        .map(program -> program.andThen(admin -> new StoreAdministrator<>(admin, cache.nodes())));
+        .map(program ->
+            program.andThen(admin -> new CachedStoreAdministrator<>(admin, cache.nodes())));
   }
 
   @Override
@@ -117,11 +118,12 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
   /** Leaves out {@code eventual}, whose final reads the cache would answer. */
   @Override
   public List<Validation> backendChecks(Service service) {
-    return GuaranteedModels.of(backend, service.name())
-        .strongestOf(ConsistencyChecks.models(service))
+    return GuaranteedConsistencyModels.of(backend, service.name())
+        .strongestOf(ConsistencyCheckLookup.models(service))
         .stream()
         .filter(model -> model != ConsistencyModel.EVENTUAL)
-        .<Validation>map(model -> new DatabaseHistoryCheck(ConsistencyChecks.of(service, model)))
+        .<Validation>map(
+            model -> new DatabaseHistoryCheck(ConsistencyCheckLookup.of(service, model)))
         .toList();
   }
 
@@ -144,9 +146,9 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
             + " after it was cached. The store's guarantees hold for the operations that reach it.";
     return concat(
         List.of(
-            new DatabaseLoadMeter(cache.store(), period, List.of(promise)),
-            new StampedeMeter(period),
-            new StaleEntryMeter(cache.store(), period)),
+            new DatabaseLoadMetricCollector(cache.store(), period, List.of(promise)),
+            new CacheStampedeMetricCollector(period),
+            new StaleEntryMetricCollector(cache.store(), period)),
         backend
             .capability(MetricCollector.Provider.class)
             .map(store -> store.collectors(warmUpNanos, durationNanos))
@@ -162,7 +164,7 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
   public SequencedMap<String, List<NodeId>> groups() {
     SequencedMap<String, List<NodeId>> groups = new LinkedHashMap<>(backend.groups());
     groups.put(DATABASE, storeNodes);
-    groups.put(Caching.TIER.name(), cache.nodes());
+    groups.put(CacheLayerFactory.TIER.name(), cache.nodes());
     return groups;
   }
 
@@ -174,7 +176,7 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
 
   @Override
   public FaultBudget budget(String group) {
-    if (group.equals(Caching.TIER.name())) {
+    if (group.equals(CacheLayerFactory.TIER.name())) {
       return withStopped(cache.nodes().size());
     }
     return group.equals(DATABASE) ? backend.budget() : backend.budget(group);
@@ -223,7 +225,7 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    return concat(backend.misfits(run), new CacheWarnings(cache.config(), run).misfits());
+    return concat(backend.misfits(run), new CacheConfigWarnings(cache.config(), run).misfits());
   }
 
   /** Clients suspect a cache node that does not answer. */

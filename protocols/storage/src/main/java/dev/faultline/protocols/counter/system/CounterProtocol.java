@@ -93,7 +93,7 @@ public final class CounterProtocol extends DeclaredProtocol<CounterConfig>
   @Override
   public Deployment<?> deploy(CounterConfig config, List<NodeId> nodes, Optional<String> flaw) {
     requireServers(config, nodes.size());
-    return CounterDeployments.of(config, nodes, rules(flaw, CounterRules::new));
+    return CounterDeploymentFactory.of(config, nodes, rules(flaw, CounterRules::new));
   }
 
   private static void requireServers(CounterConfig config, int servers) {

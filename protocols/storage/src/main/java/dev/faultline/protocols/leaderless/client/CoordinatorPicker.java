@@ -2,10 +2,10 @@ package dev.faultline.protocols.leaderless.client;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.leaderless.Query;
-import dev.faultline.protocols.leaderless.Setup;
+import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
-import dev.faultline.protocols.leaderless.ring.Proximity;
+import dev.faultline.protocols.leaderless.ring.RegionProximityOrder;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.values.NodeId;
@@ -22,15 +22,16 @@ import java.util.function.Predicate;
 final class CoordinatorPicker {
   private final Context<?> context;
   private final QuorumConfig config;
-  private final Proximity proximity;
+  private final RegionProximityOrder proximity;
   private TokenRing ring;
 
-  CoordinatorPicker(Context<?> context, Setup setup) {
+  CoordinatorPicker(Context<?> context, QuorumClusterSetup setup) {
     this.context = context;
     this.config = setup.config();
     this.ring = setup.initialRing(context.topology(), context.semantics());
     this.proximity =
-        new Proximity(context.topology(), context.topology().locality(context.self()).region());
+        new RegionProximityOrder(
+            context.topology(), context.topology().locality(context.self()).region());
   }
 
   void learn(RingState state) {

@@ -17,9 +17,9 @@ import java.util.Optional;
 final class FreshnessProbe {
   private final Context<?> context;
   private final QuorumConfig config;
-  private final Driver driver;
+  private final QuorumClientDriver driver;
 
-  FreshnessProbe(Context<?> context, QuorumConfig config, Driver driver) {
+  FreshnessProbe(Context<?> context, QuorumConfig config, QuorumClientDriver driver) {
     this.context = context;
     this.config = config;
     this.driver = driver;
@@ -39,7 +39,7 @@ final class FreshnessProbe {
     Query query = new Query(write.key(), config.readLevel(), write.workNanos());
     long deadline = context.nanoTime() + config.server().readRequestTimeout().toNanos();
     driver.execute(
-        new Driver.Request(
+        new QuorumClientDriver.Request(
             query,
             Optional.empty(),
             /* isProbe= */ true,

@@ -5,8 +5,8 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.leaderless.AuditFact.WriteFailed;
 import dev.faultline.protocols.leaderless.AuditFact.WriteIssued;
 import dev.faultline.protocols.leaderless.Query;
+import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumMessage;
-import dev.faultline.protocols.leaderless.Setup;
 import dev.faultline.protocols.leaderless.Status;
 import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
@@ -36,14 +36,14 @@ public final class QuorumClient implements Client<QuorumMessage, StoreOperation,
 
   private final Context<QuorumMessage> context;
   private final QuorumConfig config;
-  private final Driver driver;
+  private final QuorumClientDriver driver;
   private final FreshnessProbe probe;
   private final TimestampGenerator timestamps;
 
-  public QuorumClient(Context<QuorumMessage> context, Setup setup) {
+  public QuorumClient(Context<QuorumMessage> context, QuorumClusterSetup setup) {
     this.context = context;
     this.config = setup.config();
-    this.driver = new Driver(context, setup);
+    this.driver = new QuorumClientDriver(context, setup);
     this.probe = new FreshnessProbe(context, config, driver);
     this.timestamps = new TimestampGenerator(context.clock());
   }
@@ -97,7 +97,7 @@ public final class QuorumClient implements Client<QuorumMessage, StoreOperation,
       Call call, Query query, Optional<Version> write, BiConsumer<Status, Row> done) {
     long sent = context.nanoTime();
     driver.execute(
-        new Driver.Request(
+        new QuorumClientDriver.Request(
             query,
             write,
             /* isProbe= */ false,

@@ -5,11 +5,11 @@ import dev.faultline.node.Timer;
 import dev.faultline.order.Administrator;
 import dev.faultline.order.Order;
 import dev.faultline.order.OrderOutcome;
+import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumFact.RingChanged;
 import dev.faultline.protocols.leaderless.QuorumMessage;
 import dev.faultline.protocols.leaderless.QuorumMessage.RingAck;
 import dev.faultline.protocols.leaderless.QuorumMessage.RingUpdate;
-import dev.faultline.protocols.leaderless.Setup;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.ring.Endpoint;
 import dev.faultline.protocols.leaderless.ring.RingState;
@@ -37,7 +37,7 @@ public final class RingAdministrator implements Administrator<QuorumMessage> {
   private RingState ring;
   private @Nullable Command command;
 
-  public RingAdministrator(Context<QuorumMessage> context, Setup setup) {
+  public RingAdministrator(Context<QuorumMessage> context, QuorumClusterSetup setup) {
     this.context = context;
     this.config = setup.config();
     this.ring = RingState.initial(setup.members(), context.topology());

@@ -2,11 +2,11 @@ package dev.faultline.protocols.leaderless.config;
 
 import dev.faultline.values.About;
 import dev.faultline.values.Alias;
-import dev.faultline.values.KeyHint;
 import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
@@ -14,13 +14,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The settings that apply only in the mode {@code cassandra}. */
-@KeyHint(
+@UnknownKeyHint(
     keys = {"read_repair_chance", "dclocal_read_repair_chance"},
     advice = "Cassandra 4.0 removed it; see read_repair and repairInterval")
-@KeyHint(
+@UnknownKeyHint(
     keys = {"consistency", "consistency_level"},
     advice = "set readConsistency and writeConsistency")
-@NotSimulated({CassandraKeys.YAML, CassandraKeys.FORMER, CassandraKeys.CQL})
+@NotSimulated({CassandraConfigKeys.YAML, CassandraConfigKeys.FORMER, CassandraConfigKeys.CQL})
 @NotSimulated(value = "concurrent_reads concurrent_writes", see = "workers")
 @NotSimulated(value = "default_keyspace_rf", see = "replicas")
 @NotSimulated(
@@ -92,9 +92,9 @@ public record CassandraSettings(
   }
 
   public CassandraSettings {
-    Require.between("replication_factor", replicationFactor, 1, Limits.SERVERS);
-    replication.forEach(
-        (region, factor) -> Require.between("replication." + region, factor, 1, Limits.SERVERS));
+    Require.between("replication_factor", replicationFactor, 1, QuorumConfigLimits.SERVERS);
+    replication.forEach((region, factor) ->
+        Require.between("replication." + region, factor, 1, QuorumConfigLimits.SERVERS));
     if (!replication.isEmpty() && strategy.equals(Optional.of(Strategy.SIMPLE))) {
       throw new IllegalArgumentException(
           "class: a replication factor for each region needs NetworkTopologyStrategy");
@@ -102,7 +102,8 @@ public record CassandraSettings(
     readConsistency.requireReadable("readConsistency");
     Require.notNegative("max_hint_window", maxHintWindow);
     Require.atLeast(0, "gc_grace_seconds", gcGraceSeconds);
-    repairInterval.ifPresent(interval -> Limits.repairInterval("repairInterval", interval));
+    repairInterval.ifPresent(
+        interval -> QuorumConfigLimits.repairInterval("repairInterval", interval));
     replication = Collections.unmodifiableSortedMap(new TreeMap<>(replication));
   }
 

@@ -32,11 +32,11 @@ public record DynamoSettings(
   }
 
   public DynamoSettings {
-    Require.between("n", n, 1, Limits.SERVERS);
+    Require.between("n", n, 1, QuorumConfigLimits.SERVERS);
     Require.atLeast(1, "r", r);
     Require.atLeast(1, "w", w);
-    Limits.interval("fallbackAfter", fallbackAfter);
-    Limits.repairInterval("antiEntropyInterval", antiEntropyInterval);
+    QuorumConfigLimits.interval("fallbackAfter", fallbackAfter);
+    QuorumConfigLimits.repairInterval("antiEntropyInterval", antiEntropyInterval);
   }
 
   static DynamoSettings fitting(Duration roundTrip) {

@@ -31,7 +31,7 @@ public record QuorumConfig(
         Duration clientHeartbeat,
     @About("The size of each version of a value in messages.") DataSize valueSize,
     @About("Guarantees that are checked even where the settings do not promise them.")
-        List<Guarantee> require,
+        List<QuorumGuarantee> require,
     @About(
             "The delays after each acknowledged write at which its client reads it back, to measure freshness; 0s is always added.")
         List<Duration> freshnessProbe,
@@ -50,8 +50,8 @@ public record QuorumConfig(
   }
 
   public QuorumConfig {
-    Limits.interval("clientHeartbeat", clientHeartbeat);
-    Limits.size("valueSize", valueSize);
+    QuorumConfigLimits.interval("clientHeartbeat", clientHeartbeat);
+    QuorumConfigLimits.size("valueSize", valueSize);
     require = List.copyOf(require);
     freshnessProbe = probeDelays(freshnessProbe);
   }
@@ -140,9 +140,12 @@ public record QuorumConfig(
    * servers.
    */
   public void requireFits(int servers) {
-    if (servers > Limits.SERVERS) {
+    if (servers > QuorumConfigLimits.SERVERS) {
       throw new IllegalArgumentException(
-          "quorum-store must have at most " + Limits.SERVERS + " servers, got " + servers);
+          "quorum-store must have at most "
+              + QuorumConfigLimits.SERVERS
+              + " servers, got "
+              + servers);
     }
     if (isDynamo()) {
       requireQuorum("r", dynamo.r());

@@ -78,13 +78,13 @@ public record ServerSettings(
 
   public ServerSettings {
     Require.between("num_tokens", numTokens, 1, 256);
-    Limits.interval("read_request_timeout", readRequestTimeout);
-    Limits.interval("write_request_timeout", writeRequestTimeout);
-    Limits.size("hinted_handoff_throttle", hintedHandoffThrottle);
-    Limits.interval("hintReplayInterval", hintReplayInterval);
-    Limits.interval("commitlog_sync_period", commitLogSyncPeriod);
+    QuorumConfigLimits.interval("read_request_timeout", readRequestTimeout);
+    QuorumConfigLimits.interval("write_request_timeout", writeRequestTimeout);
+    QuorumConfigLimits.size("hinted_handoff_throttle", hintedHandoffThrottle);
+    QuorumConfigLimits.interval("hintReplayInterval", hintReplayInterval);
+    QuorumConfigLimits.interval("commitlog_sync_period", commitLogSyncPeriod);
     Require.atLeast(1, "compactEvery", compactEvery);
-    Limits.interval("gossipInterval", gossipInterval);
+    QuorumConfigLimits.interval("gossipInterval", gossipInterval);
     Require.between("phi_convict_threshold", phiConvictThreshold, 5, 16);
     Require.between("workers", workers, 1, 10_000);
   }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The keys and rings of a run, which all audits share. */
 final class ClusterHistory {
   final QuorumConfig config;
-  final Findings findings;
+  final ViolationSink findings;
   private final Map<String, KeyHistory> keys = new LinkedHashMap<>();
   private final NavigableMap<Long, TokenRing> rings = new TreeMap<>();
   private final Set<NodeId> allMembers = new TreeSet<>();
@@ -29,7 +29,7 @@ final class ClusterHistory {
   /** The rings depend on it. Each server reports it before any ring. */
   Semantics semantics = Semantics.CURRENT;
 
-  ClusterHistory(QuorumConfig config, Findings findings) {
+  ClusterHistory(QuorumConfig config, ViolationSink findings) {
     this.config = config;
     this.findings = findings;
   }
@@ -67,10 +67,13 @@ final class ClusterHistory {
 
   /** Tests a property that every configuration promises. */
   void require(
-      Property property, boolean holds, @Nullable Sighting earlier, Supplier<String> message) {
+      QuorumSafetyProperty property,
+      boolean holds,
+      @Nullable Sighting earlier,
+      Supplier<String> message) {
     findings.tested(property, true);
     if (!holds) {
-      findings.found(property, Findings.Excuse.NONE, earlier, message.get());
+      findings.found(property, ViolationSink.Excuse.NONE, earlier, message.get());
     }
   }
 }

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyHistory {
   /** A version that an acknowledged write or a completed read has shown to be on these replicas. */
-  record Observation(Version version, Requirement replicas, long epoch, Sighting sighting) {}
+  record Observation(
+      Version version, RequiredReplicaCounts replicas, long epoch, Sighting sighting) {}
 
   final String key;
   final Map<Dot, TrackedWrite> writes = new LinkedHashMap<>(2);
@@ -161,7 +162,11 @@ final class KeyHistory {
 
   /** Adds the versions of a row to a list of observations, and drops those that they imply. */
   List<Observation> observing(
-      List<Observation> latest, Row row, Requirement replicas, long epoch, Sighting sighting) {
+      List<Observation> latest,
+      Row row,
+      RequiredReplicaCounts replicas,
+      long epoch,
+      Sighting sighting) {
     List<Version> alike = new ArrayList<>();
     for (Observation old : latest) {
       if (old.replicas().equals(replicas)) {
@@ -186,11 +191,11 @@ final class KeyHistory {
   }
 
   /** Returns why a replica that had a version may rightly lack it. */
-  Findings.Excuse excuseForLosing(Version version) {
+  ViolationSink.Excuse excuseForLosing(Version version) {
     if (covers(unsynced, version)) {
-      return Findings.Excuse.UNSYNCED;
+      return ViolationSink.Excuse.UNSYNCED;
     }
-    return covers(expired, version) ? Findings.Excuse.GC_GRACE : Findings.Excuse.NONE;
+    return covers(expired, version) ? ViolationSink.Excuse.GC_GRACE : ViolationSink.Excuse.NONE;
   }
 
   /** Returns whether a row is as good as a version because both have been deleted and purged. */

@@ -24,19 +24,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The invariants of one run, which share an {@link Auditor}. An anomaly is a violation if it has no
- * excuse, or if the scenario requires its absence.
+ * The invariants of one run, which share an {@link QuorumInvariantChecker}. An anomaly is a
+ * violation if it has no excuse, or if the scenario requires its absence.
  */
-public final class QuorumInvariants extends PropertyChecker implements Findings {
-  private final Map<Property, Promise> promises = new EnumMap<>(Property.class);
-  private final Auditor auditor;
+public final class QuorumInvariants extends PropertyChecker implements ViolationSink {
+  private final Map<QuorumSafetyProperty, Promise> promises =
+      new EnumMap<>(QuorumSafetyProperty.class);
+  private final QuorumInvariantChecker auditor;
 
   private QuorumInvariants(QuorumConfig config) {
     super(List.of(QuorumFact.class, AuditFact.class, Crashed.class));
-    for (Property property : Property.values()) {
+    for (QuorumSafetyProperty property : QuorumSafetyProperty.values()) {
       promises.put(property, new Promise(property, property.isRequiredBy(config)));
     }
-    auditor = new Auditor(config, this);
+    auditor = new QuorumInvariantChecker(config, this);
   }
 
   public static List<Invariant> of(QuorumConfig config) {
@@ -65,7 +66,7 @@ public final class QuorumInvariants extends PropertyChecker implements Findings 
   }
 
   @Override
-  public void tested(Property property, boolean promised) {
+  public void tested(QuorumSafetyProperty property, boolean promised) {
     Promise promise = Objects.requireNonNull(promises.get(property));
     if (promised || promise.required) {
       promise.checked.evaluated();
@@ -75,7 +76,8 @@ public final class QuorumInvariants extends PropertyChecker implements Findings 
   }
 
   @Override
-  public void found(Property property, Excuse excuse, @Nullable Sighting earlier, String message) {
+  public void found(
+      QuorumSafetyProperty property, Excuse excuse, @Nullable Sighting earlier, String message) {
     Promise promise = Objects.requireNonNull(promises.get(property));
     if (excuse == Excuse.NONE || promise.required) {
       promise.checked.violated(
@@ -98,25 +100,25 @@ public final class QuorumInvariants extends PropertyChecker implements Findings 
 
     private Excuse excuse = Excuse.NONE;
 
-    Promise(Property property, boolean required) {
+    Promise(QuorumSafetyProperty property, boolean required) {
       this.required = required;
       this.checked =
           property(property.checkName(), property.reason)
-              .claims((fact, node) -> KeyClaims.of(fact))
+              .claims((fact, node) -> KeyAssertionExtractor.of(fact))
               .status(() -> status(property));
-      if (property.kind == Property.Kind.CAUSE) {
+      if (property.kind == QuorumSafetyProperty.Kind.CAUSE) {
         checked.rootCause();
-      } else if (property.kind == Property.Kind.AT_REST) {
+      } else if (property.kind == QuorumSafetyProperty.Kind.AT_REST) {
         checked.checkedAtRest();
       }
       if (required) {
         checked.required();
-      } else if (property != Property.CONSISTENCY_LEVEL_MET) {
+      } else if (property != QuorumSafetyProperty.CONSISTENCY_LEVEL_MET) {
         checked.mayBeIdle(); // The settings may promise it for no request of the run.
       }
     }
 
-    private Optional<PropertyStatus> status(Property property) {
+    private Optional<PropertyStatus> status(QuorumSafetyProperty property) {
       boolean neverPromised = skipped && checked.evaluations() == 0;
       if (!neverPromised && excuse == Excuse.NONE) {
         return Optional.empty();

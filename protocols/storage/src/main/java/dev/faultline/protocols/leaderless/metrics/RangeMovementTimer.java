@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  */
 final class RangeMovementTimer {
   private final long durationNanos;
-  private final BlockedRingChange blockedChange = new BlockedRingChange();
+  private final BlockedRingChangeDetector blockedChange = new BlockedRingChangeDetector();
   private OptionalLong movingSince = OptionalLong.empty();
   private long longestNanos;
   private boolean hasMoved;

@@ -39,7 +39,7 @@ final class Gossiper {
 
   private final class Peer {
     final Suspicion suspicion =
-        new ExponentialPhi(
+        new ExponentialPhiAccrualDetector(
             settings.phiConvictThreshold(), settings.gossipInterval(), context.nanoTime());
     long heartbeat;
     boolean up = true;

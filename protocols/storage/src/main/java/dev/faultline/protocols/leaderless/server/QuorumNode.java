@@ -5,8 +5,8 @@ import dev.faultline.node.Node;
 import dev.faultline.node.Shutdown;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.kit.FoundDamage;
+import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumMessage;
-import dev.faultline.protocols.leaderless.Setup;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QuorumNode implements Node<QuorumMessage> {
   private final Context<QuorumMessage> context;
-  private final Setup setup;
+  private final QuorumClusterSetup setup;
   private final Storage storage;
   private final List<Runnable> earlyMessages = new ArrayList<>();
-  private @Nullable Dispatcher dispatcher;
+  private @Nullable ServerMessageDispatcher dispatcher;
   private boolean halted;
 
-  public QuorumNode(Context<QuorumMessage> context, Setup setup) {
+  public QuorumNode(Context<QuorumMessage> context, QuorumClusterSetup setup) {
     this.context = context;
     this.setup = setup;
     this.storage = new Storage(context, setup);
@@ -41,7 +41,7 @@ public final class QuorumNode implements Node<QuorumMessage> {
   }
 
   private void serve() {
-    dispatcher = new Dispatcher(new ServerContext(context, setup, storage));
+    dispatcher = new ServerMessageDispatcher(new ServerContext(context, setup, storage));
     dispatcher.start();
     earlyMessages.forEach(Runnable::run);
     earlyMessages.clear();

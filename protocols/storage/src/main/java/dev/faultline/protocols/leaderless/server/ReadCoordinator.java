@@ -19,8 +19,8 @@ import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.data.Dot;
 import dev.faultline.protocols.leaderless.data.Row;
-import dev.faultline.protocols.leaderless.ring.Proximity;
 import dev.faultline.protocols.leaderless.ring.Quorum;
+import dev.faultline.protocols.leaderless.ring.RegionProximityOrder;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -45,7 +45,7 @@ final class ReadCoordinator {
   private final Map<Dot, Attempt> open = new HashMap<>();
   private final TimerQueue<Attempt> timeouts;
   private final TimerQueue<Attempt> retryTimers;
-  private final SpeculationDelay speculation;
+  private final SpeculativeRetryDelay speculation;
 
   /** The replicas that left a read unanswered and have been silent since. They are asked last. */
   private final Set<NodeId> slow = new HashSet<>();
@@ -61,12 +61,12 @@ final class ReadCoordinator {
         new TimerQueue<>(
             context, "read retry", config.isDynamo() ? Attempt::useFallbacks : Attempt::speculate);
     this.speculation =
-        new SpeculationDelay(
+        new SpeculativeRetryDelay(
             config.cassandra().speculativeRetry(), config.server().readRequestTimeout());
     this.proximity =
         Comparator.<NodeId, Boolean>comparing(slow::contains)
             .thenComparing(node -> !node.equals(server.context.self()))
-            .thenComparing(new Proximity(context.topology(), server.region));
+            .thenComparing(new RegionProximityOrder(context.topology(), server.region));
   }
 
   /**

@@ -2,8 +2,8 @@ package dev.faultline.protocols.leaderless.server;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.leaderless.Query;
+import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumMessage;
-import dev.faultline.protocols.leaderless.Setup;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.data.Dot;
 import dev.faultline.protocols.leaderless.data.TimestampGenerator;
@@ -17,7 +17,7 @@ import java.util.List;
 /** What the parts of one incarnation of a server share. */
 final class ServerContext {
   final Context<QuorumMessage> context;
-  final Setup setup;
+  final QuorumClusterSetup setup;
   final QuorumConfig config;
   final Storage storage;
   final Gossiper gossiper;
@@ -25,7 +25,7 @@ final class ServerContext {
   final String region;
   private Dot lastId;
 
-  ServerContext(Context<QuorumMessage> context, Setup setup, Storage storage) {
+  ServerContext(Context<QuorumMessage> context, QuorumClusterSetup setup, Storage storage) {
     this.context = context;
     this.setup = setup;
     this.config = setup.config();

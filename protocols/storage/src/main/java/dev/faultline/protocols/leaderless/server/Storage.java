@@ -7,10 +7,10 @@ import dev.faultline.protocols.leaderless.AuditFact.HintMerged;
 import dev.faultline.protocols.leaderless.AuditFact.HintRemoved;
 import dev.faultline.protocols.leaderless.AuditFact.Recovered;
 import dev.faultline.protocols.leaderless.AuditFact.RowMerged;
+import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumFact.HintStored;
 import dev.faultline.protocols.leaderless.QuorumFact.RowUpdated;
 import dev.faultline.protocols.leaderless.QuorumFact.TombstonePurged;
-import dev.faultline.protocols.leaderless.Setup;
 import dev.faultline.protocols.leaderless.Source;
 import dev.faultline.protocols.leaderless.data.Dot;
 import dev.faultline.protocols.leaderless.data.Hint;
@@ -49,7 +49,7 @@ final class Storage {
   private record Tombstone(long timestamp, String key) {}
 
   private final Context<?> context;
-  private final Setup setup;
+  private final QuorumClusterSetup setup;
   private final DurableState<Change> log;
   private final Map<String, Row> rows = new LinkedHashMap<>();
   private final SortedMap<NodeId, Map<String, Hint>> hints = new TreeMap<>();
@@ -61,7 +61,7 @@ final class Storage {
   /** Whether the change that was applied last had an effect on a row or removed a hint. */
   private boolean changed;
 
-  Storage(Context<?> context, Setup setup) {
+  Storage(Context<?> context, QuorumClusterSetup setup) {
     this.context = context;
     this.setup = setup;
     this.ring = setup.initialRing(context.topology(), context.semantics());

@@ -63,12 +63,12 @@ public final class StoreService implements Service {
 
   @Override
   public Optional<Model<?, ?, ?>> model() {
-    return Optional.of(new StoreModel());
+    return Optional.of(new QuorumKvModel());
   }
 
   @Override
   public List<HistoryChecker> checkers() {
-    return List.of(ConsistencyChecker.of(new StoreModel()));
+    return List.of(ConsistencyChecker.of(new QuorumKvModel()));
   }
 
   @Override

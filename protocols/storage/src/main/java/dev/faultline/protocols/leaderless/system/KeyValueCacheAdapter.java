@@ -1,6 +1,6 @@
 package dev.faultline.protocols.leaderless.system;
 
-import dev.faultline.protocols.cache.StoreAdapter;
+import dev.faultline.protocols.cache.BackingStoreAdapter;
 import dev.faultline.protocols.leaderless.service.StoreOperation;
 import dev.faultline.protocols.leaderless.service.StoreOperation.Append;
 import dev.faultline.protocols.leaderless.service.StoreOperation.Delete;
@@ -11,7 +11,7 @@ import dev.faultline.values.DataSize;
 import java.util.Optional;
 
 /** Caches the merged value of a key. A read with its own consistency level bypasses the cache. */
-record KeyValueCacheAdapter(DataSize valueSize) implements StoreAdapter {
+record KeyValueCacheAdapter(DataSize valueSize) implements BackingStoreAdapter {
   private static final Found ABSENT = new Found(Optional.empty());
 
   @Override

@@ -8,6 +8,7 @@ import dev.faultline.order.Administrator;
 import dev.faultline.protocols.gossip.GossipSettings;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumFact.FallbackUsed;
 import dev.faultline.protocols.leaderless.QuorumFact.HintExpired;
 import dev.faultline.protocols.leaderless.QuorumFact.HintWindowExceeded;
@@ -18,19 +19,18 @@ import dev.faultline.protocols.leaderless.QuorumFact.TombstonePurged;
 import dev.faultline.protocols.leaderless.QuorumFact.Unavailable;
 import dev.faultline.protocols.leaderless.QuorumFact.WriteAcknowledged;
 import dev.faultline.protocols.leaderless.QuorumMessage;
-import dev.faultline.protocols.leaderless.Setup;
 import dev.faultline.protocols.leaderless.Source;
 import dev.faultline.protocols.leaderless.client.QuorumClient;
 import dev.faultline.protocols.leaderless.client.RingAdministrator;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.config.ServerSettings;
 import dev.faultline.protocols.leaderless.data.Row;
-import dev.faultline.protocols.leaderless.invariants.Promises;
+import dev.faultline.protocols.leaderless.invariants.ConfiguredQuorumGuarantees;
 import dev.faultline.protocols.leaderless.invariants.QuorumInvariants;
-import dev.faultline.protocols.leaderless.metrics.QuorumMeter;
+import dev.faultline.protocols.leaderless.metrics.QuorumStoreMetricCollector;
 import dev.faultline.protocols.leaderless.server.QuorumNode;
-import dev.faultline.protocols.leaderless.staleness.FreshnessMeter;
-import dev.faultline.protocols.leaderless.staleness.RequestLatencyMeter;
+import dev.faultline.protocols.leaderless.staleness.ReadFreshnessMetricCollector;
+import dev.faultline.protocols.leaderless.staleness.RequestLatencyMetricCollector;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
@@ -50,14 +50,14 @@ final class QuorumDeployment
   /** How often each timeout or interval may pass in the recovery. */
   private static final int RECOVERY_ROUNDS = 10;
 
-  private final Setup setup;
+  private final QuorumClusterSetup setup;
   private final QuorumConfig config;
   private final DeploymentSpec<QuorumMessage> spec = new DeploymentSpec<>(QuorumProtocol.NAME);
 
-  QuorumDeployment(Setup setup) {
+  QuorumDeployment(QuorumClusterSetup setup) {
     this.setup = setup;
     this.config = setup.config();
-    Promises promises = new Promises(config);
+    ConfiguredQuorumGuarantees promises = new ConfiguredQuorumGuarantees(config);
     spec.role(
             "replicas",
             setup.members(),
@@ -122,17 +122,18 @@ final class QuorumDeployment
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    return QuorumWarnings.misfits(setup, run);
+    return QuorumConfigWarnings.misfits(setup, run);
   }
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     List<MetricCollector> meters = new ArrayList<>();
     if (!config.freshnessProbe().isEmpty()) {
-      meters.add(new FreshnessMeter(config.freshnessProbe(), warmUpNanos, durationNanos));
+      meters.add(
+          new ReadFreshnessMetricCollector(config.freshnessProbe(), warmUpNanos, durationNanos));
     }
-    meters.add(new RequestLatencyMeter(warmUpNanos, durationNanos));
-    meters.add(new QuorumMeter(config, warmUpNanos, durationNanos));
+    meters.add(new RequestLatencyMetricCollector(warmUpNanos, durationNanos));
+    meters.add(new QuorumStoreMetricCollector(config, warmUpNanos, durationNanos));
     return meters;
   }
 

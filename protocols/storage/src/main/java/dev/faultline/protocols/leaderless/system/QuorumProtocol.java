@@ -2,11 +2,11 @@ package dev.faultline.protocols.leaderless.system;
 
 import dev.faultline.network.Topology;
 import dev.faultline.protocols.cache.flawed.CacheFlaw;
-import dev.faultline.protocols.cache.system.Caching;
+import dev.faultline.protocols.cache.system.CacheLayerFactory;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.leaderless.QuorumRules;
-import dev.faultline.protocols.leaderless.Setup;
+import dev.faultline.protocols.leaderless.QuorumClusterSetup;
+import dev.faultline.protocols.leaderless.QuorumSafetyRules;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.flawed.QuorumFlaw;
 import dev.faultline.protocols.leaderless.ring.RingState;
@@ -35,7 +35,7 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
                 NAME,
                 "A leaderless store with tunable quorums, hinted handoff, read repair and anti-entropy, after Dynamo (DeCandia and others, 2007) or Apache Cassandra 5.0.")
             .services(StoreService.NAME)
-            .tiers(Tier.SERVERS, Caching.TIER)
+            .tiers(Tier.SERVERS, CacheLayerFactory.TIER)
             .flaws(QuorumFlaw.values(), QuorumFlaw::flaw, QuorumFlaw::rules)
             .flaws(CacheFlaw.values(), CacheFlaw::flaw, CacheFlaw::rules));
   }
@@ -58,8 +58,8 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
   @Override
   public List<InactiveSetting> inactiveSettings(QuorumConfig config, RunSettings run) {
     return Stream.concat(
-            QuorumWarnings.inactiveSettings(config, run).stream(),
-            Caching.inactiveSettings(config.cache(), run))
+            QuorumConfigWarnings.inactiveSettings(config, run).stream(),
+            CacheLayerFactory.inactiveSettings(config.cache(), run))
         .toList();
   }
 
@@ -73,7 +73,7 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
 
   @Override
   public Deployment<?> deploy(QuorumConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return Caching.deploy(
+    return CacheLayerFactory.deploy(
         config.cache(),
         new KeyValueCacheAdapter(config.valueSize()),
         nodes,
@@ -84,7 +84,8 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
   private Deployment<?> deployStore(
       QuorumConfig config, List<NodeId> nodes, Optional<String> flaw) {
     config.requireFits(nodes.size());
-    return new QuorumDeployment(new Setup(config, nodes, rules(flaw, QuorumRules::new)));
+    return new QuorumDeployment(
+        new QuorumClusterSetup(config, nodes, rules(flaw, QuorumSafetyRules::new)));
   }
 
   @Override

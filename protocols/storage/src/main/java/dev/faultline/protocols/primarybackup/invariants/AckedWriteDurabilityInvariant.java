@@ -26,7 +26,11 @@ final class AckedWriteDurabilityInvariant extends NamedInvariant {
 
   private AckedWriteDurabilityInvariant(
       String name, String reason, BiPredicate<Acknowledged, Promoted> mayBeLost) {
-    super(ReplicationClaims.GROUP, name, reason, List.of(Promoted.class, Acknowledged.class));
+    super(
+        ReplicationAssertionExtractor.GROUP,
+        name,
+        reason,
+        List.of(Promoted.class, Acknowledged.class));
     this.mayBeLost = mayBeLost;
   }
 

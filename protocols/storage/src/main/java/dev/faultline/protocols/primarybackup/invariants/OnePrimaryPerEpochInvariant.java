@@ -19,7 +19,7 @@ final class OnePrimaryPerEpochInvariant extends NamedInvariant {
 
   OnePrimaryPerEpochInvariant() {
     super(
-        ReplicationClaims.GROUP,
+        ReplicationAssertionExtractor.GROUP,
         "one-primary-per-epoch",
         "Servers distinguish primaries only by their epochs. Two primaries with the same epoch cannot fence each other.",
         List.of(Promoted.class));

@@ -2,7 +2,7 @@ package dev.faultline.protocols.primarybackup.invariants;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
-import dev.faultline.check.ReplicationLag;
+import dev.faultline.check.ReplicationLagAwareInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -18,12 +18,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Checks that, at quiescence, the servers of a group have the same keys and values. */
-final class ReplicaConvergenceInvariant extends NamedInvariant implements ReplicationLag {
+final class ReplicaConvergenceInvariant extends NamedInvariant
+    implements ReplicationLagAwareInvariant {
   private final SortedMap<NodeId, Sighting> latest = new TreeMap<>();
 
   ReplicaConvergenceInvariant() {
     super(
-        ReplicationClaims.GROUP,
+        ReplicationAssertionExtractor.GROUP,
         "convergence",
         "Servers that still differ after recovery will never converge, and the next failover changes what clients read.",
         List.of(Holds.class, FoundDamage.class));
@@ -32,7 +33,7 @@ final class ReplicaConvergenceInvariant extends NamedInvariant implements Replic
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return fact instanceof Holds holds
-        ? ReplicationClaims.ofLog(holds.group(), holds.end())
+        ? ReplicationAssertionExtractor.ofLog(holds.group(), holds.end())
         : Optional.empty();
   }
 

@@ -32,8 +32,9 @@ final class SameLogSameDataInvariant extends RootCauseInvariant {
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {
-      case Holds holds -> ReplicationClaims.ofLog(holds.group(), holds.end());
-      case Promoted promoted -> ReplicationClaims.ofLog(promoted.group(), promoted.base());
+      case Holds holds -> ReplicationAssertionExtractor.ofLog(holds.group(), holds.end());
+      case Promoted promoted ->
+          ReplicationAssertionExtractor.ofLog(promoted.group(), promoted.base());
       default -> Optional.empty();
     };
   }

@@ -6,7 +6,7 @@ import dev.faultline.network.Topology;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.primarybackup.ComparingRules;
+import dev.faultline.protocols.primarybackup.FlawTrackingPrimaryBackupRules;
 import dev.faultline.protocols.primarybackup.Layout;
 import dev.faultline.protocols.primarybackup.Mode;
 import dev.faultline.protocols.primarybackup.PrimaryBackupConfig;
@@ -121,7 +121,7 @@ public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupC
         deploy(
             config,
             nodes,
-            new ComparingRules(
+            new FlawTrackingPrimaryBackupRules(
                 KnownFlaw.variants(
                     PrimaryBackupRules.class, List.of(PrimaryBackupFlaw.values()), differs))));
   }

@@ -27,10 +27,10 @@ import java.util.function.Consumer;
 public final class TableClient implements Client<ShardMessage, TableOperation, TableResult> {
   private final Context<ShardMessage> context;
   private final ShardedConfig config;
-  private final RequestIds ids;
-  private final ShardCaller caller;
-  private final TimerQueue<OpenOperation> timeouts;
-  private final TimerQueue<OpenOperation> partialDeadlines;
+  private final RequestIdAllocator ids;
+  private final ShardRequestSender caller;
+  private final TimerQueue<PendingTableOperation> timeouts;
+  private final TimerQueue<PendingTableOperation> partialDeadlines;
   private int openOperations;
 
   /** Creates a client whose cache holds the initial shards, however old they are by now. */
@@ -41,8 +41,9 @@ public final class TableClient implements Client<ShardMessage, TableOperation, T
       ShardMap initialShards) {
     this.context = context;
     this.config = config;
-    this.ids = new RequestIds(context);
-    this.caller = new ShardCaller(context, config, directory, initialShards, ids, this::onAnswer);
+    this.ids = new RequestIdAllocator(context);
+    this.caller =
+        new ShardRequestSender(context, config, directory, initialShards, ids, this::onAnswer);
     this.timeouts = new TimerQueue<>(context, "operation timeout", this::close);
     this.partialDeadlines = new TimerQueue<>(context, "partial answer", this::onPartialDeadline);
   }
@@ -61,11 +62,13 @@ public final class TableClient implements Client<ShardMessage, TableOperation, T
     timeouts.set(open(operation, done), Duration.ofNanos(timeoutNanos));
   }
 
-  private OpenOperation open(TableOperation operation, Consumer<Outcome<TableResult>> done) {
+  private PendingTableOperation open(
+      TableOperation operation, Consumer<Outcome<TableResult>> done) {
     boolean writes = operation instanceof Write;
     boolean isQuery = !(operation instanceof Point);
-    OpenOperation open =
-        new OpenOperation(config, writes ? Optional.of(ids.forWrite()) : Optional.empty(), done);
+    PendingTableOperation open =
+        new PendingTableOperation(
+            config, writes ? Optional.of(ids.forWrite()) : Optional.empty(), done);
     openOperations++;
     caller.scatter(operation, open);
     if (!writes) {
@@ -86,7 +89,7 @@ public final class TableClient implements Client<ShardMessage, TableOperation, T
     }
   }
 
-  private void onAnswer(ShardCall call, TableResult result) {
+  private void onAnswer(ShardRequestAttempts call, TableResult result) {
     if (result instanceof Cells cells) {
       call.parent.gather(call.part.interval(), cells);
       finishIfReady(call.parent);
@@ -95,12 +98,12 @@ public final class TableClient implements Client<ShardMessage, TableOperation, T
     }
   }
 
-  private void onPartialDeadline(OpenOperation query) {
+  private void onPartialDeadline(PendingTableOperation query) {
     query.acceptPartial();
     finishIfReady(query);
   }
 
-  private void finishIfReady(OpenOperation query) {
+  private void finishIfReady(PendingTableOperation query) {
     query
         .result()
         .ifPresent(result -> {
@@ -109,12 +112,12 @@ public final class TableClient implements Client<ShardMessage, TableOperation, T
         });
   }
 
-  private void finish(OpenOperation open, TableResult result) {
+  private void finish(PendingTableOperation open, TableResult result) {
     close(open);
     open.done.accept(new Outcome.Ok<>(result));
   }
 
-  private void close(OpenOperation open) {
+  private void close(PendingTableOperation open) {
     openOperations--;
     List.copyOf(open.calls).forEach(caller::close);
     timeouts.cancel(open);

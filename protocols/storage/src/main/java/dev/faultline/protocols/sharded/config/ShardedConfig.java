@@ -109,7 +109,7 @@ public record ShardedConfig(
 
   @Override
   public Record draw(List<NodeId> servers, SeededRandom random) {
-    return new ConfigGenerator(this, Tier.SERVERS.among(servers), random)
+    return new ShardedConfigGenerator(this, Tier.SERVERS.among(servers), random)
         .draw(CacheConfigGenerator.draw(servers, timeScale(), random.at("cache")));
   }
 

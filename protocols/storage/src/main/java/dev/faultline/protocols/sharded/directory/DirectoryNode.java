@@ -16,8 +16,8 @@ import dev.faultline.protocols.sharded.ShardMessage.Routes;
 import dev.faultline.protocols.sharded.ShardMessage.RunPhase;
 import dev.faultline.protocols.sharded.ShardMessage.ToDirectory;
 import dev.faultline.protocols.sharded.ShardedCluster;
-import dev.faultline.protocols.sharded.log.LocalLog;
-import dev.faultline.protocols.sharded.log.LogContext;
+import dev.faultline.protocols.sharded.log.EmbeddedRaftContext;
+import dev.faultline.protocols.sharded.log.EmbeddedRaftLog;
 import dev.faultline.protocols.sharded.placement.Interval;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
@@ -29,8 +29,8 @@ import java.util.Set;
 public final class DirectoryNode implements Node<ShardMessage>, LeaderProgram {
   private final Context<ShardMessage> context;
   private final ShardedCluster cluster;
-  private final Directory directory;
-  private final LocalLog<ToDirectory, Optional<ShardMessage>> log;
+  private final ShardDirectoryStateMachine directory;
+  private final EmbeddedRaftLog<ToDirectory, Optional<ShardMessage>> log;
   private final Set<ToDirectory> committing = new HashSet<>();
   private final Timer retry;
   private boolean leads;
@@ -39,15 +39,16 @@ public final class DirectoryNode implements Node<ShardMessage>, LeaderProgram {
     this.context = context;
     this.cluster = cluster;
     directory =
-        new Directory(cluster, ShardedCluster.topology(context), context::report, this::drive);
-    LogContext inner =
-        new LogContext(
+        new ShardDirectoryStateMachine(
+            cluster, ShardedCluster.topology(context), context::report, this::drive);
+    EmbeddedRaftContext inner =
+        new EmbeddedRaftContext(
             context,
             context.disk(),
             (to, message) -> context.send(to, new OfDirectoryLog(message)),
             context::timer,
             context::report);
-    log = new LocalLog<>(inner, cluster.log(cluster.directory()), directory, this);
+    log = new EmbeddedRaftLog<>(inner, cluster.log(cluster.directory()), directory, this);
     retry = context.timer("repeat phases", this::driveAll);
   }
 

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 final class Rebalancer {
   private final ShardedCluster cluster;
   private final Topology topology;
-  private final Catalog catalog;
+  private final ShardRoutingCatalog catalog;
   private final Consumer<Fact> facts;
   private final List<ScheduledChange> schedule;
   private final Deque<PlacementPlanner.Relocation> planned;
@@ -35,7 +35,7 @@ final class Rebalancer {
       State state,
       ShardedCluster cluster,
       Topology topology,
-      Catalog catalog,
+      ShardRoutingCatalog catalog,
       Consumer<Fact> facts) {
     this.cluster = cluster;
     this.topology = topology;

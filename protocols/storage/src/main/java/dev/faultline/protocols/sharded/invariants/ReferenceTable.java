@@ -6,7 +6,7 @@ import dev.faultline.protocols.sharded.ShardedCluster;
 import dev.faultline.protocols.sharded.placement.Interval;
 import dev.faultline.protocols.sharded.placement.Position;
 import dev.faultline.protocols.sharded.placement.Shard;
-import dev.faultline.protocols.sharded.table.Preloaded;
+import dev.faultline.protocols.sharded.table.PreloadedRows;
 import dev.faultline.protocols.sharded.table.TableOperation;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -76,7 +76,7 @@ final class ReferenceTable {
     for (Position row : cluster.preloadedRows(shard.interval())) {
       cluster
           .columns(shard)
-          .forEach(name -> values.put(new Address(row.key(), name), Preloaded.VALUE));
+          .forEach(name -> values.put(new Address(row.key(), name), PreloadedRows.VALUE));
     }
     writes(shard, at)
         .forEach(write ->
@@ -90,7 +90,7 @@ final class ReferenceTable {
 
   private Optional<String> preloaded(Position row) {
     return Collections.binarySearch(cluster.preloadedRows(Interval.ALL), row) >= 0
-        ? Optional.of(Preloaded.VALUE)
+        ? Optional.of(PreloadedRows.VALUE)
         : Optional.empty();
   }
 

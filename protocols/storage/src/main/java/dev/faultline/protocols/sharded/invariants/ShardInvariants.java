@@ -14,22 +14,23 @@ public final class ShardInvariants {
   public static List<Invariant> of(ShardedCluster cluster) {
     Stream<Invariant> always =
         Stream.of(
-            new RangesCoverKeys(cluster.partitioner().groups().size()),
-            new SingleOwner(cluster.partitioner()),
-            new SameRule(new DataIntact(cluster), true),
-            new SameRule(new AppliedOnce(), true),
-            new SameRule(new CommitBeforeAck(), true),
-            new SameRule(new DeleteLast(), true),
-            new SameRule(new ThrottleHolds(cluster.config().moves()), true),
-            new PlacementConverges(cluster).property.invariant(),
-            new ReplicaLogsAreSafe(replicas -> cluster.log(replicas).system().invariants()));
+            new KeyRangeCoverageInvariant(cluster.partitioner().groups().size()),
+            new SingleShardOwnerInvariant(cluster.partitioner()),
+            new SameRule(new ShardDataIntegrityInvariant(cluster), true),
+            new SameRule(new AtMostOnceWriteInvariant(), true),
+            new SameRule(new CommitBeforeAckInvariant(), true),
+            new SameRule(new DeleteAfterCopyInvariant(), true),
+            new SameRule(new MoveThrottleInvariant(cluster.config().moves()), true),
+            new PlacementConvergenceInvariant(cluster).property.invariant(),
+            new PerShardRaftSafetyInvariant(
+                replicas -> cluster.log(replicas).system().invariants()));
     Stream<Invariant> splits =
         cluster
             .config()
             .splitSize()
             .filter(size -> cluster.config().partitioning().isOrdered())
             .stream()
-            .map(size -> new LargeRangesSplit(cluster, size).property.invariant());
+            .map(size -> new MaxRangeSizeInvariant(cluster, size).property.invariant());
     return Stream.concat(always, splits).toList();
   }
 }

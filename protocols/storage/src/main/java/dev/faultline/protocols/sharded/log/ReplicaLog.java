@@ -50,10 +50,10 @@ public final class ReplicaLog<O, R> {
   private final List<NodeId> replicas;
   private final ToLongFunction<Object> sizes;
   private final SuspendableTimers timers;
-  private final LocalLog<O, R> log;
+  private final EmbeddedRaftLog<O, R> log;
 
   /** By position in the replica set; empty unless this node leads. */
-  private final List<Follower> followers = new ArrayList<>();
+  private final List<FollowerProgress> followers = new ArrayList<>();
 
   private Runnable electionTimeout = () -> {};
   private int idleHeartbeats;
@@ -78,8 +78,8 @@ public final class ReplicaLog<O, R> {
     // This writes only the fixed membership, so it can be repeated in every incarnation.
     inner.format(context.self(), disk);
     this.log =
-        new LocalLog<>(
-            new LogContext(context, disk, this::send, this::timer, this::report),
+        new EmbeddedRaftLog<>(
+            new EmbeddedRaftContext(context, disk, this::send, this::timer, this::report),
             inner,
             machine,
             program);
@@ -107,7 +107,7 @@ public final class ReplicaLog<O, R> {
     return leads() ? Optional.empty() : log.view().leader();
   }
 
-  /** See {@link LocalLog#submit}. */
+  /** See {@link EmbeddedRaftLog#submit}. */
   public void submit(O operation, Consumer<R> done, Runnable refused) {
     wake();
     log.submit(operation, done, refused);
@@ -142,7 +142,7 @@ public final class ReplicaLog<O, R> {
     log.receive(from, message);
   }
 
-  private static void heard(Follower follower, RaftMessage message, boolean idle) {
+  private static void heard(FollowerProgress follower, RaftMessage message, boolean idle) {
     follower.heard(message, idle);
     if (follower.isProbed() && message instanceof RaftMessage.AppendRejected rejected) {
       follower.lacksEntriesFrom(rejected.firstIndex());
@@ -157,7 +157,7 @@ public final class ReplicaLog<O, R> {
     return replicas.getFirst().equals(context.self());
   }
 
-  private Follower follower(NodeId node) {
+  private FollowerProgress follower(NodeId node) {
     return followers.get(replicas.indexOf(node));
   }
 
@@ -247,7 +247,7 @@ public final class ReplicaLog<O, R> {
     context.report(new OfLog<>(replicas, fact));
     GroupElection.of(replicas, fact).ifPresent(context::report);
     if (fact instanceof RaftFact.BecameLeader elected) {
-      replicas.forEach(node -> followers.add(new Follower()));
+      replicas.forEach(node -> followers.add(new FollowerProgress()));
       context.report(new LeadsReplicaSet(replicas, elected.term()));
     } else if (fact instanceof RaftFact.BecameFollower && leads()) {
       followers.clear();

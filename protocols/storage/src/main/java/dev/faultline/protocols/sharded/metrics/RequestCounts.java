@@ -62,12 +62,12 @@ final class RequestCounts {
   List<MetricValue> values() {
     long total = served.values().stream().mapToLong(Long::longValue).sum();
     return List.of(
-        ShardFigure.REDIRECTS.exactly(redirects),
-        ShardFigure.LOAD_SKEW.ratio(
+        ShardedStoreMetric.REDIRECTS.exactly(redirects),
+        ShardedStoreMetric.LOAD_SKEW.ratio(
             Collections.max(served.values()) * served.size(), total, "no request was served"),
-        ShardFigure.SHARDS_PER_QUERY.ratio(shardsQueried, queries, "there were no queries"),
-        ShardFigure.HEDGE_OVERHEAD.ratio(hedges, shardReads, "there were no reads"),
-        ShardFigure.PARTIAL_ANSWERS.ratio(partialAnswers, answers, "no query was answered"));
+        ShardedStoreMetric.SHARDS_PER_QUERY.ratio(shardsQueried, queries, "there were no queries"),
+        ShardedStoreMetric.HEDGE_OVERHEAD.ratio(hedges, shardReads, "there were no reads"),
+        ShardedStoreMetric.PARTIAL_ANSWERS.ratio(partialAnswers, answers, "no query was answered"));
   }
 
   Panel bars() {

@@ -3,7 +3,7 @@ package dev.faultline.protocols.sharded.server;
 import dev.faultline.protocols.sharded.StoredCell;
 import dev.faultline.protocols.sharded.placement.Interval;
 import dev.faultline.protocols.sharded.placement.Position;
-import dev.faultline.protocols.sharded.table.Preloaded;
+import dev.faultline.protocols.sharded.table.PreloadedRows;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The cells of one replica of a shard. Preloaded cells take no memory until they are written. */
 final class CellStore {
-  private static final Optional<String> PRELOADED = Optional.of(Preloaded.VALUE);
+  private static final Optional<String> PRELOADED = Optional.of(PreloadedRows.VALUE);
 
   private final List<String> columns;
   private final List<Position> preloaded;
@@ -28,7 +28,7 @@ final class CellStore {
     this.columns = columns;
     this.preloaded = preloaded;
     this.lastPreloadedRow =
-        preloaded.stream().mapToInt(row -> Preloaded.rowNumber(row.key())).max().orElse(0);
+        preloaded.stream().mapToInt(row -> PreloadedRows.rowNumber(row.key())).max().orElse(0);
     this.values = (long) columns.size() * preloaded.size();
   }
 
@@ -48,7 +48,7 @@ final class CellStore {
 
   /** The list has every preloaded row between its ends, so it need not be searched. */
   private boolean isPreloaded(Position row) {
-    int number = Preloaded.rowNumber(row.key());
+    int number = PreloadedRows.rowNumber(row.key());
     return number > 0
         && number <= lastPreloadedRow
         && !row.isBefore(preloaded.getFirst())

@@ -36,8 +36,8 @@ final class ReplicaGroup implements LeaderProgram {
   private final ShardStore store;
   private final ReplicaLog<ToReplica, Optional<Response>> log;
   private final RequestHandler requests;
-  private final ChangeExecutor changes;
-  private final SizeReporter sizes;
+  private final ShardChangeExecutor changes;
+  private final ShardSizeReporter sizes;
 
   /** Runs while a new log elects this node. Messages wait for that, instead of for a retry. */
   private final Timer firstElection;
@@ -60,8 +60,8 @@ final class ReplicaGroup implements LeaderProgram {
         new ReplicaLog<>(
             context, replicas, cluster.log(replicas), store, this, this::replicatedBytes);
     requests = new RequestHandler(context, store, log, workers);
-    changes = new ChangeExecutor(context, cluster, store, log, this::tellDirectory);
-    sizes = new SizeReporter(context, cluster, store::serving, this::tellDirectory);
+    changes = new ShardChangeExecutor(context, cluster, store, log, this::tellDirectory);
+    sizes = new ShardSizeReporter(context, cluster, store::serving, this::tellDirectory);
     firstElection = context.timer("first election", this::releaseHeld);
   }
 

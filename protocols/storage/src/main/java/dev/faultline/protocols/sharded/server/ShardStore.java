@@ -18,7 +18,7 @@ import dev.faultline.protocols.sharded.ShardMessage.Response;
 import dev.faultline.protocols.sharded.ShardMessage.RunPhase;
 import dev.faultline.protocols.sharded.ShardMessage.ToReplica;
 import dev.faultline.protocols.sharded.ShardMessage.WrongShard;
-import dev.faultline.protocols.sharded.ShardRules;
+import dev.faultline.protocols.sharded.ShardOwnershipRules;
 import dev.faultline.protocols.sharded.ShardedCluster;
 import dev.faultline.protocols.sharded.StoredCell;
 import dev.faultline.protocols.sharded.placement.Shard;
@@ -76,7 +76,7 @@ final class ShardStore implements StateMachine<ToReplica, Optional<Response>> {
 
   /** Returns the replica that may serve requests with this route. */
   Optional<ShardReplica> serving(Shard route) {
-    ShardRules rules = cluster.rules();
+    ShardOwnershipRules rules = cluster.rules();
     return Optional.ofNullable(replicas.get(route.id()))
         .filter(held -> rules.isCurrent(route, held.shard()) && rules.serves(held.state()));
   }

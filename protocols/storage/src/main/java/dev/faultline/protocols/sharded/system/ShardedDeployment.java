@@ -26,7 +26,7 @@ import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.protocols.sharded.directory.DirectoryAdministrator;
 import dev.faultline.protocols.sharded.directory.DirectoryNode;
 import dev.faultline.protocols.sharded.invariants.ShardInvariants;
-import dev.faultline.protocols.sharded.metrics.ShardedMeter;
+import dev.faultline.protocols.sharded.metrics.ShardedStoreMetricCollector;
 import dev.faultline.protocols.sharded.server.StorageNode;
 import dev.faultline.protocols.sharded.table.TableService;
 import dev.faultline.service.Service;
@@ -76,7 +76,7 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster clust
             .invariants(() -> ShardInvariants.of(cluster))
             .invariants(log::rulesInside)
             .timeouts(log.timeouts())
-            .recovery(() -> ShardedRecovery.of(cluster))
+            .recovery(() -> ShardedRecoveryTimeBounds.of(cluster))
             .mustSee("served", RequestServed.class)
             .maySee("redirected", Redirected.class)
             .maySee("moved", SourceDeleted.class)
@@ -120,7 +120,7 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster clust
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    List<Misfit> found = new ArrayList<>(WorkloadMisfits.of(cluster.config(), run));
+    List<Misfit> found = new ArrayList<>(WorkloadTableMismatchFinder.of(cluster.config(), run));
     List<NodeId> storage = cluster.servers();
     List<ScheduledChange> schedule = cluster.config().schedule();
     for (int i = 0; i < schedule.size(); i++) {
@@ -156,6 +156,7 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster clust
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(
-        new ShardedMeter(cluster.config(), cluster.servers(), warmUpNanos, durationNanos));
+        new ShardedStoreMetricCollector(
+            cluster.config(), cluster.servers(), warmUpNanos, durationNanos));
   }
 }

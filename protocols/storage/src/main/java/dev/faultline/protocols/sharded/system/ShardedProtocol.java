@@ -2,14 +2,14 @@ package dev.faultline.protocols.sharded.system;
 
 import dev.faultline.network.Topology;
 import dev.faultline.protocols.cache.flawed.CacheFlaw;
-import dev.faultline.protocols.cache.system.Caching;
+import dev.faultline.protocols.cache.system.CacheLayerFactory;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.sharded.ShardRules;
+import dev.faultline.protocols.sharded.ShardOwnershipRules;
 import dev.faultline.protocols.sharded.ShardedCluster;
 import dev.faultline.protocols.sharded.config.ConfigValidator;
-import dev.faultline.protocols.sharded.config.InactiveSettings;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
+import dev.faultline.protocols.sharded.config.UnusedSettingsFinder;
 import dev.faultline.protocols.sharded.flawed.ShardFlaw;
 import dev.faultline.protocols.sharded.table.TableService;
 import dev.faultline.simulation.Deployment;
@@ -35,7 +35,7 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
                 NAME,
                 "A table whose shards are replicated with Raft, and move, split and merge while in use (after Bigtable, Chang and others, 2006, and TiKV).")
             .services(TableService.NAME)
-            .tiers(Tier.SERVERS, ShardedCluster.DIRECTORY, Caching.TIER)
+            .tiers(Tier.SERVERS, ShardedCluster.DIRECTORY, CacheLayerFactory.TIER)
             .flaws(ShardFlaw.values(), ShardFlaw::flaw, ShardFlaw::rules)
             .flaws(CacheFlaw.values(), CacheFlaw::flaw, CacheFlaw::rules));
   }
@@ -62,7 +62,7 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
 
   @Override
   public List<Misfit> unsuitableDefaults(ShardedConfig config, RunSettings run) {
-    return WorkloadMisfits.ofDefaults(config, run);
+    return WorkloadTableMismatchFinder.ofDefaults(config, run);
   }
 
   @Override
@@ -76,14 +76,14 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
   @Override
   public List<InactiveSetting> inactiveSettings(ShardedConfig config, RunSettings run) {
     return Stream.concat(
-            InactiveSettings.of(config, run).stream(),
-            Caching.inactiveSettings(config.cache(), run))
+            UnusedSettingsFinder.of(config, run).stream(),
+            CacheLayerFactory.inactiveSettings(config.cache(), run))
         .toList();
   }
 
   @Override
   public Deployment<?> deploy(ShardedConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return Caching.deploy(
+    return CacheLayerFactory.deploy(
         config.cache(),
         new TableCacheAdapter(config.table()),
         nodes,
@@ -93,7 +93,8 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
 
   private Deployment<?> deployStore(
       ShardedConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    ShardedCluster cluster = new ShardedCluster(config, nodes, rules(flaw, ShardRules::new));
+    ShardedCluster cluster =
+        new ShardedCluster(config, nodes, rules(flaw, ShardOwnershipRules::new));
     ConfigValidator.checkServers(config, cluster.servers());
     return ShardedDeployment.of(cluster);
   }
@@ -102,6 +103,8 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
   public List<List<NodeId>> replicaSets(
       ShardedConfig config, List<NodeId> nodes, Topology topology) {
     return List.copyOf(
-        new ShardedCluster(config, nodes, new ShardRules()).initialReplicaSets(topology).keySet());
+        new ShardedCluster(config, nodes, new ShardOwnershipRules())
+            .initialReplicaSets(topology)
+            .keySet());
   }
 }

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.sharded.system;
 
-import dev.faultline.protocols.cache.StoreAdapter;
+import dev.faultline.protocols.cache.BackingStoreAdapter;
 import dev.faultline.protocols.sharded.config.TableSettings;
-import dev.faultline.protocols.sharded.table.Preloaded;
+import dev.faultline.protocols.sharded.table.PreloadedRows;
 import dev.faultline.protocols.sharded.table.TableOperation.CompareAndSet;
 import dev.faultline.protocols.sharded.table.TableOperation.Delete;
 import dev.faultline.protocols.sharded.table.TableOperation.Get;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Caches single cells, under the key {@code row.column}. Queries bypass the cache. */
-record TableCacheAdapter(TableSettings table) implements StoreAdapter {
+record TableCacheAdapter(TableSettings table) implements BackingStoreAdapter {
   /** Escapes the column's dots, so that no two cells share a key. */
   private static String cacheKey(String row, String column) {
     return row + "." + column.replace("%", "%25").replace(".", "%2E");
@@ -41,9 +41,9 @@ record TableCacheAdapter(TableSettings table) implements StoreAdapter {
 
   @Override
   public Object initialResult(String key) {
-    int row = Preloaded.rowNumber(key.substring(0, key.lastIndexOf('.')));
+    int row = PreloadedRows.rowNumber(key.substring(0, key.lastIndexOf('.')));
     return new Found(
-        row > 0 && row <= table.rows() ? Optional.of(Preloaded.VALUE) : Optional.empty());
+        row > 0 && row <= table.rows() ? Optional.of(PreloadedRows.VALUE) : Optional.empty());
   }
 
   @Override

@@ -42,16 +42,16 @@ record CellModel(int preloadedRows) implements ReadWriteModel<CellModel.State, P
 
   @Override
   public @Nullable Object initialValue(Object cell) {
-    return isPreloaded(((Address) cell).key()) ? Preloaded.VALUE : null;
+    return isPreloaded(((Address) cell).key()) ? PreloadedRows.VALUE : null;
   }
 
   private boolean isPreloaded(String key) {
-    int row = Preloaded.rowNumber(key);
+    int row = PreloadedRows.rowNumber(key);
     return row > 0 && row <= preloadedRows;
   }
 
   private State holding(Point cell, String value) {
-    return value.equals(Preloaded.VALUE) && isPreloaded(cell.key())
+    return value.equals(PreloadedRows.VALUE) && isPreloaded(cell.key())
         ? INITIAL
         : new State(false, Optional.of(value));
   }

@@ -16,7 +16,7 @@ import dev.faultline.protocols.sharded.table.TableResult.Found;
 import dev.faultline.protocols.sharded.table.TableResult.Missing;
 import dev.faultline.protocols.sharded.table.TableResult.Partial;
 import dev.faultline.protocols.sharded.table.TableResult.Swapped;
-import dev.faultline.service.CompositeService;
+import dev.faultline.service.MultiPartOperationService;
 import dev.faultline.values.NaturalOrder;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -45,7 +45,7 @@ final class QueryDecomposer {
     table.ifPresent(known -> columns.addAll(known.columns()));
     boolean hasScans = history.stream().anyMatch(each -> each.operation() instanceof Scan);
     if (hasScans) {
-      Preloaded.keys(preloadedRows).forEach(keys::add);
+      PreloadedRows.keys(preloadedRows).forEach(keys::add);
     }
     for (Operation operation : history) {
       lastProcess = Math.max(lastProcess, operation.process());
@@ -62,8 +62,8 @@ final class QueryDecomposer {
   private static int lastPreloadedRowSeen(List<Operation> history) {
     return history.stream()
         .flatMap(operation -> cellsSeen(operation).stream())
-        .filter(cell -> cell.value().equals(Preloaded.VALUE))
-        .mapToInt(cell -> Preloaded.rowNumber(cell.key()))
+        .filter(cell -> cell.value().equals(PreloadedRows.VALUE))
+        .mapToInt(cell -> PreloadedRows.rowNumber(cell.key()))
         .filter(row -> row <= TableSettings.MAX_CELLS)
         .max()
         .orElse(0);
@@ -83,7 +83,7 @@ final class QueryDecomposer {
     };
   }
 
-  CompositeService.Parts parts() {
+  MultiPartOperationService.Parts parts() {
     List<Operation> parts = new ArrayList<>();
     for (Operation operation : history) {
       if (operation.operation() instanceof Point) {
@@ -92,7 +92,7 @@ final class QueryDecomposer {
         addReads(operation, parts);
       }
     }
-    return new CompositeService.Parts(new CellModel(preloadedRows), parts);
+    return new MultiPartOperationService.Parts(new CellModel(preloadedRows), parts);
   }
 
   private void addReads(Operation query, List<Operation> parts) {

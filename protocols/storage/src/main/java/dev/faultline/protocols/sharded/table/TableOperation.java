@@ -31,7 +31,7 @@ public sealed interface TableOperation {
       @About("the value, any text") String value)
       implements Write {
     public Put {
-      Preloaded.requireOtherValue(value);
+      PreloadedRows.requireOtherValue(value);
     }
   }
 
@@ -46,7 +46,7 @@ public sealed interface TableOperation {
       @About("the value, any text") String value)
       implements Write {
     public CompareAndSet {
-      Preloaded.requireOtherValue(value);
+      PreloadedRows.requireOtherValue(value);
     }
   }
 

@@ -13,8 +13,8 @@ import dev.faultline.protocols.sharded.table.TableOperation.Put;
 import dev.faultline.protocols.sharded.table.TableOperation.Scan;
 import dev.faultline.protocols.sharded.table.TableOperation.Write;
 import dev.faultline.service.Chooser;
-import dev.faultline.service.CompositeChecker;
-import dev.faultline.service.CompositeService;
+import dev.faultline.service.MultiPartOperationChecker;
+import dev.faultline.service.MultiPartOperationService;
 import dev.faultline.service.Service;
 import dev.faultline.values.Share;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The service {@code table}. Each cell is a register; queries over several are not snapshots. */
-public final class TableService implements Service, CompositeService {
+public final class TableService implements Service, MultiPartOperationService {
   public static final String NAME = "table";
 
   private final Optional<TableSettings> settings;
@@ -74,7 +74,7 @@ public final class TableService implements Service, CompositeService {
   }
 
   private static Scan scan(Chooser choose, TableSettings table) {
-    int first = Preloaded.rowNumber(choose.key());
+    int first = PreloadedRows.rowNumber(choose.key());
     return new Scan("k" + first, "k" + (first + table.scanLength()), column(choose, table));
   }
 
@@ -113,7 +113,7 @@ public final class TableService implements Service, CompositeService {
 
   @Override
   public List<HistoryChecker> checkers() {
-    return List.of(new CompositeChecker(this));
+    return List.of(new MultiPartOperationChecker(this));
   }
 
   @Override

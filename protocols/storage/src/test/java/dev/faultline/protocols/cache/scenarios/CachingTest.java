@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.check.Ending;
-import dev.faultline.check.ObservingValidation;
+import dev.faultline.check.FactObservingValidation;
 import dev.faultline.check.Violation;
 import dev.faultline.figures.Metric;
 import dev.faultline.history.Operation;
@@ -156,8 +156,8 @@ class CachingTest {
 
   @Test
   void theStoreBehindTheCacheIsStillChecked() {
-    ObservingValidation check =
-        (ObservingValidation)
+    FactObservingValidation check =
+        (FactObservingValidation)
             Scenarios.load(RACE).prepare(Scenarios.PROTOCOLS).validations().getLast();
     NodeId client = NodeId.of("c1");
     RequestId id = new RequestId(new Session(client, 0), 1);

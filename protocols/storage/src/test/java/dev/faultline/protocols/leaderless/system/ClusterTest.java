@@ -12,13 +12,13 @@ import dev.faultline.fault.Target;
 import dev.faultline.network.Bandwidth;
 import dev.faultline.network.Topology;
 import dev.faultline.protocols.leaderless.Configs;
+import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumFact.ChunkSent;
 import dev.faultline.protocols.leaderless.QuorumFact.MarkedDown;
 import dev.faultline.protocols.leaderless.QuorumFact.ReadReturned;
 import dev.faultline.protocols.leaderless.QuorumFact.RingChanged;
 import dev.faultline.protocols.leaderless.QuorumFact.RowUpdated;
-import dev.faultline.protocols.leaderless.QuorumRules;
-import dev.faultline.protocols.leaderless.Setup;
+import dev.faultline.protocols.leaderless.QuorumSafetyRules;
 import dev.faultline.protocols.leaderless.Source;
 import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
@@ -31,7 +31,7 @@ import dev.faultline.protocols.leaderless.service.StoreOperation.Get;
 import dev.faultline.protocols.leaderless.service.StoreOperation.Put;
 import dev.faultline.protocols.leaderless.service.StoreService;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
@@ -43,9 +43,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ClusterTest {
-  private static final class Store extends Story<Store> {
+  private static final class Store extends SteppedSimulationFixture<Store> {
     private final QuorumConfig config;
-    private QuorumRules rules = new QuorumRules();
+    private QuorumSafetyRules rules = new QuorumSafetyRules();
 
     Store(int servers, Object... settings) {
       super(StoreService.NAME, servers);
@@ -54,7 +54,7 @@ class ClusterTest {
 
     @Override
     protected Deployment<?> system() {
-      return new QuorumDeployment(new Setup(config, servers(), rules));
+      return new QuorumDeployment(new QuorumClusterSetup(config, servers(), rules));
     }
 
     Store put(int millis, String key, ConsistencyLevel level) {
@@ -66,7 +66,7 @@ class ClusterTest {
     }
 
     String replica(int index) {
-      return new Setup(config, servers(), rules)
+      return new QuorumClusterSetup(config, servers(), rules)
           .initialRing(Topology.FLAT, Semantics.CURRENT)
           .replicas("k")
           .get(index)
@@ -153,7 +153,7 @@ class ClusterTest {
     assertThat(times.getLast() - times.getFirst()).isEqualTo(1_000_000_000);
   }
 
-  private static Store bootstrap(QuorumRules rules) {
+  private static Store bootstrap(QuorumSafetyRules rules) {
     Store store =
         new Store(
                 3,
@@ -170,7 +170,7 @@ class ClusterTest {
 
   @Test
   void aJoiningServerGetsAllItsRowsUnderTheThrottle() {
-    Store store = bootstrap(new QuorumRules());
+    Store store = bootstrap(new QuorumSafetyRules());
     long chunks =
         Stream.of("n1", "n2", "n3")
             .mapToInt(node -> store.facts(node, ChunkSent.class).size())
@@ -219,18 +219,18 @@ class ClusterTest {
 
   @Test
   void aCoordinatorThatIgnoresPendingReplicasIsAViolation() {
-    QuorumRules rules =
-        new QuorumRules() {
+    QuorumSafetyRules rules =
+        new QuorumSafetyRules() {
           @Override
           public Quorum writeQuorum(Quorum level, List<NodeId> pending, TokenRing ring) {
             return level;
           }
         };
-    assertThat(joinWithSlowDisks(new QuorumRules()).violated()).isEmpty();
+    assertThat(joinWithSlowDisks(new QuorumSafetyRules()).violated()).isEmpty();
     assertThat(joinWithSlowDisks(rules).violated()).contains("quorum-store/consistency-level-met");
   }
 
-  private static Store joinWithSlowDisks(QuorumRules rules) {
+  private static Store joinWithSlowDisks(QuorumSafetyRules rules) {
     Store store = new Store(3, "commitlog_sync", ServerSettings.CommitLogSync.BATCH).spares(1);
     store.rules = rules;
     IntStream.range(0, 20).forEach(i -> store.put(100 + 10 * i, "k" + i, QUORUM));

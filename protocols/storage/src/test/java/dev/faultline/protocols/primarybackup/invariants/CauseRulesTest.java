@@ -6,14 +6,14 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Holds;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Confirm;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Noted;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Stopped;
-import dev.faultline.testkit.Hearing;
+import dev.faultline.testkit.FilteringInvariantHarness;
 import org.junit.jupiter.api.Test;
 
 class CauseRulesTest {
   private static final Position END = new Position(2, 9);
 
-  private static Hearing rule(String name) {
-    return new Hearing(
+  private static FilteringInvariantHarness rule(String name) {
+    return new FilteringInvariantHarness(
         PrimaryBackupInvariants.of(PrimaryBackupConfig.DEFAULT), "primary-backup/" + name);
   }
 

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.testkit.scenario.InlineTestScenario;
 import dev.faultline.testkit.scenario.Scenarios;
-import dev.faultline.testkit.scenario.Sketch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A semi-synchronous primary that waits for k of its backups. */
 class AcknowledgementsTest {
   /** The backups are 1, 20, 30 and 40 ms from the primary. */
-  private static final Sketch GROUP =
-      new Sketch(
+  private static final InlineTestScenario GROUP =
+      new InlineTestScenario(
           """
           duration: 6s
           system:
@@ -40,7 +40,7 @@ class AcknowledgementsTest {
     RunResult result = GROUP.run("system.config.acknowledgements=" + k);
 
     assertThat(result.verdict()).isEqualTo(Verdict.PASS);
-    assertThat(Sketch.medianMillis(result)).isBetween(millis, millis + 4);
+    assertThat(InlineTestScenario.medianMillis(result)).isBetween(millis, millis + 4);
   }
 
   @ParameterizedTest
@@ -75,7 +75,7 @@ class AcknowledgementsTest {
             "system.config.acknowledgements=" + k,
             "faults=[{ at: 2s, crash: { target: [n1, n2] } }]");
 
-    assertThat(Tolerance.permits(scenario, Scenarios.PROTOCOLS)).isEqualTo(tolerated);
+    assertThat(FaultBudgetCheck.permits(scenario, Scenarios.PROTOCOLS)).isEqualTo(tolerated);
   }
 
   @Test

@@ -8,7 +8,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.function.Predicate;
@@ -137,7 +137,7 @@ class FailoverStoriesTest {
             "system.nodes.servers=5",
             "system.config.mode=" + mode,
             "faults=[{ at: 1s, crash: { target: [" + dead.replace(" ", ", ") + "] } }]");
-    assertThat(Tolerance.permits(scenario, Scenarios.PROTOCOLS)).isEqualTo(tolerated);
+    assertThat(FaultBudgetCheck.permits(scenario, Scenarios.PROTOCOLS)).isEqualTo(tolerated);
   }
 
   @Test

@@ -9,11 +9,11 @@ import dev.faultline.protocols.primarybackup.Setup;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Settings;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.ConfigOverrides;
+import dev.faultline.testkit.SteppedSimulationFixture;
 
 /** One group, n1 to n3, and n4 as its monitor. */
-final class FailoverStory extends Story<FailoverStory> {
+final class FailoverStory extends SteppedSimulationFixture<FailoverStory> {
   private final PrimaryBackupRules rules;
   private PrimaryBackupConfig config;
 
@@ -24,12 +24,12 @@ final class FailoverStory extends Story<FailoverStory> {
   FailoverStory(Mode mode, PrimaryBackupRules rules) {
     super("kv", 4);
     this.rules = rules;
-    config = Settings.with(PrimaryBackupConfig.DEFAULT, "mode", mode);
+    config = ConfigOverrides.with(PrimaryBackupConfig.DEFAULT, "mode", mode);
     strictDisk();
   }
 
   FailoverStory with(String setting, Object value) {
-    config = Settings.with(config, setting, value);
+    config = ConfigOverrides.with(config, setting, value);
     return this;
   }
 

@@ -13,7 +13,7 @@ import dev.faultline.protocols.sharded.ShardAudit.RoutesUpdated;
 import dev.faultline.protocols.sharded.ShardAudit.ServerStarted;
 import dev.faultline.protocols.sharded.ShardFact.MoveStarted;
 import dev.faultline.protocols.sharded.ShardFact.ReshapeStarted;
-import dev.faultline.protocols.sharded.ShardRules;
+import dev.faultline.protocols.sharded.ShardOwnershipRules;
 import dev.faultline.protocols.sharded.ShardedCluster;
 import dev.faultline.protocols.sharded.TestConfigs;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
@@ -37,7 +37,10 @@ class ShardInvariantsTest {
 
   private ShardedCluster cluster =
       new ShardedCluster(
-          ShardedConfig.DEFAULT, NODES, ShardedCluster.DIRECTORY.numbered(1), new ShardRules());
+          ShardedConfig.DEFAULT,
+          NODES,
+          ShardedCluster.DIRECTORY.numbered(1),
+          new ShardOwnershipRules());
   private final List<Shard> shards = cluster.initialShards(Topology.FLAT);
   private final Shard first = shards.getFirst();
 
@@ -106,7 +109,7 @@ class ShardInvariantsTest {
             TestConfigs.with(Map.of("splitSize", Optional.of(DataSize.parse("25kB")))),
             NODES,
             cluster.directory(),
-            new ShardRules());
+            new ShardOwnershipRules());
     assertThat(violations()).startsWith("shard 2 ").endsWith("has not split");
     assertThat(violations(new Crashed(), new Crashed())).isEmpty();
   }

@@ -6,7 +6,7 @@ import dev.faultline.network.Bandwidth;
 import dev.faultline.protocols.sharded.Change;
 import dev.faultline.protocols.sharded.Change.Phase;
 import dev.faultline.protocols.sharded.ShardMessage.Reply;
-import dev.faultline.protocols.sharded.ShardRules;
+import dev.faultline.protocols.sharded.ShardOwnershipRules;
 import dev.faultline.protocols.sharded.StoredCell;
 import dev.faultline.protocols.sharded.StoredReply;
 import dev.faultline.protocols.sharded.flawed.ShardFlaw;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Breaks each rule in a run with a move and a split under writes. */
 class BrokenShardRulesTest {
-  private static List<String> violated(ShardRules rules) {
+  private static List<String> violated(ShardOwnershipRules rules) {
     StoreStory story =
         new StoreStory().rules(rules).moveAt(500, "n5", "n2", "n3").splitAt(850, "k50");
     IntStream.range(0, 60).forEach(i -> story.put(600 + 5 * i, "k99"));
@@ -28,7 +28,7 @@ class BrokenShardRulesTest {
 
   @Test
   void theCorrectRulesBreakNothing() {
-    assertThat(violated(new ShardRules())).isEmpty();
+    assertThat(violated(new ShardOwnershipRules())).isEmpty();
   }
 
   @Test
@@ -48,8 +48,8 @@ class BrokenShardRulesTest {
 
   @Test
   void deletingBeforeTheActivationIsCaught() {
-    ShardRules rules =
-        new ShardRules() {
+    ShardOwnershipRules rules =
+        new ShardOwnershipRules() {
           @Override
           public List<Phase> movePhases() {
             return List.of(Phase.COPY, Phase.FENCE, Phase.DELETE, Phase.ACTIVATE);
@@ -60,8 +60,8 @@ class BrokenShardRulesTest {
 
   @Test
   void ignoringTheVersionIsCaught() {
-    ShardRules rules =
-        new ShardRules() {
+    ShardOwnershipRules rules =
+        new ShardOwnershipRules() {
           @Override
           public boolean isCurrent(Shard requested, Shard held) {
             return true;
@@ -72,8 +72,8 @@ class BrokenShardRulesTest {
 
   @Test
   void skippingTheCatchUpIsCaught() {
-    ShardRules rules =
-        new ShardRules() {
+    ShardOwnershipRules rules =
+        new ShardOwnershipRules() {
           @Override
           public boolean needsCopy(StoredCell cell, long copiedUpTo) {
             return copiedUpTo == Change.NOTHING_COPIED;
@@ -84,8 +84,8 @@ class BrokenShardRulesTest {
 
   @Test
   void leavingTheRepliesBehindIsCaught() {
-    ShardRules rules =
-        new ShardRules() {
+    ShardOwnershipRules rules =
+        new ShardOwnershipRules() {
           @Override
           public List<StoredReply> inheritedReplies(List<StoredReply> replies) {
             return List.of();
@@ -98,8 +98,8 @@ class BrokenShardRulesTest {
 
   @Test
   void ignoringTheThrottleIsCaught() {
-    ShardRules rules =
-        new ShardRules() {
+    ShardOwnershipRules rules =
+        new ShardOwnershipRules() {
           @Override
           public long chunkDelayNanos(Bandwidth throttle, long bytes) {
             return throttle.nanos(bytes) / 2;

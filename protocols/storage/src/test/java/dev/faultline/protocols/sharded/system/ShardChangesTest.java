@@ -19,7 +19,7 @@ import dev.faultline.protocols.sharded.ShardMessage.Ingest;
 import dev.faultline.protocols.sharded.ShardMessage.Reply;
 import dev.faultline.protocols.sharded.config.TableSettings;
 import dev.faultline.protocols.sharded.placement.Interval;
-import dev.faultline.protocols.sharded.table.Preloaded;
+import dev.faultline.protocols.sharded.table.PreloadedRows;
 import dev.faultline.protocols.sharded.table.TableOperation;
 import dev.faultline.protocols.sharded.table.TableResult;
 import dev.faultline.values.DataSize;
@@ -82,7 +82,7 @@ class ShardChangesTest {
   void theNewOwnerAnswersARetryWithTheFirstResult() {
     story
         .moveAt(500, "n5", "n2", "n3")
-        .at(650, "c1", new TableOperation.CompareAndSet("k1", "a", Preloaded.VALUE, "x"))
+        .at(650, "c1", new TableOperation.CompareAndSet("k1", "a", PreloadedRows.VALUE, "x"))
         .begin()
         .lose(Reply.class, "n1", "c1")
         .runUntil(2000);

@@ -2,7 +2,7 @@ package dev.faultline.protocols.sharded.system;
 
 import dev.faultline.network.Bandwidth;
 import dev.faultline.protocols.sharded.ShardFact.ChunkSent;
-import dev.faultline.protocols.sharded.ShardRules;
+import dev.faultline.protocols.sharded.ShardOwnershipRules;
 import dev.faultline.protocols.sharded.ShardedCluster;
 import dev.faultline.protocols.sharded.config.MoveSettings;
 import dev.faultline.protocols.sharded.config.ScheduledChange;
@@ -10,7 +10,7 @@ import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.protocols.sharded.table.TableOperation;
 import dev.faultline.protocols.sharded.table.TableService;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.testkit.Story;
+import dev.faultline.testkit.SteppedSimulationFixture;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
@@ -22,9 +22,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A scripted run with the storage nodes n1 to n3, the directory n4, and the spares n5 and n6. */
-final class StoreStory extends Story<StoreStory> {
+final class StoreStory extends SteppedSimulationFixture<StoreStory> {
   private ShardedConfig config = ShardedConfig.DEFAULT;
-  private ShardRules rules = new ShardRules();
+  private ShardOwnershipRules rules = new ShardOwnershipRules();
 
   /** One shard of 200 values of 1 kB, which take 200 ms to copy to one node. */
   StoreStory() {
@@ -45,7 +45,7 @@ final class StoreStory extends Story<StoreStory> {
     return this;
   }
 
-  StoreStory rules(ShardRules other) {
+  StoreStory rules(ShardOwnershipRules other) {
     rules = other;
     return this;
   }

@@ -26,7 +26,7 @@ import dev.faultline.protocols.sharded.table.TableResult.Missing;
 import dev.faultline.protocols.sharded.table.TableResult.Partial;
 import dev.faultline.protocols.sharded.table.TableResult.Swapped;
 import dev.faultline.protocols.sharded.table.TableResult.Written;
-import dev.faultline.service.CompositeChecker;
+import dev.faultline.service.MultiPartOperationChecker;
 import dev.faultline.service.Service;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
@@ -40,8 +40,8 @@ class TableChecksTest {
   private static final TableService SERVICE =
       new TableService(new TableSettings(List.of("a", "b"), 2, new DataSize(1), 10, 5));
   private static final Scan SCAN = new Scan("k1", "k10", "a");
-  private static final CellValue K1 = new CellValue("k1", "a", Preloaded.VALUE);
-  private static final CellValue K2 = new CellValue("k2", "a", Preloaded.VALUE);
+  private static final CellValue K1 = new CellValue("k1", "a", PreloadedRows.VALUE);
+  private static final CellValue K2 = new CellValue("k2", "a", PreloadedRows.VALUE);
   private static final CellValue K9 = new CellValue("k9", "a", "x");
 
   private final List<Operation> history = new ArrayList<>();
@@ -89,7 +89,7 @@ class TableChecksTest {
     assertThat(allows(SCAN, cells(K1, K9))).isFalse();
     assertThat(allows(SCAN, cells(K1, K2, K2, K9))).isFalse();
     assertThat(allows(SCAN, cells(K1, K2, K9, new CellValue("k10", "a", "y")))).isFalse();
-    assertThat(allows(SCAN, cells(K1, K2, K9, new CellValue("k3", "a", Preloaded.VALUE))))
+    assertThat(allows(SCAN, cells(K1, K2, K9, new CellValue("k3", "a", PreloadedRows.VALUE))))
         .isFalse();
   }
 
@@ -98,7 +98,7 @@ class TableChecksTest {
     write(new Delete("k1", "b"));
     assertThat(allows(new GetRow("k1"), cells(K1))).isTrue();
     assertThat(allows(new GetRow("k1"), cells())).isFalse();
-    assertThat(allows(new Get("k1", "b"), new Found(Optional.of(Preloaded.VALUE)))).isFalse();
+    assertThat(allows(new Get("k1", "b"), new Found(Optional.of(PreloadedRows.VALUE)))).isFalse();
   }
 
   @Test
@@ -113,11 +113,11 @@ class TableChecksTest {
 
   @Test
   void compareAndSetSeesPreloadedValues() {
-    assertThat(allows(new CompareAndSet("k2", "a", Preloaded.VALUE, "x"), new Swapped(true)))
+    assertThat(allows(new CompareAndSet("k2", "a", PreloadedRows.VALUE, "x"), new Swapped(true)))
         .isTrue();
-    assertThat(allows(new CompareAndSet("k2", "a", Preloaded.VALUE, "x"), new Swapped(false)))
+    assertThat(allows(new CompareAndSet("k2", "a", PreloadedRows.VALUE, "x"), new Swapped(false)))
         .isFalse();
-    assertThat(allows(new CompareAndSet("k3", "a", Preloaded.VALUE, "x"), new Swapped(true)))
+    assertThat(allows(new CompareAndSet("k3", "a", PreloadedRows.VALUE, "x"), new Swapped(true)))
         .isFalse();
   }
 
@@ -150,7 +150,7 @@ class TableChecksTest {
 
   @Test
   void theStepLimitAndTheSettleTimeApply() {
-    CompositeChecker checker = new CompositeChecker(SERVICE);
+    MultiPartOperationChecker checker = new MultiPartOperationChecker(SERVICE);
     List.of("x", "y", "x").forEach(value -> write(new Put("k9", "a", value)));
     add(SCAN, new Outcome.Ok<>(cells(K1, K2, K9)));
     assertThat(checker.withMaxSteps(1).check(history, ConsistencyModel.LINEARIZABLE).verdict())

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  */
 final class BalanceConservationInvariant extends NamedInvariant {
   private final long opening;
-  private final LatestStepReportIndex reports;
-  private final UnmatchedEffectIndex unmatched = new UnmatchedEffectIndex();
+  private final LatestStepStateIndex reports;
+  private final UnreconciledStepIndex unmatched = new UnreconciledStepIndex();
 
   private final SortedMap<String, Balance> balances = new TreeMap<>();
 
@@ -49,7 +49,7 @@ final class BalanceConservationInvariant extends NamedInvariant {
     }
   }
 
-  BalanceConservationInvariant(String protocol, long opening, LatestStepReportIndex reports) {
+  BalanceConservationInvariant(String protocol, long opening, LatestStepStateIndex reports) {
     super(
         protocol + "/conserved",
         "Money and goods are only transferred. If a balance differs from what the orders"
@@ -61,7 +61,7 @@ final class BalanceConservationInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaClaimExtractor.left(fact);
+    return SagaAssertionExtractor.left(fact);
   }
 
   @Override
@@ -83,7 +83,7 @@ final class BalanceConservationInvariant extends NamedInvariant {
 
   /** Returns the amount that a step holds according to a report. */
   private static long held(Fact report) {
-    return LatestStepReportIndex.isDone(report)
+    return LatestStepStateIndex.isDone(report)
         ? ((OfService) report).shift().map(Shift::taken).orElse(0L)
         : 0;
   }
@@ -104,7 +104,7 @@ final class BalanceConservationInvariant extends NamedInvariant {
                 "%s has %d left for %s, where all orders together leave %d",
                 "%s has a balance of %d for %s, but the orders imply a balance of %d",
                 last.node(),
-                SagaClaimExtractor.shift(last.fact()).orElseThrow().left(),
+                SagaAssertionExtractor.shift(last.fact()).orElseThrow().left(),
                 name,
                 balance.expected()));
       }

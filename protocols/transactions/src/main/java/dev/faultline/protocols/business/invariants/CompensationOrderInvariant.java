@@ -22,9 +22,9 @@ import java.util.Set;
  */
 final class CompensationOrderInvariant extends NamedInvariant {
   private final Plan plan;
-  private final LatestStepReportIndex reports;
+  private final LatestStepStateIndex reports;
 
-  CompensationOrderInvariant(String protocol, Plan plan, LatestStepReportIndex reports) {
+  CompensationOrderInvariant(String protocol, Plan plan, LatestStepStateIndex reports) {
     super(
         protocol + "/reverse-order",
         "A later step depends on the earlier ones. If those are compensated first, it is"
@@ -36,7 +36,7 @@ final class CompensationOrderInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaClaimExtractor.order(fact);
+    return SagaAssertionExtractor.order(fact);
   }
 
   @Override

@@ -23,11 +23,11 @@ import java.util.stream.Stream;
  * taken, and a compensation is final (Richardson 2018, section 3.3.6).
  */
 final class ExactlyOnceStepInvariant extends NamedInvariant {
-  private final LatestStepReportIndex reports;
-  private final UnmatchedEffectIndex unmatched = new UnmatchedEffectIndex();
+  private final LatestStepStateIndex reports;
+  private final UnreconciledStepIndex unmatched = new UnreconciledStepIndex();
   private final Plan plan;
 
-  ExactlyOnceStepInvariant(String protocol, Plan plan, LatestStepReportIndex reports) {
+  ExactlyOnceStepInvariant(String protocol, Plan plan, LatestStepStateIndex reports) {
     super(
         protocol + "/exactly-once",
         "Messages can be duplicated or late. A service that is not idempotent charges"
@@ -39,7 +39,7 @@ final class ExactlyOnceStepInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaClaimExtractor.step(fact);
+    return SagaAssertionExtractor.step(fact);
   }
 
   @Override
@@ -61,7 +61,7 @@ final class ExactlyOnceStepInvariant extends NamedInvariant {
    * report. Compensating a step that was never executed is allowed if nothing is given back.
    */
   private static Optional<ViolationMessage> violation(Optional<Fact> before, OfService report) {
-    boolean wasDone = before.filter(LatestStepReportIndex::isDone).isPresent();
+    boolean wasDone = before.filter(LatestStepStateIndex::isDone).isPresent();
     boolean wasUndone = before.filter(Undone.class::isInstance).isPresent();
     boolean wasRefused = before.filter(Declined.class::isInstance).isPresent();
     return switch (report) {

@@ -34,7 +34,7 @@ import java.util.function.Predicate;
  */
 final class NoDirtyReadRefusalInvariant extends NamedInvariant {
   private final Plan plan;
-  private final LatestStepReportIndex reports;
+  private final LatestStepStateIndex reports;
 
   /** The unfinished orders with an executed step. */
   private final SortedSet<Txid> unfinished = new TreeSet<>();
@@ -71,7 +71,7 @@ final class NoDirtyReadRefusalInvariant extends NamedInvariant {
     }
   }
 
-  NoDirtyReadRefusalInvariant(String protocol, Plan plan, LatestStepReportIndex reports) {
+  NoDirtyReadRefusalInvariant(String protocol, Plan plan, LatestStepStateIndex reports) {
     super(
         protocol + "/refused-in-vain",
         "A customer is told that an item is sold out while it is only held by an order that"
@@ -83,7 +83,7 @@ final class NoDirtyReadRefusalInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaClaimExtractor.left(fact);
+    return SagaAssertionExtractor.left(fact);
   }
 
   @Override

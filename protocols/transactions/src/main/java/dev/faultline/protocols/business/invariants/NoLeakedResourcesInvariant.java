@@ -31,11 +31,11 @@ import java.util.TreeSet;
  * resources.
  */
 final class NoLeakedResourcesInvariant extends NamedInvariant {
-  private final LatestStepReportIndex reports;
+  private final LatestStepStateIndex reports;
   private final SortedSet<Txid> aside = new TreeSet<>();
   private final SortedMap<NodeId, Sighting> held = new TreeMap<>();
 
-  NoLeakedResourcesInvariant(String protocol, LatestStepReportIndex reports) {
+  NoLeakedResourcesInvariant(String protocol, LatestStepStateIndex reports) {
     super(
         protocol + "/nothing-held",
         "A resource that is held for one order is unavailable to others. If the service"
@@ -53,7 +53,7 @@ final class NoLeakedResourcesInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaClaimExtractor.held(fact, node);
+    return SagaAssertionExtractor.held(fact, node);
   }
 
   @Override

@@ -31,13 +31,13 @@ import java.util.stream.Stream;
  */
 final class OrderAtomicityInvariant extends NamedInvariant {
   private final Plan plan;
-  private final LatestStepReportIndex reports;
-  private final UnmatchedEffectIndex unmatched = new UnmatchedEffectIndex();
+  private final LatestStepStateIndex reports;
+  private final UnreconciledStepIndex unmatched = new UnreconciledStepIndex();
 
   /** The first report of each order's end; never iterated. */
   private final Map<Txid, Sighting> ends = new HashMap<>();
 
-  OrderAtomicityInvariant(String protocol, Plan plan, LatestStepReportIndex reports) {
+  OrderAtomicityInvariant(String protocol, Plan plan, LatestStepStateIndex reports) {
     super(
         protocol + "/all-or-nothing",
         "A customer either pays and gets the goods, or keeps the money. A partial order"
@@ -55,7 +55,7 @@ final class OrderAtomicityInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaClaimExtractor.order(fact);
+    return SagaAssertionExtractor.order(fact);
   }
 
   @Override

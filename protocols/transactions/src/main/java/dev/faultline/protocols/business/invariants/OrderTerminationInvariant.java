@@ -40,7 +40,7 @@ final class OrderTerminationInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaClaimExtractor.order(fact);
+    return SagaAssertionExtractor.order(fact);
   }
 
   @Override

@@ -5,7 +5,7 @@ import dev.faultline.protocols.business.BusinessFact.Asked;
 import dev.faultline.protocols.business.BusinessFact.OfService;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.Plan;
-import dev.faultline.protocols.business.invariants.BusinessInvariants;
+import dev.faultline.protocols.business.invariants.WorkflowInvariants;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Answer;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Delivered;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Published;
@@ -22,7 +22,7 @@ public final class ChoreographyInvariants {
    * choreography sends none.
    */
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
-    List<Invariant> rules = new ArrayList<>(BusinessInvariants.of(protocol, plan, opening));
+    List<Invariant> rules = new ArrayList<>(WorkflowInvariants.of(protocol, plan, opening));
     rules.removeIf(rule -> rule.observes().contains(Asked.class));
     rules.add(new DurableBeforePublishInvariant(protocol));
     rules.add(

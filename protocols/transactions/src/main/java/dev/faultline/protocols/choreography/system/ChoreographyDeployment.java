@@ -3,7 +3,7 @@ package dev.faultline.protocols.choreography.system;
 import dev.faultline.check.Invariant;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
-import dev.faultline.protocols.business.OrdersRpc;
+import dev.faultline.protocols.business.OrderClientFactory;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.WorkflowDeployment;
 import dev.faultline.protocols.choreography.ChoreographyConfig;
@@ -36,7 +36,7 @@ final class ChoreographyDeployment
   @Override
   public Client<ChoreographyMessage, ?, ?> client(
       String service, Context<ChoreographyMessage> context) {
-    return OrdersRpc.client(
+    return OrderClientFactory.client(
         context,
         frontend(),
         config.clientRetry(),

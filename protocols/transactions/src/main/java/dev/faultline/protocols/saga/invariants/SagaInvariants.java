@@ -7,10 +7,10 @@ import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.OfService;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.Plan;
-import dev.faultline.protocols.business.invariants.BusinessInvariants;
 import dev.faultline.protocols.business.invariants.ReplyMatchesLedgerInvariant;
 import dev.faultline.protocols.business.invariants.ReplyMatchesLedgerInvariant.Line;
 import dev.faultline.protocols.business.invariants.ReplyMatchesLedgerInvariant.State;
+import dev.faultline.protocols.business.invariants.WorkflowInvariants;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.saga.SagaMessage.Answer;
 import dev.faultline.protocols.saga.SagaMessage.Done;
@@ -31,7 +31,7 @@ public final class SagaInvariants {
   private SagaInvariants() {}
 
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
-    List<Invariant> rules = new ArrayList<>(BusinessInvariants.of(protocol, plan, opening));
+    List<Invariant> rules = new ArrayList<>(WorkflowInvariants.of(protocol, plan, opening));
     rules.add(durableFirst(protocol));
     rules.add(
         new ReplyMatchesLedgerInvariant<>(protocol, Reply.class, SagaInvariants::claimedState));

@@ -3,7 +3,7 @@ package dev.faultline.protocols.saga.system;
 import dev.faultline.check.Invariant;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
-import dev.faultline.protocols.business.OrdersRpc;
+import dev.faultline.protocols.business.OrderClientFactory;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.WorkflowDeployment;
 import dev.faultline.protocols.saga.SagaConfig;
@@ -34,7 +34,7 @@ final class SagaDeployment extends WorkflowDeployment<SagaMessage, SagaConfig> {
 
   @Override
   public Client<SagaMessage, ?, ?> client(String service, Context<SagaMessage> context) {
-    return OrdersRpc.client(
+    return OrderClientFactory.client(
         context, first(), config.clientRetry(), SagaMessage.Submit::new, SagaMessage.Answer.class);
   }
 

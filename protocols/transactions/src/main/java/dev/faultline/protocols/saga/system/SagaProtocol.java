@@ -2,7 +2,7 @@ package dev.faultline.protocols.saga.system;
 
 import dev.faultline.protocols.business.WorkflowProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.saga.ComparingRules;
+import dev.faultline.protocols.saga.FlawTrackingSagaRules;
 import dev.faultline.protocols.saga.SagaConfig;
 import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.protocols.saga.flawed.SagaFlaw;
@@ -54,7 +54,7 @@ public final class SagaProtocol extends WorkflowProtocol<SagaConfig>
   public Optional<Deployment<?>> deployComparing(
       SagaConfig config, List<NodeId> nodes, Consumer<String> differs) {
     SagaRules rules =
-        new ComparingRules(
+        new FlawTrackingSagaRules(
             KnownFlaw.variants(SagaRules.class, List.of(SagaFlaw.values()), differs));
     return Optional.of(new SagaDeployment(config, nodes, rules));
   }

@@ -6,10 +6,10 @@ import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.BusinessFact.OfService;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.Plan;
-import dev.faultline.protocols.business.invariants.BusinessInvariants;
 import dev.faultline.protocols.business.invariants.ReplyMatchesLedgerInvariant;
 import dev.faultline.protocols.business.invariants.ReplyMatchesLedgerInvariant.Line;
 import dev.faultline.protocols.business.invariants.ReplyMatchesLedgerInvariant.State;
+import dev.faultline.protocols.business.invariants.WorkflowInvariants;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.tcc.TccFact;
 import dev.faultline.protocols.tcc.TccMessage.Answer;
@@ -38,7 +38,7 @@ public final class TccInvariants {
 
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     return Stream.concat(
-            BusinessInvariants.of(protocol, plan, opening).stream()
+            WorkflowInvariants.of(protocol, plan, opening).stream()
                 .filter(rule ->
                     !SEQUENTIAL_ONLY.contains(rule.name().substring(protocol.length() + 1))),
             Stream.of(

@@ -7,7 +7,7 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Undone;
-import dev.faultline.protocols.business.OrdersRpc;
+import dev.faultline.protocols.business.OrderClientFactory;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.WorkflowDeployment;
 import dev.faultline.protocols.tcc.TccConfig;
@@ -38,7 +38,7 @@ final class TccDeployment extends WorkflowDeployment<TccMessage, TccConfig> {
 
   @Override
   public Client<TccMessage, ?, ?> client(String service, Context<TccMessage> context) {
-    return OrdersRpc.client(
+    return OrderClientFactory.client(
         context, first(), config.clientRetry(), TccMessage.Submit::new, TccMessage.Answer.class);
   }
 

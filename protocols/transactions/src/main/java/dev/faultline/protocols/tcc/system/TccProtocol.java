@@ -3,7 +3,7 @@ package dev.faultline.protocols.tcc.system;
 import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.business.WorkflowProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.tcc.ComparingRules;
+import dev.faultline.protocols.tcc.FlawTrackingTccRules;
 import dev.faultline.protocols.tcc.TccConfig;
 import dev.faultline.protocols.tcc.TccRules;
 import dev.faultline.protocols.tcc.flawed.TccFlaw;
@@ -61,7 +61,8 @@ public final class TccProtocol extends WorkflowProtocol<TccConfig> implements Pr
   public Optional<Deployment<?>> deployComparing(
       TccConfig config, List<NodeId> nodes, Consumer<String> differs) {
     TccRules rules =
-        new ComparingRules(KnownFlaw.variants(TccRules.class, List.of(TccFlaw.values()), differs));
+        new FlawTrackingTccRules(
+            KnownFlaw.variants(TccRules.class, List.of(TccFlaw.values()), differs));
     return Optional.of(new TccDeployment(config, nodes, rules));
   }
 }

@@ -4,7 +4,7 @@ import dev.faultline.check.Invariant;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.threephase.ThreePhaseFact.PreCommitted;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
-import dev.faultline.protocols.transactions.invariants.CommitmentInvariants;
+import dev.faultline.protocols.transactions.invariants.AtomicCommitInvariants;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,7 +14,7 @@ public final class ThreePhaseInvariants {
 
   public static List<Invariant> of(String protocol) {
     return Stream.concat(
-            CommitmentInvariants.of(protocol).stream(),
+            AtomicCommitInvariants.of(protocol).stream(),
             Stream.of(
                 new NonBlockingCommitInvariant(protocol),
                 new SyncBeforeAckInvariant(protocol, List.of(VotedYes.class, PreCommitted.class))))

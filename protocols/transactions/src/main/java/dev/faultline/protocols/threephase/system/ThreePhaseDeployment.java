@@ -8,12 +8,12 @@ import dev.faultline.node.Node;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.protocols.threephase.ThreePhaseClientCodec;
 import dev.faultline.protocols.threephase.ThreePhaseConfig;
 import dev.faultline.protocols.threephase.ThreePhaseFact.TookOver;
 import dev.faultline.protocols.threephase.ThreePhaseMessage;
 import dev.faultline.protocols.threephase.ThreePhaseNode;
 import dev.faultline.protocols.threephase.ThreePhaseRules;
-import dev.faultline.protocols.threephase.ThreePhaseWire;
 import dev.faultline.protocols.threephase.invariants.ThreePhaseInvariants;
 import dev.faultline.protocols.transactions.Translation;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
@@ -75,8 +75,8 @@ record ThreePhaseDeployment(
     return new TransactionClient<>(
         context,
         servers,
-        new ThreePhaseWire(),
-        ThreePhaseWire.patience(config),
+        new ThreePhaseClientCodec(),
+        ThreePhaseClientCodec.patience(config),
         Translation.of(service, ThreePhaseProtocol.NAME));
   }
 

@@ -3,7 +3,7 @@ package dev.faultline.protocols.threephase.system;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.threephase.ComparingRules;
+import dev.faultline.protocols.threephase.FlawTrackingThreePhaseRules;
 import dev.faultline.protocols.threephase.ThreePhaseConfig;
 import dev.faultline.protocols.threephase.ThreePhaseRules;
 import dev.faultline.protocols.threephase.flawed.ThreePhaseFlaw;
@@ -72,7 +72,7 @@ public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
   public Optional<Deployment<?>> deployComparing(
       ThreePhaseConfig config, List<NodeId> nodes, Consumer<String> differs) {
     ThreePhaseRules rules =
-        new ComparingRules(
+        new FlawTrackingThreePhaseRules(
             KnownFlaw.variants(ThreePhaseRules.class, List.of(ThreePhaseFlaw.values()), differs));
     return Optional.of(deploy(config, nodes, rules));
   }

@@ -53,7 +53,7 @@ final class InDoubtResolutionInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return CommitmentClaims.knowledge(fact);
+    return AtomicCommitAssertionExtractor.knowledge(fact);
   }
 
   @Override

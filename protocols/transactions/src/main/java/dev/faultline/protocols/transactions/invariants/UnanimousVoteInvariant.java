@@ -34,7 +34,7 @@ final class UnanimousVoteInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return CommitmentClaims.end(fact);
+    return AtomicCommitAssertionExtractor.end(fact);
   }
 
   @Override

@@ -3,7 +3,7 @@ package dev.faultline.protocols.twophase.invariants;
 import dev.faultline.check.Invariant;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Recorded;
-import dev.faultline.protocols.transactions.invariants.CommitmentInvariants;
+import dev.faultline.protocols.transactions.invariants.AtomicCommitInvariants;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Acknowledgement;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Done;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Yes;
@@ -21,8 +21,8 @@ public final class TwoPhaseInvariants {
    *     invariants
    */
   public static List<Invariant> of(String protocol, boolean replicated) {
-    List<Invariant> rules = new ArrayList<>(CommitmentInvariants.of(protocol));
-    rules.add(CommitmentInvariants.recordsFirst(protocol));
+    List<Invariant> rules = new ArrayList<>(AtomicCommitInvariants.of(protocol));
+    rules.add(AtomicCommitInvariants.recordsFirst(protocol));
     rules.add(
         new SyncBeforeAckInvariant(
             protocol,

@@ -7,7 +7,7 @@ import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.business.Step;
-import dev.faultline.protocols.business.StepTimeoutMeter;
+import dev.faultline.protocols.business.StepTimeoutMetricCollector;
 import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredDeployment;
@@ -21,12 +21,12 @@ import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.transactions.commitment.TransactionClient;
 import dev.faultline.protocols.twophase.DecisionLog;
+import dev.faultline.protocols.twophase.TwoPhaseClientCodec;
 import dev.faultline.protocols.twophase.TwoPhaseConfig;
 import dev.faultline.protocols.twophase.TwoPhaseMessage;
 import dev.faultline.protocols.twophase.TwoPhaseNode;
 import dev.faultline.protocols.twophase.TwoPhaseRules;
-import dev.faultline.protocols.twophase.TwoPhaseWire;
-import dev.faultline.protocols.twophase.Workflow;
+import dev.faultline.protocols.twophase.WorkflowTransactionMapper;
 import dev.faultline.protocols.twophase.invariants.TwoPhaseInvariants;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ConsistencyGuarantees;
@@ -48,7 +48,7 @@ record TwoPhaseDeployment(
     DeploymentSpec<TwoPhaseMessage> spec,
     TwoPhaseConfig config,
     List<NodeId> coordinators,
-    Optional<Workflow> workflow)
+    Optional<WorkflowTransactionMapper> workflow)
     implements DeclaredDeployment<TwoPhaseMessage>,
         ConsistencyGuarantees,
         MetricCollector.Provider {
@@ -65,7 +65,8 @@ record TwoPhaseDeployment(
     Shards shards = new Shards(servers.subList(config.coordinators(), servers.size()));
     Function<Context<TwoPhaseMessage>, Node<TwoPhaseMessage>> node =
         context -> new TwoPhaseNode(context, coordinators, shards, config, rules);
-    Optional<Workflow> workflow = Workflow.of(config, shards.participants());
+    Optional<WorkflowTransactionMapper> workflow =
+        WorkflowTransactionMapper.of(config, shards.participants());
     int mayStop = log.map(replicated -> replicated.system().budget().stopped()).orElse(0);
     DeploymentSpec<TwoPhaseMessage> spec =
         new DeploymentSpec<TwoPhaseMessage>(TwoPhaseProtocol.NAME)
@@ -122,8 +123,8 @@ record TwoPhaseDeployment(
     return workflow
         .map(own ->
             List.of(
-                new WorkflowMeter(warmUpNanos, durationNanos),
-                new StepTimeoutMeter(own.plan(), /* runsLateSteps= */ false)))
+                new WorkflowMetricCollector(warmUpNanos, durationNanos),
+                new StepTimeoutMetricCollector(own.plan(), /* runsLateSteps= */ false)))
         .orElse(List.of());
   }
 
@@ -155,8 +156,8 @@ record TwoPhaseDeployment(
     return new TransactionClient<>(
         context,
         coordinators,
-        new TwoPhaseWire(),
-        TwoPhaseWire.patience(config),
+        new TwoPhaseClientCodec(),
+        TwoPhaseClientCodec.patience(config),
         translation(service));
   }
 
@@ -212,7 +213,7 @@ record TwoPhaseDeployment(
    * Extends the recovery phase for a workflow. An attempt, and one that a coordinator left behind,
    * may hold its locks until the transaction timeout, and orders may have to take turns.
    */
-  private static Recovery withSteps(Recovery usual, Workflow workflow) {
+  private static Recovery withSteps(Recovery usual, WorkflowTransactionMapper workflow) {
     Duration attempt = workflow.transactionTimeout();
     return usual
         .delayedBy(attempt.multipliedBy(2))
@@ -221,7 +222,7 @@ record TwoPhaseDeployment(
         .restingWithin(usual.rest().plus(attempt.multipliedBy(2)));
   }
 
-  private static List<Timeout> stepTimeouts(Workflow workflow) {
+  private static List<Timeout> stepTimeouts(WorkflowTransactionMapper workflow) {
     List<Step> steps = workflow.plan().steps();
     return steps.stream()
         .map(step ->

@@ -6,9 +6,9 @@ import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.transactions.Translation;
-import dev.faultline.protocols.twophase.ComparingRules;
 import dev.faultline.protocols.twophase.Coordination;
 import dev.faultline.protocols.twophase.DecisionLog;
+import dev.faultline.protocols.twophase.FlawTrackingTwoPhaseRules;
 import dev.faultline.protocols.twophase.Isolation;
 import dev.faultline.protocols.twophase.TwoPhaseConfig;
 import dev.faultline.protocols.twophase.TwoPhaseRules;
@@ -104,7 +104,7 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
   public Optional<Deployment<?>> deployComparing(
       TwoPhaseConfig config, List<NodeId> nodes, Consumer<String> differs) {
     TwoPhaseRules rules =
-        new ComparingRules(
+        new FlawTrackingTwoPhaseRules(
             KnownFlaw.variants(TwoPhaseRules.class, List.of(TwoPhaseFlaw.values()), differs));
     return Optional.of(deploy(config, nodes, rules));
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class BalanceConservationInvariantTest {
   private final BalanceConservationInvariant invariant =
-      new BalanceConservationInvariant("saga", 100, new LatestStepReportIndex());
+      new BalanceConservationInvariant("saga", 100, new LatestStepStateIndex());
   private final InvariantHarness court = new InvariantHarness(invariant);
 
   @Test

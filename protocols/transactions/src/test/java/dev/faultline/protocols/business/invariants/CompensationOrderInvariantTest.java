@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class CompensationOrderInvariantTest {
   private final InvariantHarness court =
       new InvariantHarness(
-          new CompensationOrderInvariant("saga", PLAN, new LatestStepReportIndex()));
+          new CompensationOrderInvariant("saga", PLAN, new LatestStepStateIndex()));
 
   @Test
   @DisplayName("a step that is undone before a later one breaks the rule")

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ExactlyOnceStepInvariantTest {
   private final InvariantHarness court =
       new InvariantHarness(
-          new ExactlyOnceStepInvariant("saga", Reports.PLAN, new LatestStepReportIndex()));
+          new ExactlyOnceStepInvariant("saga", Reports.PLAN, new LatestStepStateIndex()));
 
   @Test
   @DisplayName("a step that is done again breaks the rule")

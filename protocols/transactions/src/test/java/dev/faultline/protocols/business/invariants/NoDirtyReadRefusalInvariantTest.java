@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class NoDirtyReadRefusalInvariantTest {
   private final InvariantHarness court =
       new InvariantHarness(
-          new NoDirtyReadRefusalInvariant("saga", PLAN, new LatestStepReportIndex()));
+          new NoDirtyReadRefusalInvariant("saga", PLAN, new LatestStepStateIndex()));
 
   @Test
   @DisplayName("whoever is refused for want of what another gives back was refused in vain")

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class NoLeakedResourcesInvariantTest {
   private final NoLeakedResourcesInvariant invariant =
-      new NoLeakedResourcesInvariant("saga", new LatestStepReportIndex());
+      new NoLeakedResourcesInvariant("saga", new LatestStepStateIndex());
   private final InvariantHarness court = new InvariantHarness(invariant);
 
   private static Count held(long value) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class OrderAtomicityInvariantTest {
   private final InvariantHarness court =
-      new InvariantHarness(new OrderAtomicityInvariant("saga", PLAN, new LatestStepReportIndex()));
+      new InvariantHarness(new OrderAtomicityInvariant("saga", PLAN, new LatestStepStateIndex()));
 
   private void doesAllBut(String missing) {
     PLAN.steps().stream()

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class RecordedFirstTest {
   private final InvariantHarness court =
-      new InvariantHarness(BusinessInvariants.recordedFirst("saga"));
+      new InvariantHarness(WorkflowInvariants.recordedFirst("saga"));
 
   @Test
   @DisplayName("what is done for an order that nobody has a record of breaks the rule")

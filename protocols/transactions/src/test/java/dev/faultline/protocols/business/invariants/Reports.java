@@ -10,7 +10,7 @@ import dev.faultline.protocols.business.BusinessFact.Undone;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.transactions.commitment.Txid;
-import dev.faultline.testkit.Settings;
+import dev.faultline.testkit.ConfigOverrides;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class Reports {
 
   private static Plan plan() {
     List<Step> steps = new ArrayList<>(Business.STEPS);
-    steps.set(1, Settings.with(steps.get(1), "take", Optional.of(new Amount(5, "money"))));
+    steps.set(1, ConfigOverrides.with(steps.get(1), "take", Optional.of(new Amount(5, "money"))));
     return new Plan(steps, Business.SERVICES);
   }
 

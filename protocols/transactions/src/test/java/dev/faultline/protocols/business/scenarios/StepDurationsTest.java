@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.testkit.scenario.Sketch;
+import dev.faultline.testkit.scenario.InlineTestScenario;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps that take time, in each protocol of long transactions. */
 class StepDurationsTest {
-  private static final Sketch SHOP =
-      new Sketch(
+  private static final InlineTestScenario SHOP =
+      new InlineTestScenario(
           """
           duration: 4s
           system:
@@ -39,7 +39,7 @@ class StepDurationsTest {
     RunResult result = SHOP.run(protocol);
 
     assertThat(result.verdict()).isEqualTo(Verdict.PASS);
-    assertThat(Sketch.medianMillis(result)).isBetween(300.0, 320.0);
+    assertThat(InlineTestScenario.medianMillis(result)).isBetween(300.0, 320.0);
     assertThat(SHOP.warnings(protocol)).isEmpty();
   }
 

@@ -12,7 +12,7 @@ import dev.faultline.protocols.saga.SagaMessage;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Answered;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Txid;
-import dev.faultline.testkit.Hearing;
+import dev.faultline.testkit.FilteringInvariantHarness;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,9 +22,10 @@ class SagaInvariantsTest {
   private static final Txid FIRST = new Txid(1, 1);
   private static final Txid SECOND = new Txid(2, 1);
 
-  private static Hearing rule(String name) {
+  private static FilteringInvariantHarness rule(String name) {
     Plan plan = new Plan(Business.STEPS, Business.SERVICES);
-    return new Hearing(SagaInvariants.of("saga", plan, Business.OPENING), "saga/" + name);
+    return new FilteringInvariantHarness(
+        SagaInvariants.of("saga", plan, Business.OPENING), "saga/" + name);
   }
 
   @Test

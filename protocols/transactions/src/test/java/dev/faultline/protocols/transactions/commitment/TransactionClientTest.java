@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.transactions.Found;
+import dev.faultline.protocols.transactions.KvTransactionMapper;
 import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.TxnOperation;
-import dev.faultline.protocols.transactions.TxnTranslation;
 import dev.faultline.protocols.transactions.commitment.TransactionReply.AskElsewhere;
 import dev.faultline.protocols.transactions.commitment.TransactionReply.Busy;
 import dev.faultline.protocols.transactions.commitment.TransactionReply.Done;
@@ -52,7 +52,7 @@ class TransactionClientTest {
             List.of(coordinators),
             new Plain(),
             new TransactionClient.Patience(SILENCE, DurationRange.parse("5ms..30ms")),
-            new TxnTranslation());
+            new KvTransactionMapper());
     client.start();
     client.invoke(new TxnOperation.Read(List.of(key)), outcomes::add);
     return client;

@@ -13,7 +13,7 @@ class WriteAheadInvariantTest {
   private static final Decided COMMIT = new Decided(ID, true, List.of());
 
   private final InvariantHarness court =
-      new InvariantHarness(CommitmentInvariants.recordsFirst("two-phase-commit"));
+      new InvariantHarness(AtomicCommitInvariants.recordsFirst("two-phase-commit"));
 
   @Test
   @DisplayName("a commit that is told before its record is safe breaks the rule")

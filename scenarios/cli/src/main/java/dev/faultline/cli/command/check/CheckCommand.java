@@ -1,19 +1,19 @@
 package dev.faultline.cli.command.check;
 
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.check.CheckJson;
-import dev.faultline.cli.check.CheckList;
-import dev.faultline.cli.check.CheckOutcome;
-import dev.faultline.cli.check.CompletedCheck;
+import dev.faultline.cli.check.CompletedHistoryCheck;
+import dev.faultline.cli.check.HistoryCheckJson;
+import dev.faultline.cli.check.HistoryCheckListFormatter;
+import dev.faultline.cli.check.HistoryCheckOutcome;
 import dev.faultline.cli.check.HistorySource;
-import dev.faultline.cli.check.HistorySources;
+import dev.faultline.cli.check.HistorySourceResolver;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.terminal.CheckSummary;
+import dev.faultline.cli.terminal.HistoryCheckSummary;
 import dev.faultline.histories.HistoryInputException;
 import dev.faultline.histories.HistoryReader;
-import dev.faultline.histories.syntax.Limits;
+import dev.faultline.histories.syntax.HistoryInputLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(names = "--json", description = "prints the result as one JSON object")
   private boolean json;
 
-  @Mixin private CheckFiles files;
+  @Mixin private HistoryCheckOutputFiles files;
 
   @Spec private CommandSpec spec;
 
@@ -83,25 +83,25 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    List<HistorySource> sources = HistorySources.of(arguments);
+    List<HistorySource> sources = HistorySourceResolver.of(arguments);
     files.validate(sources, spec.commandLine());
     files.removeEarlierResults(sources);
     HistoryReader reader = options.reader();
     boolean foundNone = sources.size() == 1 && sources.getFirst().problem().isPresent();
-    return HistorySources.nameOneHistory(arguments) || foundNone
+    return HistorySourceResolver.nameOneHistory(arguments) || foundNone
         ? checkOne(sources.getFirst(), reader)
         : checkAll(sources, reader);
   }
 
   private int checkOne(HistorySource source, HistoryReader reader) throws IOException {
-    CheckOutcome outcome =
+    HistoryCheckOutcome outcome =
         check(source, reader, spec.root().commandLine().getParseResult().expandedArgs());
-    if (outcome instanceof CompletedCheck check) {
+    if (outcome instanceof CompletedHistoryCheck check) {
       if (json) {
-        environment.print(CheckJson.of(check, environment.version()));
+        environment.print(HistoryCheckJson.of(check, environment.version()));
         check.warnings().forEach(environment::warn);
       }
-      printUnlessJson(CheckSummary.of(check.view(), environment.ink()));
+      printUnlessJson(HistoryCheckSummary.of(check.view(), environment.ink()));
       files.writeJUnitXml(List.of(check));
       files.write(check, environment.version());
       printUnlessJson(files.present(source, false, environment));
@@ -110,25 +110,26 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private int checkAll(List<HistorySource> sources, HistoryReader reader) throws IOException {
-    CheckList list = new CheckList(sources, environment.ink());
-    List<CheckOutcome> outcomes = new ArrayList<>();
+    HistoryCheckListFormatter list = new HistoryCheckListFormatter(sources, environment.ink());
+    List<HistoryCheckOutcome> outcomes = new ArrayList<>();
     for (HistorySource source : sources) {
-      CheckOutcome outcome = check(source, reader, argumentsForOnly(source));
+      HistoryCheckOutcome outcome = check(source, reader, argumentsForOnly(source));
       outcomes.add(outcome);
       printUnlessJson(list.line(outcome));
-      if (outcome instanceof CompletedCheck check) {
+      if (outcome instanceof CompletedHistoryCheck check) {
         files.write(check, environment.version());
       }
     }
-    List<CompletedCheck> checks = CheckOutcome.completed(outcomes);
+    List<CompletedHistoryCheck> checks = HistoryCheckOutcome.completed(outcomes);
     if (json) {
-      environment.print(CheckJson.ofAll(outcomes, environment.version()));
-      for (CompletedCheck check : checks) {
+      environment.print(HistoryCheckJson.ofAll(outcomes, environment.version()));
+      for (CompletedHistoryCheck check : checks) {
         check.warnings().forEach(warning -> environment.warn(check.file() + ": " + warning));
       }
     }
-    Verdict verdict = CheckOutcome.worst(checks.stream().map(CompletedCheck::verdict).toList());
-    Optional<CompletedCheck> worst =
+    Verdict verdict =
+        HistoryCheckOutcome.worst(checks.stream().map(CompletedHistoryCheck::verdict).toList());
+    Optional<CompletedHistoryCheck> worst =
         checks.stream().filter(check -> check.verdict() == verdict).findFirst();
     printUnlessJson(list.total(outcomes, worst));
     files.writeJUnitXml(outcomes);
@@ -138,8 +139,8 @@ public final class CheckCommand implements Callable<Integer> {
     return ExitCode.mostSevere(outcomes.stream().map(CheckCommand::exitCode).toList());
   }
 
-  private static int exitCode(CheckOutcome outcome) {
-    if (outcome instanceof CheckOutcome.Unreadable) {
+  private static int exitCode(HistoryCheckOutcome outcome) {
+    if (outcome instanceof HistoryCheckOutcome.Unreadable) {
       return ExitCode.BAD_INPUT;
     }
     return switch (outcome.verdict()) {
@@ -150,11 +151,12 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   /** Checks a history, or prints the line that says why it cannot be read. */
-  private CheckOutcome check(HistorySource source, HistoryReader reader, List<String> again) {
+  private HistoryCheckOutcome check(
+      HistorySource source, HistoryReader reader, List<String> again) {
     try {
       return source.problem().isPresent()
           ? unreadable(source, source.path() + ": " + source.problem().get())
-          : CompletedCheck.of(
+          : CompletedHistoryCheck.of(
               source,
               reader,
               options.model(),
@@ -164,13 +166,13 @@ public final class CheckCommand implements Callable<Integer> {
     } catch (HistoryInputException e) {
       return unreadable(source, String.valueOf(e.getMessage()));
     } catch (OutOfMemoryError e) {
-      return unreadable(source, source.path() + ": " + Limits.heapTooSmall());
+      return unreadable(source, source.path() + ": " + HistoryInputLimits.heapTooSmall());
     }
   }
 
-  private CheckOutcome unreadable(HistorySource source, String message) {
+  private HistoryCheckOutcome unreadable(HistorySource source, String message) {
     environment.complain(message);
-    return new CheckOutcome.Unreadable(source, message);
+    return new HistoryCheckOutcome.Unreadable(source, message);
   }
 
   /** Returns the arguments that check one of several histories, and replace no results. */

@@ -7,7 +7,7 @@ import dev.faultline.histories.HistoryFormat;
 import dev.faultline.histories.HistoryReader;
 import dev.faultline.isolation.VersionOrderAssumption;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.SpellingSuggester;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -241,7 +241,7 @@ final class HistoryOptions {
     if (words.contains(word)) {
       return choices.get(words.indexOf(word));
     }
-    String hint = Spelling.hint(word, words);
+    String hint = SpellingSuggester.hint(word, words);
     throw new ScenarioException(
         "faultline: "
             + option

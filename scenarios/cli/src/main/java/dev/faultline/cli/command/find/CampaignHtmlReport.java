@@ -3,7 +3,7 @@ package dev.faultline.cli.command.find;
 import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.campaign.fuzz.BudgetExcess;
 import dev.faultline.campaign.fuzz.FuzzFailure;
-import dev.faultline.cli.record.PageRuns;
+import dev.faultline.cli.record.ReportPageDataAssembler;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.MemoryReserve;
@@ -54,7 +54,7 @@ final class CampaignHtmlReport {
       }
       if (MemoryReserve.isNeededAfter(failure.result()) || isSame(failure.result(), run.result())) {
         String mark = BudgetExcess.of(failure, protocols).isPresent() ? BudgetExcess.MARK : "";
-        PageRun page = PageRuns.of(recorded, version, replay);
+        PageRun page = ReportPageDataAssembler.of(recorded, version, replay);
         runs.add(PackedRun.of(page.labelled(name + mark), shown));
       } else {
         diverged.add(name);

@@ -2,8 +2,8 @@ package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignSettings;
-import dev.faultline.campaign.RangeResult;
 import dev.faultline.campaign.ReplayCheck;
+import dev.faultline.campaign.SeedRangeResult;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.CampaignBudget;
 import dev.faultline.campaign.fuzz.CampaignDeterminismChecker;
@@ -11,12 +11,12 @@ import dev.faultline.campaign.fuzz.FuzzCampaign;
 import dev.faultline.campaign.fuzz.FuzzListener;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.fuzz.FuzzResult;
-import dev.faultline.campaign.fuzz.ShrinkBudget;
+import dev.faultline.campaign.fuzz.ShrinkCpuBudget;
 import dev.faultline.campaign.publish.CampaignReport;
-import dev.faultline.campaign.publish.GitHubText;
+import dev.faultline.campaign.publish.GitHubActionsFormatter;
 import dev.faultline.campaign.publish.JUnitXml;
 import dev.faultline.campaign.swarm.Swarm;
-import dev.faultline.cli.command.run.RunVerifier;
+import dev.faultline.cli.command.run.RunDeterminismVerifier;
 import dev.faultline.cli.command.run.VerificationRerunCommand;
 import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.fuzz.CampaignFolders;
@@ -24,16 +24,16 @@ import dev.faultline.cli.fuzz.CampaignJson;
 import dev.faultline.cli.fuzz.CampaignSummary;
 import dev.faultline.cli.fuzz.OverrideWarnings;
 import dev.faultline.cli.record.AtomicFileWriter;
-import dev.faultline.cli.shard.Cluster;
-import dev.faultline.cli.shard.Mergeable;
-import dev.faultline.cli.shard.Part;
-import dev.faultline.cli.shard.PartWriter;
-import dev.faultline.cli.shard.Parts;
-import dev.faultline.cli.shard.Shard;
+import dev.faultline.cli.shard.RemoteExecutionCluster;
+import dev.faultline.cli.shard.ShardManifest;
+import dev.faultline.cli.shard.ShardManifestSet;
+import dev.faultline.cli.shard.ShardOutputWriter;
+import dev.faultline.cli.shard.ShardableCommand;
+import dev.faultline.cli.shard.WorkShard;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.JobLimit;
+import dev.faultline.cli.support.ParallelJobLimit;
 import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -74,9 +74,9 @@ import picocli.CommandLine.Spec;
       "  faultline fuzz my-scenarios/*.yaml --time 10m --stop-after 1 --junit-xml fuzz.xml",
       "  faultline fuzz raft/calm --seeds 100000 --shard 3/16"
     })
-public final class FuzzCommand implements Callable<Integer>, Mergeable {
+public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
   private final CliEnvironment environment;
-  private final Optional<Cluster> cluster;
+  private final Optional<RemoteExecutionCluster> cluster;
   private final List<CampaignReport> reports = new ArrayList<>();
   private final List<Integer> codes = new ArrayList<>();
 
@@ -86,15 +86,16 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
 
   /** Runs one campaign: on this machine, from the parts of shards, or on a cluster. */
   private interface CampaignRunner {
-    Cluster.Campaign run(FuzzPlan plan, FuzzListener listener) throws IOException;
+    RemoteExecutionCluster.Campaign run(FuzzPlan plan, FuzzListener listener) throws IOException;
 
     static CampaignRunner of(BiFunction<FuzzPlan, FuzzListener, FuzzResult> campaign) {
-      return (plan, listener) -> new Cluster.Campaign(campaign.apply(plan, listener), List.of());
+      return (plan, listener) ->
+          new RemoteExecutionCluster.Campaign(campaign.apply(plan, listener), List.of());
     }
   }
 
   /** Creates the command, which runs its seeds on the cluster if there is one. */
-  public FuzzCommand(CliEnvironment environment, Optional<Cluster> cluster) {
+  public FuzzCommand(CliEnvironment environment, Optional<RemoteExecutionCluster> cluster) {
     this.environment = environment;
     this.cluster = cluster;
   }
@@ -105,7 +106,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
     if (cluster.isPresent()) {
       return runOn(cluster.get());
     }
-    Optional<Shard> shard = options.shard();
+    Optional<WorkShard> shard = options.shard();
     Protocols protocols = options.classPath.protocols();
     Map<String, Scenario> scenarios = load(protocols);
     CampaignSettings settings = settings(scenarios.values());
@@ -114,7 +115,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
         : runAll(scenarios, settings, protocols, CampaignRunner.of(FuzzCampaign::run));
   }
 
-  private int runOn(Cluster machines) throws IOException {
+  private int runOn(RemoteExecutionCluster machines) throws IOException {
     options.shardOption.refuseOnCluster();
     if (options.strategy.learns()) {
       throw options.shardOption.conflictOnCluster(
@@ -132,12 +133,16 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
   }
 
   private int runShard(
-      Shard shard, Collection<Scenario> scenarios, CampaignSettings settings, Protocols protocols)
+      WorkShard shard,
+      Collection<Scenario> scenarios,
+      CampaignSettings settings,
+      Protocols protocols)
       throws IOException {
     List<String> command = options.shardOption.sharedCommand();
-    Part.Plan shared =
-        new Part.Plan(environment.version(), command, code(), digest(scenarios, protocols));
-    try (PartWriter writer = new PartWriter(options.out, shared, shard)) {
+    ShardManifest.Plan shared =
+        new ShardManifest.Plan(
+            environment.version(), command, code(), digest(scenarios, protocols));
+    try (ShardOutputWriter writer = new ShardOutputWriter(options.out, shared, shard)) {
       FuzzShard running =
           new FuzzShard(environment, shard, writer, settings.seeds(), scenarios.size());
       environment.interruption().listen();
@@ -153,7 +158,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
   }
 
   @Override
-  public int merge(Parts parts) throws IOException {
+  public int merge(ShardManifestSet parts) throws IOException {
     validateOptions();
     Protocols protocols = options.classPath.protocols();
     parts.requireCode(code());
@@ -161,7 +166,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
     CampaignSettings settings = settings(scenarios.values());
     parts.requireScenarios(digest(scenarios.values(), protocols));
     List<String> names = scenarios.values().stream().map(Scenario::name).toList();
-    List<List<RangeResult>> ranges = parts.ranges(settings.seeds(), names.size());
+    List<List<SeedRangeResult>> ranges = parts.ranges(settings.seeds(), names.size());
     // The ranges determine the exit code, so that it is that of one machine.
     parts.reportProblems(environment);
     return runAll(
@@ -210,7 +215,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
 
   private CampaignSettings settings(Collection<Scenario> scenarios) {
     CampaignSettings settings = options.settings(scenarios);
-    return settings.withJobs(JobLimit.apply(settings.jobs(), scenarios, environment::warn));
+    return settings.withJobs(ParallelJobLimit.apply(settings.jobs(), scenarios, environment::warn));
   }
 
   /** Validates all options before any work starts. */
@@ -284,9 +289,9 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
       Function<Seeds, String> rerun =
           seeds -> options.rerunCommand(environment.command(), entry.getKey(), seeds);
       FuzzReporter reporter = new FuzzReporter(environment, options.classPath, plan, folder, rerun);
-      Cluster.Campaign done = campaign.run(plan, reporter);
-      FindingWriter writer =
-          new FindingWriter(
+      RemoteExecutionCluster.Campaign done = campaign.run(plan, reporter);
+      FuzzFailureWriter writer =
+          new FuzzFailureWriter(
               environment,
               options.classPath,
               protocols,
@@ -294,7 +299,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
               new ReplayCheck(protocols, plan.settings().patience()),
               seed -> rerun.apply(new Seeds(seed, 1)));
       CampaignReport report =
-          new FatalSeedFindings(writer).addTo(reporter.report(done.result()), done.fatal());
+          new FatalSeedReportMerger(writer).addTo(reporter.report(done.result()), done.fatal());
       budget.spend(report.result().counts().failed() + done.fatal().size());
       codes.add(reporter.exitCode(report));
       done.fatal().forEach(fatal -> codes.add(fatal.exitCode()));
@@ -325,8 +330,8 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
 
   private Optional<FuzzPlan.Shrinking> shrinking(int jobs, int campaigns) {
     int processors = Math.min(jobs, Runtime.getRuntime().availableProcessors());
-    ShrinkBudget budget =
-        new ShrinkBudget(options.shrinkOptions.effort().time(), processors, campaigns);
+    ShrinkCpuBudget budget =
+        new ShrinkCpuBudget(options.shrinkOptions.effort().time(), processors, campaigns);
     return options.noShrink
         ? Optional.empty()
         : Optional.of(
@@ -342,7 +347,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
             protocols,
             options.classPath.appendedTo(List.of(CampaignRerunCommand.NAME)),
             options.classPath.appendedTo(List.of(VerificationRerunCommand.NAME)),
-            RunVerifier::comparable));
+            RunDeterminismVerifier::comparable));
   }
 
   private CampaignFolders open(Collection<Scenario> scenarios) throws IOException {
@@ -413,7 +418,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
       environment.out().print(CampaignJson.of(reports));
     }
     if ("true".equals(environment.variables().get("GITHUB_ACTIONS"))) {
-      GitHubText.annotations(reports).forEach(environment::complain);
+      GitHubActionsFormatter.annotations(reports).forEach(environment::complain);
       summarizeForGitHub();
     }
   }
@@ -423,7 +428,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
     if (file != null && !file.isEmpty()) {
       Files.write(
           Path.of(file),
-          GitHubText.summary(reports).getBytes(StandardCharsets.UTF_8),
+          GitHubActionsFormatter.summary(reports).getBytes(StandardCharsets.UTF_8),
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND);
     }

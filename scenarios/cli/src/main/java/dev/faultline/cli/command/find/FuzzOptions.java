@@ -5,12 +5,12 @@ import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.cli.fuzz.SeedsOption;
-import dev.faultline.cli.shard.Shard;
 import dev.faultline.cli.shard.ShardOption;
+import dev.faultline.cli.shard.WorkShard;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.support.TimeLimit;
+import dev.faultline.cli.support.TimeLimitConverter;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Share;
 import java.nio.file.Path;
@@ -128,8 +128,8 @@ final class FuzzOptions {
   @Mixin ClassPathOption classPath;
 
   /** Returns the shard, if any, and rejects options that make seeds depend on each other. */
-  Optional<Shard> shard() {
-    Optional<Shard> shard = shardOption.shard();
+  Optional<WorkShard> shard() {
+    Optional<WorkShard> shard = shardOption.shard();
     if (shard.isPresent() && strategy.learns()) {
       throw shardOption.conflict(
           "--strategy " + strategy, "its seeds depend on earlier ones; use random or pct");
@@ -146,7 +146,7 @@ final class FuzzOptions {
 
   /** Returns the value of {@code --time}: the wall-clock limit for all scenarios together. */
   Optional<Duration> time() {
-    return Optional.ofNullable(time).map(text -> read("--time", text, TimeLimit::parse));
+    return Optional.ofNullable(time).map(text -> read("--time", text, TimeLimitConverter::parse));
   }
 
   /** Returns the settings of each campaign. They omit {@code --time}, which all campaigns share. */

@@ -15,7 +15,7 @@ import dev.faultline.campaign.publish.CampaignReport;
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.fuzz.CampaignFolder;
-import dev.faultline.cli.fuzz.FailureText;
+import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
@@ -32,7 +32,7 @@ final class FuzzReporter extends TerminalFuzzListener {
   private final FuzzPlan plan;
   private final CampaignFolder folder;
   private final Function<Seeds, String> rerun;
-  private final FindingWriter writer;
+  private final FuzzFailureWriter writer;
   private final List<Finding> findings = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final List<Integer> codes = new ArrayList<>();
@@ -48,7 +48,7 @@ final class FuzzReporter extends TerminalFuzzListener {
     this.folder = folder;
     this.rerun = rerun;
     this.writer =
-        new FindingWriter(
+        new FuzzFailureWriter(
             environment,
             classPath,
             plan.protocols(),
@@ -149,7 +149,7 @@ final class FuzzReporter extends TerminalFuzzListener {
       page.diverged().forEach(this::reportDivergence);
       page.write(folder.path(), "fuzz " + plan.scenario().name());
     } catch (HangException stuck) {
-      notes.add("no report.html: " + FailureText.of(stuck.hang()).strip());
+      notes.add("no report.html: " + FuzzFailureFormatter.of(stuck.hang()).strip());
     } catch (IOException e) {
       cannotWrite(e);
     }

@@ -1,12 +1,12 @@
 package dev.faultline.cli.command.find;
 
-import dev.faultline.campaign.RangeResult;
+import dev.faultline.campaign.SeedRangeResult;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.FuzzCampaign;
 import dev.faultline.campaign.fuzz.FuzzPlan;
-import dev.faultline.cli.shard.Part.Problem;
-import dev.faultline.cli.shard.PartWriter;
-import dev.faultline.cli.shard.Shard;
+import dev.faultline.cli.shard.ShardManifest.Problem;
+import dev.faultline.cli.shard.ShardOutputWriter;
+import dev.faultline.cli.shard.WorkShard;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
@@ -21,22 +21,27 @@ import java.util.Optional;
 
 /** One shard of {@code fuzz}: runs its seeds of each scenario, and keeps its part up to date. */
 final class FuzzShard extends TerminalFuzzListener {
-  private final Shard shard;
-  private final PartWriter writer;
-  private final List<RangeResult> ranges = new ArrayList<>();
+  private final WorkShard shard;
+  private final ShardOutputWriter writer;
+  private final List<SeedRangeResult> ranges = new ArrayList<>();
   private int finished;
   private Optional<Problem> problem = Optional.empty();
 
   /** Writes a part without results, which replaces any earlier one. */
-  FuzzShard(CliEnvironment environment, Shard shard, PartWriter writer, Seeds all, int scenarios)
+  FuzzShard(
+      CliEnvironment environment,
+      WorkShard shard,
+      ShardOutputWriter writer,
+      Seeds all,
+      int scenarios)
       throws IOException {
     super(environment);
     this.shard = shard;
     this.writer = writer;
     shard
         .slice(all)
-        .ifPresent(
-            seeds -> ranges.addAll(Collections.nCopies(scenarios, RangeResult.unstarted(seeds))));
+        .ifPresent(seeds ->
+            ranges.addAll(Collections.nCopies(scenarios, SeedRangeResult.unstarted(seeds))));
     writer.checkpoint(ranges);
   }
 
@@ -46,7 +51,7 @@ final class FuzzShard extends TerminalFuzzListener {
       environment.print("shard " + shard + "  no seeds: there are fewer seeds than shards\n");
       return false;
     }
-    RangeResult range;
+    SeedRangeResult range;
     try {
       range = FuzzCampaign.runRange(plan, ranges.get(finished).seeds(), this, this::checkpoint);
       checkpoint(range);
@@ -56,14 +61,14 @@ final class FuzzShard extends TerminalFuzzListener {
     finished++;
     environment.print(summary(plan.scenario().name(), range));
     problem = problem.or(() -> problem(plan.scenario().name(), range));
-    return range.end() != RangeResult.End.UNFINISHED;
+    return range.end() != SeedRangeResult.End.UNFINISHED;
   }
 
   int finish(ClassPathOption classPath) throws IOException {
     return writer.finish(ranges, problem, environment, classPath);
   }
 
-  private void checkpoint(RangeResult range) {
+  private void checkpoint(SeedRangeResult range) {
     ranges.set(finished, range);
     try {
       writer.checkpoint(ranges);
@@ -72,19 +77,19 @@ final class FuzzShard extends TerminalFuzzListener {
     }
   }
 
-  private String summary(String scenario, RangeResult range) {
+  private String summary(String scenario, SeedRangeResult range) {
     Ink ink = environment.ink();
     String seeds = range.seeds().first() + ".." + range.seeds().last();
     String ran = NumberFormats.count(range.counts().total(), "seed") + " of " + seeds;
     String failed = NumberFormats.count(range.counts().failed()) + " failed";
-    String end = range.end() == RangeResult.End.TIME_UP ? "; time limit reached" : "";
+    String end = range.end() == SeedRangeResult.End.TIME_UP ? "; time limit reached" : "";
     String result = ran + " in " + NumberFormats.span(range.wallNanos()) + " · " + failed + end;
     return ink.legible("shard " + shard + "  " + ink.strong(scenario) + "  " + result) + "\n";
   }
 
-  private static Optional<Problem> problem(String scenario, RangeResult range) {
-    if (range.end() == RangeResult.End.UNFINISHED) {
-      return Optional.of(PartWriter.UNFINISHED);
+  private static Optional<Problem> problem(String scenario, SeedRangeResult range) {
+    if (range.end() == SeedRangeResult.End.UNFINISHED) {
+      return Optional.of(ShardOutputWriter.UNFINISHED);
     }
     return range
         .abort()

@@ -1,9 +1,9 @@
 package dev.faultline.cli.command.find;
 
 import dev.faultline.cli.command.run.SweepCommand;
-import dev.faultline.cli.shard.Mergeable;
-import dev.faultline.cli.shard.Parts;
+import dev.faultline.cli.shard.ShardManifestSet;
 import dev.faultline.cli.shard.ShardOption;
+import dev.faultline.cli.shard.ShardableCommand;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.scenario.ScenarioException;
@@ -81,9 +81,9 @@ public final class MergeCommand implements Callable<Integer> {
       // CI must not publish an earlier report if the parts are refused.
       FuzzCommand.prepareJUnitXml(junitXml);
     }
-    Parts parts = Parts.read(folders, environment.version());
+    ShardManifestSet parts = ShardManifestSet.read(folders, environment.version());
     List<String> stored = parts.plan().command();
-    Mergeable command =
+    ShardableCommand command =
         switch (stored.isEmpty() ? "" : stored.getFirst()) {
           case "fuzz" -> new FuzzCommand(environment, Optional.empty());
           case "sweep" -> new SweepCommand(environment, Optional.empty());
@@ -103,7 +103,7 @@ public final class MergeCommand implements Callable<Integer> {
   }
 
   /** Gives the command the options of the shards, and those of this machine. */
-  private void parse(Mergeable command, Parts parts) {
+  private void parse(ShardableCommand command, ShardManifestSet parts) {
     List<String> stored = parts.plan().command().subList(1, parts.plan().command().size());
     // A part is data: it must not choose where files are written or which classes are loaded.
     boolean hasOnlySharedOptions =
@@ -137,7 +137,7 @@ public final class MergeCommand implements Callable<Integer> {
     return classPath.appendedTo(words);
   }
 
-  private static ScenarioException damaged(Parts parts) {
+  private static ScenarioException damaged(ShardManifestSet parts) {
     return parts.all().getFirst().damaged("it was not written by a command with --shard");
   }
 }

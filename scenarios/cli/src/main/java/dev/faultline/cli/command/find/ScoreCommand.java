@@ -3,15 +3,15 @@ package dev.faultline.cli.command.find;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.score.BaseScenarioFinder;
 import dev.faultline.campaign.score.Bases;
-import dev.faultline.campaign.score.DefaultCampaigns;
+import dev.faultline.campaign.score.DefaultFuzzScorer;
 import dev.faultline.campaign.score.DefaultPlan;
 import dev.faultline.campaign.score.DefaultScore;
+import dev.faultline.campaign.score.FlawDetectionScorer;
 import dev.faultline.campaign.score.Score;
+import dev.faultline.campaign.score.ScoreCommandOptions;
 import dev.faultline.campaign.score.ScoreJson;
 import dev.faultline.campaign.score.ScorePlan;
-import dev.faultline.campaign.score.ScoreRequest;
 import dev.faultline.campaign.score.ScoreTable;
-import dev.faultline.campaign.score.Scorer;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.cli.record.AtomicFileWriter;
@@ -159,8 +159,8 @@ public final class ScoreCommand implements Callable<Integer> {
     BaseScenarioFinder bases =
         new BaseScenarioFinder(new ScenarioFinder(environment.library()).files(), protocols);
     Bases own = bases.of(protocol);
-    ScoreRequest request =
-        new ScoreRequest(
+    ScoreCommandOptions request =
+        new ScoreCommandOptions(
             protocol,
             flaws,
             strategies,
@@ -183,14 +183,14 @@ public final class ScoreCommand implements Callable<Integer> {
     DefaultScore first;
     try (DelayedProgressBar bar = environment.startTask("default campaign")) {
       first =
-          new DefaultCampaigns(
+          new DefaultFuzzScorer(
                   ordinary, new Swarm(protocols)::draw, new SeedRunner(protocols), interruption)
               .score(bar);
     }
     Score score;
     try (DelayedProgressBar bar = environment.startTask("scoring")) {
       score =
-          new Scorer(
+          new FlawDetectionScorer(
                   plan,
                   new Swarm(protocols)::draw,
                   new SeedRunner(protocols),

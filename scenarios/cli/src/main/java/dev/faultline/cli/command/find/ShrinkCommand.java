@@ -5,7 +5,7 @@ import dev.faultline.campaign.HangException;
 import dev.faultline.campaign.ReplayCheck;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
-import dev.faultline.campaign.shrink.MinimalText;
+import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.support.CliEnvironment;
@@ -89,7 +89,7 @@ public final class ShrinkCommand implements Callable<Integer> {
             ? Optional.of(environment.commandLine(options.classPath(), "shrink", file))
             : Optional.empty();
     Path destination = environment.folder().resolve(file);
-    String text = MinimalText.of(minimal, source.protocols(), replay, resume);
+    String text = MinimalScenarioFormatter.of(minimal, source.protocols(), replay, resume);
     Optional<String> problem = replayProblem(text, destination, minimal, source);
     if (problem.isPresent()) {
       return notReproduced(problem.get(), source);

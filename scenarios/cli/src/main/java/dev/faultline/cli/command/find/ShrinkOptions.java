@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.cli.support.TimeLimit;
+import dev.faultline.cli.support.TimeLimitConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -34,6 +34,6 @@ final class ShrinkOptions {
       throw new ParameterException(
           command.commandLine(), RUNS + ": expected at least 1, got " + runs);
     }
-    return new Effort(runs, TimeLimit.of(TIME, time, command));
+    return new Effort(runs, TimeLimitConverter.of(TIME, time, command));
   }
 }

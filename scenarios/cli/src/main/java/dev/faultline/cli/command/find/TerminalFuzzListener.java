@@ -4,13 +4,13 @@ import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.fuzz.FuzzListener;
 import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.terminal.CampaignBar;
+import dev.faultline.cli.terminal.CampaignProgressBar;
 import java.util.Optional;
 
 /** Shows the progress and the warnings of a campaign in the terminal, and passes on Ctrl-C. */
 abstract class TerminalFuzzListener implements FuzzListener {
   final CliEnvironment environment;
-  private Optional<CampaignBar> bar = Optional.empty();
+  private Optional<CampaignProgressBar> bar = Optional.empty();
 
   TerminalFuzzListener(CliEnvironment environment) {
     this.environment = environment;
@@ -33,7 +33,9 @@ abstract class TerminalFuzzListener implements FuzzListener {
 
   @Override
   public void searchStarted(CampaignSettings settings) {
-    bar = Optional.of(new CampaignBar(settings, environment.ink(), environment.interactive()));
+    bar =
+        Optional.of(
+            new CampaignProgressBar(settings, environment.ink(), environment.interactive()));
   }
 
   @Override
@@ -43,6 +45,6 @@ abstract class TerminalFuzzListener implements FuzzListener {
 
   @Override
   public void searchEnded() {
-    bar.ifPresent(CampaignBar::close);
+    bar.ifPresent(CampaignProgressBar::close);
   }
 }

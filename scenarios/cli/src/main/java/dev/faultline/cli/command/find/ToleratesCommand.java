@@ -2,11 +2,11 @@ package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.ReplayCheck;
 import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.campaign.shrink.MinimalText;
+import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
 import dev.faultline.campaign.tolerance.Cell;
+import dev.faultline.campaign.tolerance.FaultToleranceTester;
 import dev.faultline.campaign.tolerance.Row;
 import dev.faultline.campaign.tolerance.ToleranceCampaign;
-import dev.faultline.campaign.tolerance.Trials;
 import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
@@ -115,7 +115,8 @@ public final class ToleratesCommand implements Callable<Integer> {
     require("--shrink-runs", shrinkRuns, Integer.MAX_VALUE);
     long began = System.nanoTime();
     Protocols protocols = classPath.protocols();
-    Trials trials = new Trials(protocol, nodes, settings, protocols, seeds);
+    FaultToleranceTester trials =
+        new FaultToleranceTester(protocol, nodes, settings, protocols, seeds);
     environment.interruption().listen();
     ToleranceCampaign campaign = new ToleranceCampaign(environment, jobs, hangTimeout.duration());
     List<Row> rows = campaign.rows(trials);
@@ -199,7 +200,7 @@ public final class ToleratesCommand implements Callable<Integer> {
   private static String text(
       ToleranceCampaign.Example example, String command, Protocols protocols) {
     if (example.minimal().isPresent()) {
-      return MinimalText.of(example.minimal().get(), protocols, command);
+      return MinimalScenarioFormatter.of(example.minimal().get(), protocols, command);
     }
     String check = example.violation().check();
     Scenario trial =

@@ -1,11 +1,11 @@
 package dev.faultline.cli.command.inspect;
 
 import dev.faultline.campaign.HangException;
+import dev.faultline.cli.debug.DebuggerSession;
 import dev.faultline.cli.debug.Keyboard;
-import dev.faultline.cli.debug.Lines;
+import dev.faultline.cli.debug.PlainLinePrompt;
 import dev.faultline.cli.debug.Prompt;
 import dev.faultline.cli.debug.Screen;
-import dev.faultline.cli.debug.Session;
 import dev.faultline.cli.debug.Stuck;
 import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.support.CliEnvironment;
@@ -68,7 +68,7 @@ public final class DebugCommand implements Callable<Integer> {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(environment.in(), Charset.defaultCharset()));
     boolean typed = environment.in() == System.in && Keyboard.isThere();
-    Lines lines = new Lines(in, environment.out(), !typed);
+    PlainLinePrompt lines = new PlainLinePrompt(in, environment.out(), !typed);
     if (typed) {
       try (Keyboard keyboard = Keyboard.ofProcess(lines)) {
         talk(source, keyboard, keyboard::width);
@@ -81,8 +81,8 @@ public final class DebugCommand implements Callable<Integer> {
 
   private void talk(ScenarioSource source, Prompt prompt, IntSupplier width) {
     Screen screen = new Screen(environment.out(), environment.ink(), width);
-    try (Session session =
-        new Session(
+    try (DebuggerSession session =
+        new DebuggerSession(
             source.scenario(), source.protocols(), hangTimeout.duration(), screen, this::save)) {
       session.talk(prompt);
     } catch (Stuck atTheStart) {

@@ -10,14 +10,14 @@ import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.DelayedProgressBar;
-import dev.faultline.cli.terminal.ProgramText;
+import dev.faultline.cli.terminal.ExplanationFormatter;
+import dev.faultline.cli.terminal.ProgramOutputFormatter;
 import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.StoryText;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.ExplanationBuilder;
-import dev.faultline.reports.story.LogExcerpt;
+import dev.faultline.reports.story.NodeLogExcerpt;
 import dev.faultline.reports.story.Story;
 import dev.faultline.values.NodeNames;
 import java.util.concurrent.Callable;
@@ -78,7 +78,7 @@ public final class ExplainCommand implements Callable<Integer> {
 
   private String explain(Account account, NodeNames names) {
     Story story = ExplanationBuilder.of(account);
-    return StoryText.of(story, account.result(), names, environment.ink())
-        + ProgramText.logs(LogExcerpt.of(account, story), environment.ink());
+    return ExplanationFormatter.of(story, account.result(), names, environment.ink())
+        + ProgramOutputFormatter.logs(NodeLogExcerpt.of(account, story), environment.ink());
   }
 }

@@ -10,10 +10,10 @@ import dev.faultline.scenario.Glossary;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.search.Concept;
 import dev.faultline.scenario.search.ScenarioSearch;
-import dev.faultline.scenario.search.Topic;
-import dev.faultline.service.ConsistencyChecks;
+import dev.faultline.scenario.search.SearchConcept;
+import dev.faultline.scenario.search.SearchConceptGroup;
+import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Protocol;
 import java.nio.file.Path;
@@ -120,7 +120,7 @@ public final class ListCommand implements Callable<Integer> {
 
   private int search(String query) {
     SequencedMap<String, String> descriptions = scenarios();
-    ScenarioSearch search = new ScenarioSearch(descriptions, Topic.builtInConcepts());
+    ScenarioSearch search = new ScenarioSearch(descriptions, SearchConceptGroup.builtInConcepts());
     SequencedMap<String, String> found = new LinkedHashMap<>();
     search.find(query).forEach(name -> found.put(name, descriptions.getOrDefault(name, "")));
     if (found.isEmpty()) {
@@ -138,7 +138,7 @@ public final class ListCommand implements Callable<Integer> {
     return ExitCode.AS_EXPECTED;
   }
 
-  private void explain(Concept concept, Rows rows) {
+  private void explain(SearchConcept concept, Rows rows) {
     rows.row("concept", concept.name() + ": " + concept.definition())
         .row("example", concept.example())
         .whole("", environment.command() + " " + concept.command())
@@ -166,7 +166,9 @@ public final class ListCommand implements Callable<Integer> {
     rows.rows(Glossary.checks());
     for (Service service : protocols.services()) {
       List<String> models =
-          ConsistencyChecks.models(service).reversed().stream().map(ConsistencyModel::key).toList();
+          ConsistencyCheckLookup.models(service).reversed().stream()
+              .map(ConsistencyModel::key)
+              .toList();
       if (models.size() > 1) {
         rows.row("for " + service.name(), String.join(", ", models));
       }

@@ -5,7 +5,7 @@ import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.tree.Secrets;
+import dev.faultline.scenario.tree.SecretKeyDetector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -56,8 +56,8 @@ public final class ShowCommand implements Callable<Integer> {
   /** A key that the run uses, such as a service named secrets, would be printed either way. */
   private String withoutSecrets(ScenarioSource source) throws IOException {
     String written = Files.readString(source.file());
-    List<String> secrets = Secrets.keysIn(written);
-    if (secrets.isEmpty() || Secrets.keysIn(withDefaults(source)).containsAll(secrets)) {
+    List<String> secrets = SecretKeyDetector.keysIn(written);
+    if (secrets.isEmpty() || SecretKeyDetector.keysIn(withDefaults(source)).containsAll(secrets)) {
       return written;
     }
     environment.remark(

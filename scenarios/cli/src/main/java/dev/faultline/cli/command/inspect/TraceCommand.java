@@ -137,7 +137,7 @@ public final class TraceCommand implements Callable<Integer> {
                   }
                 };
             if (explainOnly) {
-              ExplanationSteps.of(execution, bar).forEach(sink);
+              ExplanationStepSelector.of(execution, bar).forEach(sink);
             } else {
               execution.runUntil(() -> entries.size() > MAX_ENTRIES || filter.isDone(), sink, bar);
             }

@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.inspect;
 
-import dev.faultline.cli.record.TraceNodes;
-import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.cli.record.TraceParticipantFinder;
+import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -40,7 +40,7 @@ final class TraceFilter {
 
   boolean keeps(TraceEntry entry) {
     String type = type(entry);
-    List<String> with = TraceNodes.of(entry).stream().map(NodeId::name).toList();
+    List<String> with = TraceParticipantFinder.of(entry).stream().map(NodeId::name).toList();
     seenUntil = entry.time();
     seenTypes.add(type);
     seenNodes.addAll(with);
@@ -70,7 +70,7 @@ final class TraceFilter {
   private static Stream<String> unseen(String what, List<String> asked, Collection<String> seen) {
     return asked.stream()
         .filter(name -> !seen.contains(name))
-        .map(name -> what + " '" + name + "'" + Spelling.hint(name, seen));
+        .map(name -> what + " '" + name + "'" + SpellingSuggester.hint(name, seen));
   }
 
   private static String type(TraceEntry entry) {

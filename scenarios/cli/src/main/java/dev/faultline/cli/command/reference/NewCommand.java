@@ -147,13 +147,13 @@ public final class NewCommand implements Callable<Integer> {
     }
     requireNew(folder);
     String template = template("Protocol.java.txt");
-    JavaNames names = JavaNames.of(name, template);
+    GeneratedClassNames names = GeneratedClassNames.of(name, template);
     Path source =
         folder.resolve("src").resolve(names.packageName()).resolve(names.className() + ".java");
     Path scenario = folder.resolve(name + ".yaml");
     Path classes = folder.resolve("classes");
     String compile =
-        new JavaCompiler(Path.of(System.getProperty("java.home")), environment.variables())
+        new JavacCommandBuilder(Path.of(System.getProperty("java.home")), environment.variables())
             .command(source, classes);
     String run =
         ShellCommand.of(

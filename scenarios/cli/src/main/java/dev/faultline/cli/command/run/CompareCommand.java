@@ -14,7 +14,7 @@ import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.comparison.ComparedScenarios;
 import dev.faultline.comparison.Measures;
-import dev.faultline.comparison.SharedConditions;
+import dev.faultline.comparison.SharedComparisonConditions;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
@@ -155,12 +155,13 @@ public final class CompareCommand implements Callable<Integer> {
       return sides;
     }
     sides.add(new Side(first, run.get(), Measures.of(run.get(), protocols)));
-    SharedConditions same = SharedConditions.of(first, run.get(), environment.version());
+    SharedComparisonConditions same =
+        SharedComparisonConditions.of(first, run.get(), environment.version());
     List<String> printed = ScenarioWarnings.of(seeded, protocols);
     for (Map.Entry<String, Scenario> other : compared.entrySet()) {
       if (!other.getKey().equals(first)) {
         Scenario scenario = same.around(other.getValue(), other.getKey(), protocols);
-        SharedConditions.settingWarnings(other.getValue(), scenario, protocols).stream()
+        SharedComparisonConditions.settingWarnings(other.getValue(), scenario, protocols).stream()
             .filter(warning -> !printed.contains(warning))
             .forEach(warning -> environment.warn(other.getKey() + ": " + warning));
         Optional<CompletedRun> next = run(other.getKey(), scenario, protocols);
@@ -206,7 +207,7 @@ public final class CompareCommand implements Callable<Integer> {
           RunFolder.ofScenario(out, first.scenario().name())
               .resolve("comparison-seed-" + first.result().seed());
       codes.add(
-          new ComparisonFiles(environment, classPath, protocols, rows)
+          new ComparisonOutputFiles(environment, classPath, protocols, rows)
               .write(folder, title(sides), sides, sides.stream().map(Side::name).toList(), result));
     }
     if (!json) {

@@ -2,8 +2,8 @@ package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.HangException;
 import dev.faultline.campaign.HungRunRecorder;
-import dev.faultline.cli.fuzz.FailureText;
-import dev.faultline.cli.record.PageRuns;
+import dev.faultline.cli.fuzz.FuzzFailureFormatter;
+import dev.faultline.cli.record.ReportPageDataAssembler;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
@@ -25,7 +25,7 @@ record HungRunReporter(CliEnvironment environment, Protocols protocols, ClassPat
   /** Reports the hang, writes the files below {@code out} if given, and returns an exit code. */
   int report(HangException stuck, Optional<Path> out) {
     Scenario scenario = stuck.hang().scenario();
-    String text = "faultline: " + FailureText.of(stuck.hang()).strip();
+    String text = "faultline: " + FuzzFailureFormatter.of(stuck.hang()).strip();
     if (out.isEmpty()) {
       environment.complain(text);
       return ExitCode.NOT_AS_EXPECTED;
@@ -35,7 +35,7 @@ record HungRunReporter(CliEnvironment environment, Protocols protocols, ClassPat
     String replay = environment.commandLine(classPath, "run", file);
     Optional<PageRun> page =
         HungRunRecorder.record(stuck.hang(), protocols)
-            .map(run -> PageRuns.of(run, environment.version(), replay));
+            .map(run -> ReportPageDataAssembler.of(run, environment.version(), replay));
     try {
       folder.writeUnended(new ScenarioWriter(protocols).print(scenario, Optional.empty()), page);
     } catch (IOException e) {

@@ -11,10 +11,10 @@ import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.Summary;
+import dev.faultline.cli.terminal.RunSummaryFormatter;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
-import dev.faultline.execution.Fingerprints;
+import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.execution.RunRequest;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Found;
@@ -139,7 +139,7 @@ public final class ReplayCommand implements Callable<Integer> {
         environment.complain(rows.toString().stripTrailing());
       }
     } else {
-      environment.out().print(Summary.of(replayed, environment.ink()) + rows);
+      environment.out().print(RunSummaryFormatter.of(replayed, environment.ink()) + rows);
     }
   }
 
@@ -175,9 +175,9 @@ public final class ReplayCommand implements Callable<Integer> {
     return same
         ? "the same run: the fingerprint is the recorded one"
         : "another run: the recorded fingerprint is "
-            + Fingerprints.text(recording.fingerprint())
+            + FingerprintFormat.text(recording.fingerprint())
             + ", this one's is "
-            + Fingerprints.text(replayed.result().fingerprint());
+            + FingerprintFormat.text(replayed.result().fingerprint());
   }
 
   /** Describes the checkpoints and the trace step at which a replay first differs. */

@@ -6,7 +6,7 @@ import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.support.LongRunJvm;
+import dev.faultline.cli.support.OptimizingJvmLauncher;
 import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
@@ -14,8 +14,8 @@ import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.ClientLoadWarnings;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.SessionPoolText;
-import dev.faultline.cli.terminal.Summary;
+import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.cli.terminal.SessionPoolFormatter;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import java.nio.file.Path;
@@ -89,8 +89,9 @@ public final class RunCommand implements Callable<Integer> {
     checkOptions();
     ScenarioSource source = new ScenarioSource(environment, options);
     List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
-    LongRunJvm.haltWithParentIfChild();
-    return LongRunJvm.delegate(environment, source, arguments).orElseGet(() -> run(source));
+    OptimizingJvmLauncher.haltWithParentIfChild();
+    return OptimizingJvmLauncher.delegate(environment, source, arguments)
+        .orElseGet(() -> run(source));
   }
 
   private int run(ScenarioSource source) {
@@ -109,11 +110,12 @@ public final class RunCommand implements Callable<Integer> {
     Rows rows = new Rows(environment.ink());
     if (verify) {
       codes.add(
-          new RunVerifier(environment, rows).verify(execution, source.file(), options, keepGoing));
+          new RunDeterminismVerifier(environment, rows)
+              .verify(execution, source.file(), options, keepGoing));
     }
     if (!noFiles) {
       RunFolder.Contents contents = record(run, execution, replay);
-      codes.add(new RunFiles(environment, rows, open).write(contents, out));
+      codes.add(new RunOutputFiles(environment, rows, open).write(contents, out));
     }
     if (!json) {
       StaleReproHint.row(run.result(), environment, options.scenario(), options.classPath(), rows);
@@ -142,10 +144,10 @@ public final class RunCommand implements Callable<Integer> {
   private void printResult(CompletedRun run, String replay) {
     if (json) {
       environment.print(ResultJson.of(run, environment.version(), replay));
-      SessionPoolText.warning(run.result()).ifPresent(environment::warn);
+      SessionPoolFormatter.warning(run.result()).ifPresent(environment::warn);
       ClientLoadWarnings.warning(run.result()).ifPresent(environment::warn);
     } else {
-      environment.print(Summary.of(run, environment.ink()));
+      environment.print(RunSummaryFormatter.of(run, environment.ink()));
     }
   }
 }

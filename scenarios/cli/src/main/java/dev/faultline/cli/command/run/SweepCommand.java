@@ -1,19 +1,19 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.fuzz.FailureText;
+import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 import dev.faultline.cli.record.FolderLock;
-import dev.faultline.cli.shard.Cluster;
-import dev.faultline.cli.shard.Mergeable;
-import dev.faultline.cli.shard.Part;
-import dev.faultline.cli.shard.PartWriter;
-import dev.faultline.cli.shard.Parts;
-import dev.faultline.cli.shard.Shard;
+import dev.faultline.cli.shard.RemoteExecutionCluster;
+import dev.faultline.cli.shard.ShardManifest;
+import dev.faultline.cli.shard.ShardManifestSet;
 import dev.faultline.cli.shard.ShardOption;
+import dev.faultline.cli.shard.ShardOutputWriter;
+import dev.faultline.cli.shard.ShardableCommand;
+import dev.faultline.cli.shard.WorkShard;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.support.JobLimit;
+import dev.faultline.cli.support.ParallelJobLimit;
 import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.cli.sweep.SweepFolder;
 import dev.faultline.cli.sweep.SweepJson;
@@ -74,7 +74,7 @@ import picocli.CommandLine.Spec;
       "  faultline sweep raft/leader-crashes --vary system.config.electionTimeout=150ms..300ms,1s..2s",
       "  faultline sweep raft/leader-crashes --seeds 20 --fail-on-miss"
     })
-public final class SweepCommand implements Callable<Integer>, Mergeable {
+public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   private static final int MAX_JOBS = 1000;
   private static final int MAX_WARNINGS = 5;
   private static final List<String> SERVICE_PATHS = List.of("workload", "workload.service");
@@ -86,7 +86,7 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
   private static final Duration QUIET_FOR_JSON = Duration.ofSeconds(10);
 
   private final CliEnvironment environment;
-  private final Optional<Cluster> cluster;
+  private final Optional<RemoteExecutionCluster> cluster;
 
   @Spec private CommandSpec spec;
   @Mixin private SweepOptions options;
@@ -119,7 +119,7 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
   @Mixin private ShardOption shardOption;
 
   /** Creates the command, which executes its runs on the cluster if there is one. */
-  public SweepCommand(CliEnvironment environment, Optional<Cluster> cluster) {
+  public SweepCommand(CliEnvironment environment, Optional<RemoteExecutionCluster> cluster) {
     this.environment = environment;
     this.cluster = cluster;
   }
@@ -130,17 +130,17 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
     if (cluster.isPresent()) {
       shardOption.refuseOnCluster();
     }
-    Optional<Shard> shard = shardOption.shard();
+    Optional<WorkShard> shard = shardOption.shard();
     Protocols protocols = options.protocols();
     String code = codeDigest();
     Sweep sweep = options.sweep(environment, protocols, code, out);
     jobs =
-        JobLimit.apply(
+        ParallelJobLimit.apply(
             jobs, sweep.points().stream().map(Point::scenario).toList(), environment::warn);
     warn(sweep, protocols);
     if (shard.isPresent()) {
-      Part.Plan plan =
-          new Part.Plan(
+      ShardManifest.Plan plan =
+          new ShardManifest.Plan(
               environment.version(), shardOption.sharedCommand(), code, SweepShards.digest(sweep));
       return runShard(sweep, protocols, plan, shard.get());
     }
@@ -153,23 +153,23 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
     return exitCode;
   }
 
-  private int runShard(Sweep sweep, Protocols protocols, Part.Plan plan, Shard shard)
+  private int runShard(Sweep sweep, Protocols protocols, ShardManifest.Plan plan, WorkShard shard)
       throws IOException {
-    try (PartWriter writer = new PartWriter(out, plan, shard)) {
+    try (ShardOutputWriter writer = new ShardOutputWriter(out, plan, shard)) {
       writer.checkpoint(List.of());
       environment.interruption().listen();
       SweepRunner runner = new SweepRunner(protocols, new SweepFolder(writer.folder()), log());
       List<Sweep.Run> range = shard.slice(sweep.runs());
       long done = runner.runRange(sweep, range, jobs, hangTimeout.duration());
       environment.print(SweepShards.summary(shard, sweep, done, range.size()));
-      Optional<Part.Problem> problem =
+      Optional<ShardManifest.Problem> problem =
           SweepShards.problem(runner, done == range.size(), this::replay);
       return writer.finish(List.of(), problem, environment, options.classPath());
     }
   }
 
   @Override
-  public int merge(Parts parts) throws IOException {
+  public int merge(ShardManifestSet parts) throws IOException {
     validateLimits();
     Protocols protocols = options.protocols();
     parts.requireCode(codeDigest());
@@ -193,8 +193,8 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
     return CodeDigest.of(environment.version(), options.classPath().path(), out);
   }
 
-  private SweepLog log() {
-    return new SweepLog(environment, json ? QUIET_FOR_JSON : Duration.ZERO);
+  private SweepProgressReporter log() {
+    return new SweepProgressReporter(environment, json ? QUIET_FOR_JSON : Duration.ZERO);
   }
 
   /** Runs the sweep, or takes its runs from the folders of its shards, and reports it. */
@@ -202,7 +202,7 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
       throws IOException {
     Optional<SweepFolder> folder =
         noFiles ? Optional.empty() : Optional.of(new SweepFolder(out, sweep));
-    SweepLog log = log();
+    SweepProgressReporter log = log();
     SweepRunner runner =
         new SweepRunner(protocols, folder.isPresent() ? folder.get() : SweepStore.NONE, log);
     Optional<FolderLock> lock =
@@ -216,7 +216,7 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
         result = runner.merge(sweep, jobs, hangTimeout.duration());
       } else if (cluster.isPresent()) {
         codes.addAll(
-            new SweepOnCluster(environment, sweep, runner, log, folder, this::replay)
+            new ClusterSweepRunner(environment, sweep, runner, log, folder, this::replay)
                 .run(cluster.get(), protocols, hangTimeout.duration()));
         result = runner.merge(sweep, jobs, hangTimeout.duration());
       } else {
@@ -313,7 +313,7 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
         .ifPresent(stuck ->
             environment.complain(
                 "faultline: "
-                    + FailureText.of(stuck.hang()).strip()
+                    + FuzzFailureFormatter.of(stuck.hang()).strip()
                     + "\n\n  replay  "
                     + replay(stuck.run())));
   }

@@ -12,8 +12,8 @@ import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.sweep.Grid;
 import dev.faultline.sweep.Point;
-import dev.faultline.sweep.Points;
 import dev.faultline.sweep.Sweep;
+import dev.faultline.sweep.SweepPointLoader;
 import dev.faultline.sweep.Variation;
 import dev.faultline.values.NumberFormats;
 import java.math.BigInteger;
@@ -97,7 +97,8 @@ final class SweepOptions {
       // Bad input gets one line, so notes on data files wait until all is read.
       Set<String> remarks = new LinkedHashSet<>();
       List<Point> points =
-          new Points(protocols, point -> code + CodeDigest.ofPrograms(point, out), remarks::add)
+          new SweepPointLoader(
+                  protocols, point -> code + CodeDigest.ofPrograms(point, out), remarks::add)
               .load(file, settings, grid);
       Scenario first = points.getFirst().scenario();
       Sweep sweep =

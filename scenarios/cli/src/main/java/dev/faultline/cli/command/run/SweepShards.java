@@ -1,9 +1,9 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.shard.Part.Problem;
-import dev.faultline.cli.shard.PartWriter;
-import dev.faultline.cli.shard.Parts;
-import dev.faultline.cli.shard.Shard;
+import dev.faultline.cli.shard.ShardManifest.Problem;
+import dev.faultline.cli.shard.ShardManifestSet;
+import dev.faultline.cli.shard.ShardOutputWriter;
+import dev.faultline.cli.shard.WorkShard;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.sweep.SweepFolder;
 import dev.faultline.sweep.Digest;
@@ -27,7 +27,7 @@ final class SweepShards {
     return digest.finish();
   }
 
-  static String summary(Shard shard, Sweep sweep, long done, long size) {
+  static String summary(WorkShard shard, Sweep sweep, long done, long size) {
     String runs = NumberFormats.count(done) + " of " + NumberFormats.count(size, "run");
     return "shard " + shard + "  " + sweep.name() + "  " + runs + "\n";
   }
@@ -47,15 +47,15 @@ final class SweepShards {
             new Problem(
                 stuck.hang().describe() + "; replay: " + replay.apply(stuck.run()),
                 ExitCode.NOT_AS_EXPECTED))
-        .or(() -> isComplete ? Optional.empty() : Optional.of(PartWriter.UNFINISHED));
+        .or(() -> isComplete ? Optional.empty() : Optional.of(ShardOutputWriter.UNFINISHED));
   }
 
   /** Returns the folders of the parts, after checking that they hold this sweep's runs. */
-  static List<SweepFolder> folders(Parts parts, Sweep sweep) throws IOException {
+  static List<SweepFolder> folders(ShardManifestSet parts, Sweep sweep) throws IOException {
     parts.requireScenarios(digest(sweep));
     List<Sweep.Run> runs = sweep.runs();
     List<SweepFolder> folders = new ArrayList<>();
-    for (Parts.Stored stored : parts.all()) {
+    for (ShardManifestSet.Stored stored : parts.all()) {
       SweepFolder folder = new SweepFolder(stored.file().resolveSibling(""));
       if (stored.part().problem().isEmpty() && !folder.hasAll(stored.part().shard().slice(runs))) {
         throw stored.damaged("runs.journal beside it lacks runs; copy the shard's whole folder");

@@ -45,7 +45,7 @@ public final class VerificationRerunCommand implements Callable<Integer> {
       execution.run(RunRequest.witnessedBy(Verification.teller(out::println)), Progress.NONE);
     } else {
       CompletedRun run = execution.run(RunRequest.withContents(), Progress.NONE);
-      out.print(Verification.report(run, RunVerifier.comparable(run)));
+      out.print(Verification.report(run, RunDeterminismVerifier.comparable(run)));
     }
     return ExitCode.AS_EXPECTED;
   }

@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.tree.Secrets;
+import dev.faultline.scenario.tree.SecretKeyDetector;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,8 @@ final class WhatIfOptions {
   }
 
   boolean givesSecrets() {
-    return settings.stream().anyMatch(setting -> setting.contains("$" + Secrets.VARIABLE_PREFIX));
+    return settings.stream()
+        .anyMatch(setting -> setting.contains("$" + SecretKeyDetector.VARIABLE_PREFIX));
   }
 
   /** Rejects {@code --out} without {@code --set}, because no files would be written. */

@@ -8,8 +8,8 @@ import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.CounterfactualSummary;
 import dev.faultline.cli.terminal.DelayedProgressBar;
-import dev.faultline.cli.terminal.DifferentWorkText;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.WorkloadMismatchFormatter;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
@@ -70,7 +70,7 @@ record WhatIfReplay(
             new Side(CounterfactualSummary.RECORDED, recorded),
             new Side(CounterfactualSummary.MODIFIED, modified).comparedWith(recorded, protocols));
     Rows rows = new Rows(environment.ink());
-    rows.sentences("not the same", DifferentWorkText.of(labelled));
+    rows.sentences("not the same", WorkloadMismatchFormatter.of(labelled));
     int written = whatIf.noFiles ? ExitCode.AS_EXPECTED : write(labelled, json, rows);
     if (!whatIf.json) {
       environment.print(rows.whole("replay", command).toString());
@@ -92,7 +92,7 @@ record WhatIfReplay(
         RunFolder.ofScenario(whatIf.out(), recorded.scenario().name())
             .resolve("what-if-seed-" + recorded.result().seed());
     String title = recorded.scenario().name() + ", " + String.join(", ", whatIf.settings);
-    return new ComparisonFiles(environment, classPath, protocols, rows)
+    return new ComparisonOutputFiles(environment, classPath, protocols, rows)
         .write(folder, title, labelled, folderNames, json);
   }
 

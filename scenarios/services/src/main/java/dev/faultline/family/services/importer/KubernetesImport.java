@@ -39,15 +39,16 @@ final class KubernetesImport {
   private static final Pattern ROUTING =
       Pattern.compile("topology-|ingress\\.|load-balancer|backend-config");
 
-  private final List<Manifest> objects;
-  private final Map<String, List<Manifest>> byKind;
-  private final Map<Manifest, ServiceDraft> workloads = new LinkedHashMap<>();
-  private final Map<Manifest, List<ServiceDraft>> backends = new LinkedHashMap<>();
-  private final Set<Manifest> used = new LinkedHashSet<>();
+  private final List<KubernetesManifest> objects;
+  private final Map<String, List<KubernetesManifest>> byKind;
+  private final Map<KubernetesManifest, ImportedServiceBuilder> workloads = new LinkedHashMap<>();
+  private final Map<KubernetesManifest, List<ImportedServiceBuilder>> backends =
+      new LinkedHashMap<>();
+  private final Set<KubernetesManifest> used = new LinkedHashSet<>();
 
-  KubernetesImport(List<Manifest> objects) {
+  KubernetesImport(List<KubernetesManifest> objects) {
     this.objects = objects;
-    this.byKind = objects.stream().collect(Collectors.groupingBy(Manifest::kind));
+    this.byKind = objects.stream().collect(Collectors.groupingBy(KubernetesManifest::kind));
   }
 
   /**
@@ -55,8 +56,9 @@ final class KubernetesImport {
    *
    * @param guessesCalls whether the calls are taken from the manifests, for want of traces
    */
-  List<ServiceDraft> services(ServiceNames names, boolean guessesCalls, List<String> ignored) {
-    for (Manifest workload : objects) {
+  List<ImportedServiceBuilder> services(
+      ServiceNameAllocator names, boolean guessesCalls, List<String> ignored) {
+    for (KubernetesManifest workload : objects) {
       if (!workload.kind().matches("Deployment|StatefulSet")) {
         continue;
       }
@@ -74,7 +76,7 @@ final class KubernetesImport {
     Stream.of("Ingress", "HTTPRoute", "GRPCRoute")
         .flatMap(kind -> ofKind(kind).stream())
         .forEach(this::expose);
-    Addresses addresses = new Addresses(backends, ofKind("ConfigMap"));
+    ServiceAddressFinder addresses = new ServiceAddressFinder(backends, ofKind("ConfigMap"));
     workloads.forEach((workload, service) -> {
       Set<String> notes = addresses.findCallees(workload, service);
       if (guessesCalls) {
@@ -82,7 +84,7 @@ final class KubernetesImport {
       }
       workload.spec().ignored().forEach(service::ignored);
     });
-    for (Manifest object : objects) {
+    for (KubernetesManifest object : objects) {
       if (used.contains(object)) {
         object.spec().ignored().forEach(path -> ignored.add(object + ": " + path));
         object.annotations().keySet().stream()
@@ -98,21 +100,21 @@ final class KubernetesImport {
   }
 
   /** Returns whether the cluster itself has created an object. */
-  private static boolean isDerived(Manifest object) {
+  private static boolean isDerived(KubernetesManifest object) {
     return object.toString().equals("Service default/kubernetes")
         || (Set.of("Pod", "ReplicaSet", "ControllerRevision").contains(object.kind())
             && object.root().get("metadata", "ownerReferences").isPresent());
   }
 
-  private List<Manifest> ofKind(String kind) {
+  private List<KubernetesManifest> ofKind(String kind) {
     return byKind.getOrDefault(kind, List.of());
   }
 
-  private ServiceDraft translate(Manifest workload, String name) {
-    ServiceDraft service = new ServiceDraft(name, workload.root().place());
+  private ImportedServiceBuilder translate(KubernetesManifest workload, String name) {
+    ImportedServiceBuilder service = new ImportedServiceBuilder(name, workload.root().place());
     service.replicas = workload.spec().get("replicas").integer().orElse(1);
-    new PodSettings(workload, service).translate();
-    ReplicaSettings replicas = new ReplicaSettings(workload, service);
+    new PodTemplateTranslator(workload, service).translate();
+    ReplicaSettingsTranslator replicas = new ReplicaSettingsTranslator(workload, service);
     replicas.strategy();
     ofKind("HorizontalPodAutoscaler").stream()
         .filter(replicas::isScaledBy)
@@ -138,16 +140,16 @@ final class KubernetesImport {
     service.maxReplicas = Math.max(service.maxReplicas, service.replicas);
     service.lines.addFirst("replicas: " + service.replicas);
     service.lines.addFirst(
-        ServiceDraft.comment(
+        ImportedServiceBuilder.comment(
             (name.equals(workload.name()) ? "from " : "renamed from ") + workload));
     return service;
   }
 
   /** The pod's own setting overrides that of its namespace. */
-  private boolean hasInjectedProxy(Manifest workload) {
+  private boolean hasInjectedProxy(KubernetesManifest workload) {
     List<Map<String, String>> settings =
         new ArrayList<>(List.of(workload.podLabels(), workload.podAnnotations()));
-    for (Manifest namespace : ofKind("Namespace")) {
+    for (KubernetesManifest namespace : ofKind("Namespace")) {
       if (workload.isIn(namespace.name())) {
         settings.add(namespace.root().get("metadata", "labels").texts());
         settings.add(namespace.annotations());
@@ -167,9 +169,9 @@ final class KubernetesImport {
         .isPresent();
   }
 
-  private void connect(Manifest service) {
+  private void connect(KubernetesManifest service) {
     Map<String, String> selector = service.spec().get("selector").texts();
-    List<ServiceDraft> selected = new ArrayList<>();
+    List<ImportedServiceBuilder> selected = new ArrayList<>();
     workloads.forEach((workload, draft) -> {
       if (!selector.isEmpty()
           && draft.replicas > 0
@@ -188,11 +190,11 @@ final class KubernetesImport {
   }
 
   /** Marks the backends of an Ingress, or of a route of the Gateway API, as entries. */
-  private void expose(Manifest route) {
-    Field spec = route.spec();
-    List<Field> targets = new ArrayList<>(List.of(spec.get("defaultBackend", "service")));
-    for (Field rule : spec.get("rules").items()) {
-      for (Field path : rule.get("http", "paths").items()) {
+  private void expose(KubernetesManifest route) {
+    ManifestField spec = route.spec();
+    List<ManifestField> targets = new ArrayList<>(List.of(spec.get("defaultBackend", "service")));
+    for (ManifestField rule : spec.get("rules").items()) {
+      for (ManifestField path : rule.get("http", "paths").items()) {
         targets.add(path.get("backend", "service"));
         path.use();
       }
@@ -201,7 +203,7 @@ final class KubernetesImport {
     }
     Stream.of("ingressClassName", "tls", "parentRefs", "hostnames")
         .forEach(key -> spec.get(key).use());
-    for (Field target : targets) {
+    for (ManifestField target : targets) {
       target.use();
       String name = target.get("name").text();
       String namespace = target.get("namespace").as(text -> text).orElse(route.namespace());

@@ -2,9 +2,9 @@ package dev.faultline.family.services.importer;
 
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
-import dev.faultline.scenario.tree.TextBytes;
+import dev.faultline.scenario.tree.TextFileDecoder;
 import dev.faultline.scenario.tree.Tree;
-import dev.faultline.scenario.tree.TreeReader;
+import dev.faultline.scenario.tree.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
@@ -32,7 +32,7 @@ final class ManifestFiles {
       Pattern.compile(
           ": (tabs are not|the indentation|nested more than|the aliases up to|the value of this alias)");
 
-  private final Map<String, Manifest> objects = new LinkedHashMap<>();
+  private final Map<String, KubernetesManifest> objects = new LinkedHashMap<>();
   private final List<String> ignored;
 
   private int remainingBytes = MAX_MEBIBYTES << 20;
@@ -42,7 +42,7 @@ final class ManifestFiles {
   }
 
   /** Reads the sources, and adds the documents that are not objects to {@code ignored}. */
-  static List<Manifest> read(
+  static List<KubernetesManifest> read(
       List<String> sources, InputStream in, List<String> ignored, List<String> warnings)
       throws IOException {
     ManifestFiles files = new ManifestFiles(ignored);
@@ -96,7 +96,7 @@ final class ManifestFiles {
     }
     String text;
     try {
-      text = TextBytes.decode(bytes);
+      text = TextFileDecoder.decode(bytes);
     } catch (CharacterCodingException e) {
       throw new InputException(Place.whole(file), "expected text in UTF-8");
     }
@@ -106,7 +106,7 @@ final class ManifestFiles {
   /** Rendered ConfigMaps can hold templates too, so braces count only where the YAML is broken. */
   private static List<Tree> documents(String file, String text) {
     try {
-      return TreeReader.documents(file, text);
+      return YamlReader.documents(file, text);
     } catch (InputException notYaml) {
       List<String> lines = text.lines().limit(notYaml.place().line() + 1L).toList();
       for (int line = Math.max(0, lines.size() - 3); line < lines.size(); line++) {
@@ -125,7 +125,7 @@ final class ManifestFiles {
 
   /** The items of a list such as DeploymentList leave out their kind, which is {@code implied}. */
   private void add(Tree document, String implied) {
-    Field root = Field.of(document);
+    ManifestField root = ManifestField.of(document);
     if (!root.isPresent() || (document instanceof Tree.Scalar scalar && scalar.text().isEmpty())) {
       return;
     }
@@ -148,13 +148,13 @@ final class ManifestFiles {
     }
     // Knative has a kind Service that is not the one of Kubernetes.
     boolean isKnative = root.get("apiVersion").text().contains("knative");
-    Manifest object =
-        new Manifest(
+    KubernetesManifest object =
+        new KubernetesManifest(
             isKnative ? "Knative " + kind : kind,
             root.get("metadata", "namespace").text(),
             root.get("metadata", "name").text(),
             root);
-    Manifest earlier = objects.put(object.toString(), object);
+    KubernetesManifest earlier = objects.put(object.toString(), object);
     if (earlier != null && KubernetesImport.IMPORTED.contains(object.kind())) {
       throw root.invalid(
           object
@@ -165,7 +165,7 @@ final class ManifestFiles {
   }
 
   /** Refuses a value that may hold any text if that text is from a Helm template. */
-  static String requireRendered(Field field) {
+  static String requireRendered(ManifestField field) {
     if (HELM.matcher(field.freeText()).find()) {
       throw templated(field.place());
     }

@@ -40,8 +40,8 @@ public final class ScenarioImporter {
       throws IOException {
     List<String> ignored = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
-    ServiceNames names = new ServiceNames();
-    List<ServiceDraft> services =
+    ServiceNameAllocator names = new ServiceNameAllocator();
+    List<ImportedServiceBuilder> services =
         new ArrayList<>(
             new KubernetesImport(ManifestFiles.read(manifests, in, ignored, warnings))
                 .services(names, traces.isEmpty(), ignored));
@@ -53,18 +53,19 @@ public final class ScenarioImporter {
                   .collect(Collectors.joining(", "))),
           "found no Deployment and no StatefulSet");
     }
-    Traffic traffic;
+    IngressTraffic traffic;
     if (traces.isPresent()) {
       ObservedCallGraph graph = TraceReader.read(traces.get());
       warnings.addAll(graph.warnings());
-      traffic = TracedCalls.write(graph, Place.whole(traces.get().toString()), services, names);
+      traffic =
+          TracedEndpointWriter.write(graph, Place.whole(traces.get().toString()), services, names);
     } else {
-      traffic = GuessedCalls.write(services);
+      traffic = InferredCallWriter.write(services);
     }
     List<String> remarks = new ArrayList<>();
     warnings.forEach(warning -> remarks.add("warning: " + warning));
     ignored.forEach(what -> remarks.add("ignored: " + what));
-    List<String> lines = ScenarioText.lines(services, traffic, remarks);
+    List<String> lines = ImportedScenarioFormatter.lines(services, traffic, remarks);
     String text = String.join("\n", lines) + "\n";
     if (text.length() > MAX_LENGTH) {
       throw new InputException(
@@ -82,13 +83,13 @@ public final class ScenarioImporter {
 
   /** Moves an error from the text, which the user has not seen, to the workload behind it. */
   private static InputException atSource(
-      ScenarioException error, List<String> lines, List<ServiceDraft> services) {
+      ScenarioException error, List<String> lines, List<ImportedServiceBuilder> services) {
     int line = error.input().map(input -> input.place().line()).orElse(0);
     String problem =
         error.input().map(InputException::problem).orElse(String.valueOf(error.getMessage()));
     Place source = Place.whole(services.getFirst().place.origin());
-    for (ServiceDraft service : services) {
-      if (lines.indexOf(ScenarioText.heading(service)) < line) {
+    for (ImportedServiceBuilder service : services) {
+      if (lines.indexOf(ImportedScenarioFormatter.heading(service)) < line) {
         source = service.place;
       }
     }

@@ -1,7 +1,7 @@
 package dev.faultline.family.services.language;
 
 import dev.faultline.metrics.Threshold;
-import dev.faultline.protocols.services.metrics.TimeToPage;
+import dev.faultline.protocols.services.metrics.TimeToPageThreshold;
 import dev.faultline.scenario.ThresholdCodecs;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
@@ -21,16 +21,17 @@ final class TimeToPageCodec {
 
   private TimeToPageCodec() {}
 
-  static Codec<TimeToPage> of(Codecs codecs) {
+  static Codec<TimeToPageThreshold> of(Codecs codecs) {
     return new UnionCodec<>(
         ThresholdCodecs.DURATION.what() + ", or { fault, within }",
         ThresholdCodecs.DURATION.as(
-            limit -> new TimeToPage(Optional.empty(), limit), TimeToPage::threshold),
+            limit -> new TimeToPageThreshold(Optional.empty(), limit),
+            TimeToPageThreshold::threshold),
         codecs
             .record(PageForFault.class)
             .with("within", ThresholdCodecs.DURATION)
             .as(
-                keys -> new TimeToPage(Optional.of(keys.fault()), keys.within()),
+                keys -> new TimeToPageThreshold(Optional.of(keys.fault()), keys.within()),
                 gate -> new PageForFault(gate.fault().orElseThrow(), gate.threshold())),
         value -> !(value.tree() instanceof Tree.Mapping),
         gate -> gate.fault().isEmpty());

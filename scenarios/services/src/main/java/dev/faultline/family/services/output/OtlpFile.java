@@ -3,7 +3,7 @@ package dev.faultline.family.services.output;
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.callgraph.SampledTrace;
 import dev.faultline.callgraph.Span;
-import dev.faultline.cli.record.JsonText;
+import dev.faultline.cli.record.JsonHelpers;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.io.Writer;
@@ -50,16 +50,16 @@ final class OtlpFile {
       }
     }
     try (Writer writer = Files.newBufferedWriter(file, StandardCharsets.UTF_8);
-        JsonGenerator json = JsonText.lines(writer)) {
+        JsonGenerator json = JsonHelpers.lines(writer)) {
       OtlpFile otlp = new OtlpFile(json, seed);
       json.writeStartObject();
-      JsonText.objects(
+      JsonHelpers.objects(
           json,
           "resourceSpans",
           List.copyOf(resources.entrySet()),
           each -> otlp.resourceSpans(each.getKey(), each.getValue()));
       json.writeEndObject();
-      JsonText.end(json);
+      JsonHelpers.end(json);
     } catch (JacksonIOException e) {
       throw e.getCause();
     }
@@ -80,7 +80,7 @@ final class OtlpFile {
     json.writeObjectPropertyStart("scope");
     json.writeStringProperty("name", "faultline");
     json.writeEndObject();
-    JsonText.objects(json, "spans", spans, each -> span(each.trace(), each.span()));
+    JsonHelpers.objects(json, "spans", spans, each -> span(each.trace(), each.span()));
     json.writeEndObject();
     json.writeEndArray();
   }

@@ -21,7 +21,7 @@ public final class ServicesSummary implements FamilySummary {
     if (figures.isEmpty()) {
       return;
     }
-    ClusterRows cluster = new ClusterRows(rows, figures.get().cluster());
+    KubernetesEventPrinter cluster = new KubernetesEventPrinter(rows, figures.get().cluster());
     switch (position) {
       case AFTER_PROBLEMS -> cluster.incomplete();
       case BEFORE_OPERATIONS -> period(rows, result);
@@ -30,7 +30,9 @@ public final class ServicesSummary implements FamilySummary {
         cluster.events();
       }
       case AFTER_IMPACT ->
-          result.paging().ifPresent(report -> PagingRows.write(rows, report, run.names(), ink));
+          result
+              .paging()
+              .ifPresent(report -> TimeToPagePrinter.write(rows, report, run.names(), ink));
     }
   }
 
@@ -39,7 +41,7 @@ public final class ServicesSummary implements FamilySummary {
     result
         .readings()
         .callGraph()
-        .ifPresent(figures -> new ClusterRows(rows, figures.cluster()).events());
+        .ifPresent(figures -> new KubernetesEventPrinter(rows, figures.cluster()).events());
   }
 
   /** A sweep counts lost operations in its percentiles, so its figures differ from the row's. */

@@ -1,6 +1,6 @@
 package dev.faultline.family.services.page;
 
-import static dev.faultline.reports.page.PageData.micros;
+import static dev.faultline.reports.page.ReportPageData.micros;
 
 import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.CallStats;

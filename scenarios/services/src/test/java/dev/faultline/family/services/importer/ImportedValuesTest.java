@@ -2,7 +2,7 @@ package dev.faultline.family.services.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.family.services.importer.traces.ClusterName;
+import dev.faultline.family.services.importer.traces.InClusterServiceName;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -104,7 +104,7 @@ class ImportedValuesTest {
     "db-1.prod.svc, db-1"
   })
   void onlyThePodOfAStatefulSetIsStrippedFromAHost(String host, String service) {
-    assertThat(ClusterName.of(host).map(ClusterName::service)).contains(service);
+    assertThat(InClusterServiceName.of(host).map(InClusterServiceName::service)).contains(service);
   }
 
   @Test

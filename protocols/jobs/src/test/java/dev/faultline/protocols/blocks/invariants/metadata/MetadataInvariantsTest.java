@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.protocols.blocks.Block;
-import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.BecameActive;
 import dev.faultline.protocols.blocks.BlockFact.BlockRemoved;
 import dev.faultline.protocols.blocks.BlockFact.NameNodeStarted;
-import dev.faultline.protocols.blocks.BlockRules;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
+import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
 import dev.faultline.protocols.blocks.Call;
 import dev.faultline.protocols.blocks.CallResult;
 import dev.faultline.protocols.blocks.CallResult.Done;
@@ -23,7 +23,7 @@ import dev.faultline.protocols.blocks.MetadataFact.QueryReceived;
 import dev.faultline.protocols.blocks.MetadataFact.WriteAcknowledged;
 import dev.faultline.protocols.blocks.PreloadedFile;
 import dev.faultline.protocols.blocks.Status;
-import dev.faultline.protocols.blocks.config.BlockTiers;
+import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.blocks.config.StorageConfig;
 import dev.faultline.protocols.blocks.namespace.Namespace;
 import dev.faultline.protocols.kit.RequestId;
@@ -39,11 +39,11 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class MetadataInvariantsTest {
-  private static final BlockCluster CLUSTER =
-      new BlockCluster(
+  private static final BlockStoreClusterSetup CLUSTER =
+      new BlockStoreClusterSetup(
           StorageConfig.DEFAULT,
-          new BlockRules(),
-          BlockTiers.DATA_NODES.numbered(3),
+          new BlockStoreSafetyRules(),
+          BlockStoreServerRoles.DATA_NODES.numbered(3),
           List.of(),
           List.of(),
           List.of(new PreloadedFile("/a/b", 10)));
@@ -62,7 +62,7 @@ class MetadataInvariantsTest {
   void aRequestIsAppliedTwice() {
     EditApplied first = applied(1, new Call.Delete("/a"), OK);
     assertLastViolates(
-        new AppliedOnce(),
+        new AtMostOnceMutationInvariant(),
         "m1 applied one request as edit 1 and again as edit 2",
         first,
         first,
@@ -72,7 +72,7 @@ class MetadataInvariantsTest {
   @Test
   void aMutationIsAnsweredBeforeItIsApplied() {
     assertLastViolates(
-        new AppliedOnce(),
+        new AtMostOnceMutationInvariant(),
         "m1 answered a request with a result that matches no entry of the edit log",
         new CallAnswered(ID, new Call.Delete("/a"), OK, 0));
   }
@@ -81,11 +81,11 @@ class MetadataInvariantsTest {
   void aQueryMayMissOnlyConcurrentEdits() {
     Fact edit = applied(1, new Call.Delete("/a"), OK);
     Fact answer = new CallAnswered(ID, new Call.Open("/a"), OK, 0);
-    new InvariantHarness(new FreshQueries())
+    new InvariantHarness(new NoStaleMetadataReadInvariant())
         .sees("m1", new QueryReceived(ID), edit, answer)
         .findsNothing();
     assertLastViolates(
-        new FreshQueries(),
+        new NoStaleMetadataReadInvariant(),
         "m1 answered a query as of edit 0, although edit 1 was committed before it arrived",
         edit,
         new QueryReceived(ID),
@@ -95,7 +95,7 @@ class MetadataInvariantsTest {
   @Test
   void aMutationInSafeMode() {
     assertLastViolates(
-        new ReadOnlySafeMode(),
+        new ReadOnlySafeModeInvariant(),
         "m1 changed the namespace in safe mode",
         new NameNodeStarted(true),
         new MutationAccepted());
@@ -104,7 +104,7 @@ class MetadataInvariantsTest {
   @Test
   void anEpochWithoutPromises() {
     assertLastViolates(
-        new EpochFencing(2),
+        new EpochFencingInvariant(2),
         "m1 became active in epoch 2 without the promises of a majority of journal nodes",
         new PromiseSynced(2),
         new BecameActive(2));
@@ -113,7 +113,7 @@ class MetadataInvariantsTest {
   @Test
   void twoLeasesOnOneFile() {
     assertLastViolates(
-        new NamespaceMatches(CLUSTER),
+        new NamespaceConsistencyInvariant(CLUSTER),
         "m1 applied edit 2 with the result OK instead of LEASE_HELD",
         applied(1, new Call.Reopen("/a/b"), new Leased(1)),
         applied(2, new Call.Reopen("/a/b"), new Leased(2)));
@@ -122,7 +122,7 @@ class MetadataInvariantsTest {
   @Test
   void aBlockOfAnExistingFileIsRemoved() {
     assertLastViolates(
-        new NamespaceMatches(CLUSTER),
+        new NamespaceConsistencyInvariant(CLUSTER),
         "m1 removed blocks in edit 1 that differ from those that the edit deletes or abandons",
         new BlockRemoved(1, 0),
         applied(1, new Call.Rename("/a", "/c", false), OK));
@@ -131,7 +131,7 @@ class MetadataInvariantsTest {
   @Test
   void aListingLacksAFile() {
     assertLastViolates(
-        new NamespaceMatches(CLUSTER),
+        new NamespaceConsistencyInvariant(CLUSTER),
         "m1 answered a query with files or blocks that differ from the namespace after edit 0",
         new CallAnswered(ID, new Call.ListFiles("/a"), new Listing(List.of()), 0));
   }
@@ -139,7 +139,7 @@ class MetadataInvariantsTest {
   @Test
   void aWriteIsAcknowledgedWithoutItsCommit() {
     assertLastViolates(
-        new NamespaceMatches(CLUSTER),
+        new NamespaceConsistencyInvariant(CLUSTER),
         "m1 acknowledged a write that differs from the data added to its file under lease 1",
         new WriteAcknowledged(1, 5, 5));
   }
@@ -158,7 +158,7 @@ class MetadataInvariantsTest {
   void theNamespaceAgreesWithTheReferenceOnNestedPaths() {
     List<String> paths = List.of("/a", "/a/b", "/a/b/c", "/a/bb", "/a-", "/a0", "/d", "/d/b");
     Namespace namespace = new Namespace(CLUSTER, new IgnoredBlocks());
-    ReferenceFiles reference = new ReferenceFiles(CLUSTER);
+    ReferenceFileSystem reference = new ReferenceFileSystem(CLUSTER);
     SplittableRandom random = new SplittableRandom(1);
     Set<Status> seen = new TreeSet<>();
     for (int step = 1; step <= 3_000; step++) {

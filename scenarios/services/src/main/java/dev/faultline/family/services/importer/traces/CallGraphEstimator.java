@@ -5,8 +5,8 @@ import static dev.faultline.protocols.services.config.ServicesConfig.MAX_DEPTH;
 
 import dev.faultline.family.services.importer.traces.ObservedCallGraph.Call;
 import dev.faultline.family.services.importer.traces.ObservedCallGraph.Endpoint;
-import dev.faultline.family.services.importer.traces.Request.Address;
-import dev.faultline.family.services.importer.traces.Request.Attempt;
+import dev.faultline.family.services.importer.traces.TracedRequest.Address;
+import dev.faultline.family.services.importer.traces.TracedRequest.Attempt;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
 import java.time.Duration;
@@ -27,10 +27,10 @@ final class CallGraphEstimator {
   /** The factor by which failed requests may be slower than the others without a warning. */
   private static final int SLOW_FAILURE = 2;
 
-  private final SortedMap<Address, List<Request>> requests = new TreeMap<>();
+  private final SortedMap<Address, List<TracedRequest>> requests = new TreeMap<>();
   private final SortedMap<String, SortedMap<String, Endpoint>> services = new TreeMap<>();
   private final long roundTripNanos;
-  private final Warnings warnings;
+  private final TraceImportWarnings warnings;
   private final Set<Address> path = new HashSet<>();
   private final Map<Address, Extent> extents = new HashMap<>();
 
@@ -44,17 +44,20 @@ final class CallGraphEstimator {
     static final Extent NONE = new Extent(0, 0, 0);
   }
 
-  private CallGraphEstimator(RequestAssembler assembled, Warnings warnings) {
+  private CallGraphEstimator(TracedRequestAssembler assembled, TraceImportWarnings warnings) {
     this.roundTripNanos = assembled.roundTrip().orElse(Duration.ZERO).toNanos();
     this.warnings = warnings;
-    for (Request request : assembled.all()) {
+    for (TracedRequest request : assembled.all()) {
       requests.computeIfAbsent(request.address(), key -> new ArrayList<>()).add(request);
     }
   }
 
   /** Returns the endpoints of each service. */
   static SortedMap<String, SortedMap<String, Endpoint>> estimate(
-      RequestAssembler assembled, List<Call> routes, Place file, Warnings warnings) {
+      TracedRequestAssembler assembled,
+      List<Call> routes,
+      Place file,
+      TraceImportWarnings warnings) {
     CallGraphEstimator graph = new CallGraphEstimator(assembled, warnings);
     // From the entries first, so that a cycle is cut at the call that leads back.
     routes.forEach(route -> graph.visit(route.address()));
@@ -84,14 +87,15 @@ final class CallGraphEstimator {
     if (known != null) {
       return known;
     }
-    List<Request> samples = Objects.requireNonNull(requests.get(address));
+    List<TracedRequest> samples = Objects.requireNonNull(requests.get(address));
     Place place = samples.getFirst().span().place();
     path.add(address);
     Extent extent = Extent.NONE;
     List<List<Call>> steps = new ArrayList<>();
-    Retries retries = new Retries(samples.stream().map(Request::attempts).toList());
+    RetryDetector retries =
+        new RetryDetector(samples.stream().map(TracedRequest::attempts).toList());
     retries.doubts(address.toString()).forEach(doubt -> warnings.add(place, doubt));
-    for (List<Call> step : StepEstimator.steps(samples, retries, warnings)) {
+    for (List<Call> step : CallSequenceEstimator.steps(samples, retries, warnings)) {
       List<Call> kept = new ArrayList<>();
       for (Call call : step) {
         String cut = "the call from " + address + " to " + call.address() + " is left out: ";
@@ -131,7 +135,8 @@ final class CallGraphEstimator {
     return extent;
   }
 
-  private Endpoint endpoint(List<Request> samples, Retries retries, List<List<Call>> steps) {
+  private Endpoint endpoint(
+      List<TracedRequest> samples, RetryDetector retries, List<List<Call>> steps) {
     Map<Address, Call> required = new HashMap<>();
     steps.stream()
         .flatMap(List::stream)
@@ -144,14 +149,14 @@ final class CallGraphEstimator {
               && call != null
               && (!attempt.timedOut() || call.timeout().isPresent());
         };
-    List<Request> errors =
+    List<TracedRequest> errors =
         samples.stream()
             .filter(request ->
                 request.failed()
                     && retries.calls(request.attempts()).stream().noneMatch(isReproduced))
             .toList();
-    List<Request> clean = samples.stream().filter(Request::isClean).toList();
-    long timeouts = samples.stream().filter(Request::timedOut).count();
+    List<TracedRequest> clean = samples.stream().filter(TracedRequest::isClean).toList();
+    long timeouts = samples.stream().filter(TracedRequest::timedOut).count();
     if (timeouts > 0 && 100 * timeouts < samples.size()) {
       warnings.add(
           samples.getFirst().span().place(),
@@ -177,12 +182,12 @@ final class CallGraphEstimator {
         timeouts > 0);
   }
 
-  private static double meanNanos(List<Request> requests) {
+  private static double meanNanos(List<TracedRequest> requests) {
     return requests.stream().mapToDouble(request -> request.span().nanos()).average().orElse(0);
   }
 
   /** A client span includes the network, which the simulation adds again. */
-  private long selfNanos(Request request) {
+  private long selfNanos(TracedRequest request) {
     boolean isClient = request.span().kind() == RecordedSpan.Kind.CLIENT;
     return Math.max(
         0, request.selfNanos() + request.missingNanos() - (isClient ? roundTripNanos : 0));

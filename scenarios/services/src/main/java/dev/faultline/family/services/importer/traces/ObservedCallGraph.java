@@ -67,8 +67,8 @@ public record ObservedCallGraph(
       int attempts,
       Optional<Duration> timeout) {
 
-    Request.Address address() {
-      return new Request.Address(service, endpoint);
+    TracedRequest.Address address() {
+      return new TracedRequest.Address(service, endpoint);
     }
   }
 }

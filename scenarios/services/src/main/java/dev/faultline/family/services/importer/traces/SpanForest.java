@@ -20,7 +20,7 @@ final class SpanForest {
 
   private record SpanId(String trace, String span) {}
 
-  SpanForest(List<RecordedSpan> spans, Warnings warnings) {
+  SpanForest(List<RecordedSpan> spans, TraceImportWarnings warnings) {
     Set<String> rootedTraces = new HashSet<>();
     for (RecordedSpan span : spans) {
       if (byId.putIfAbsent(new SpanId(span.trace(), span.id()), span) != null) {

@@ -2,8 +2,8 @@ package dev.faultline.family.services.importer.traces;
 
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.family.services.importer.traces.ObservedCallGraph.Call;
-import dev.faultline.family.services.importer.traces.Request.Address;
-import dev.faultline.family.services.importer.traces.RequestAssembler.Arrival;
+import dev.faultline.family.services.importer.traces.TracedRequest.Address;
+import dev.faultline.family.services.importer.traces.TracedRequestAssembler.Arrival;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
 import java.io.IOException;
@@ -40,8 +40,8 @@ public final class TraceReader {
       throw new InputException(
           place, "no spans; expected OTLP JSON with resourceSpans, or Jaeger JSON with data");
     }
-    Warnings warnings = new Warnings();
-    RequestAssembler requests = new RequestAssembler(spans, warnings);
+    TraceImportWarnings warnings = new TraceImportWarnings();
+    TracedRequestAssembler requests = new TracedRequestAssembler(spans, warnings);
     if (requests.arrivals().isEmpty()) {
       throw new InputException(place, "no request in these traces reaches a service");
     }
@@ -68,7 +68,7 @@ public final class TraceReader {
     double total = weight(arrivals);
     List<Call> routes = new ArrayList<>();
     byCallee.forEach((callee, own) -> {
-      int attempts = Retries.attemptLimit(own.stream().map(Arrival::call).toList());
+      int attempts = RetryDetector.attemptLimit(own.stream().map(Arrival::call).toList());
       routes.add(
           new Call(
               callee.service(),
@@ -124,12 +124,15 @@ public final class TraceReader {
                   : document;
           if (otlp.has("resourceSpans") || otlp.has("batches")) {
             for (JsonValue resource : otlp.get("resourceSpans", "batches").items()) {
-              spans.addAll(OtlpSpans.of(resource));
+              spans.addAll(OtlpSpanDecoder.of(resource));
             }
           } else if (document.has("data")) {
-            document.get("data").items().forEach(trace -> spans.addAll(JaegerSpans.of(trace)));
+            document
+                .get("data")
+                .items()
+                .forEach(trace -> spans.addAll(JaegerSpanDecoder.of(trace)));
           } else if (document.has("processes")) {
-            spans.addAll(JaegerSpans.of(document));
+            spans.addAll(JaegerSpanDecoder.of(document));
           }
         });
     return spans;

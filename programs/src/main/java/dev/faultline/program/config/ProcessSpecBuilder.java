@@ -1,0 +1,82 @@
+package dev.faultline.program.config;
+
+import dev.faultline.node.SimulatorFailure;
+import dev.faultline.program.wire.ProcessSpec;
+import dev.faultline.values.NodeId;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/** Turns the configuration into what each node's process is started with. */
+public record ProcessSpecBuilder(
+    ProgramConfig config, List<NodeId> servers, List<String> classPath) {
+
+  public ProcessSpec of(NodeId node) {
+    boolean isClient = !servers.contains(node);
+    Launch launch = isClient ? config.client().over(config.launch()) : config.launchOf(node);
+    MustacheTemplateExpander templates = new MustacheTemplateExpander(config, servers, node);
+    return new ProcessSpec(
+        node.name(),
+        servers.stream().map(NodeId::name).toList(),
+        isClient,
+        launch.main().orElseThrow(),
+        launch.args().stream().map(templates::expand).toList(),
+        classPath(launch),
+        templates.expand(launch.properties()),
+        templates.expand(launch.env()),
+        files(launch, templates),
+        config.unavailable(),
+        config.preemption().value(),
+        config.preemptionDelay().toNanos(),
+        config.partialReads().value(),
+        config.writeback().toNanos());
+  }
+
+  /** Returns a copy whose processes also see this jar or folder, after all others. */
+  public ProcessSpecBuilder withLibrary(Path library) {
+    return new ProcessSpecBuilder(
+        config,
+        servers,
+        Stream.concat(classPath.stream(), Stream.of(library.toString())).distinct().toList());
+  }
+
+  List<String> classPath(Launch launch) {
+    return Stream.concat(
+            launch.classpath().stream()
+                .flatMap(entry -> entries(entry).stream())
+                .map(Path::toString),
+            classPath.stream())
+        .toList();
+  }
+
+  /** Returns the existing jars and folders that an entry of a class path stands for. */
+  static List<Path> entries(Path entry) {
+    if (!entry.endsWith("*")) {
+      return Files.exists(entry) ? List.of(entry) : List.of();
+    }
+    String[] jars = entry.resolveSibling("").toFile().list((folder, name) -> name.endsWith(".jar"));
+    return jars == null ? List.of() : Stream.of(jars).sorted().map(entry::resolveSibling).toList();
+  }
+
+  /** Returns the contents of a node's files, with one character for each byte. */
+  private static SortedMap<String, String> files(
+      Launch launch, MustacheTemplateExpander templates) {
+    SortedMap<String, String> files = templates.expand(launch.files());
+    files.replaceAll((path, text) ->
+        new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+    launch.copy().forEach((path, source) -> files.put(path, read(source)));
+    return files;
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      throw new SimulatorFailure("cannot read " + file, e);
+    }
+  }
+}

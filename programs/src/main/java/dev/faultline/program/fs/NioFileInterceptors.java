@@ -1,0 +1,163 @@
+package dev.faultline.program.fs;
+
+import static dev.faultline.program.fs.UnixNativeConventions.CALL;
+import static dev.faultline.program.fs.UnixNativeConventions.path;
+
+import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.kernel.ProcessLocal;
+import dev.faultline.program.kernel.SimulatedKernel;
+import dev.faultline.program.storage.Inode;
+import dev.faultline.program.storage.PathNames;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The system calls with which {@code java.nio.file} opens, copies, moves and lists files. */
+@SuppressWarnings("DoNotCallSuggester") // Only rewritten code calls handlers.
+public final class NioFileInterceptors {
+  private static final int COPY_BYTES = 65_536;
+
+  private final SimulatedKernel kernel;
+  private final FileSystem files;
+  private final Map<Long, Iterator<String>> listings = new HashMap<>();
+  private long lastListing;
+
+  public NioFileInterceptors(SimulatedKernel kernel, FileSystem files) {
+    this.kernel = kernel;
+    this.files = files;
+  }
+
+  @Intercept(CALL + "open0")
+  int open(long path, int flags, int mode) throws Exception {
+    return UnixNativeConventions.call(() -> files.open(path(path), flags, mode));
+  }
+
+  @Intercept(CALL + "close0")
+  void close(int fd) {
+    kernel.descriptors().close(fd);
+  }
+
+  @Intercept(CALL + "mkdir0")
+  void createDirectory(long path, int mode) throws Exception {
+    UnixNativeConventions.run(() -> files.create(path(path), Inode.DIRECTORY | mode));
+  }
+
+  @Intercept(CALL + "rmdir0")
+  void removeDirectory(long path) throws Exception {
+    UnixNativeConventions.run(() -> files.remove(path(path), true));
+  }
+
+  @Intercept(CALL + "unlink0")
+  void unlink(long path) throws Exception {
+    UnixNativeConventions.run(() -> files.remove(path(path), false));
+  }
+
+  @Intercept(CALL + "link0")
+  void link(long existing, long path) throws Exception {
+    UnixNativeConventions.run(() -> files.link(path(existing), path(path)));
+  }
+
+  @Intercept(CALL + "rename0")
+  void rename(long from, long to) throws Exception {
+    UnixNativeConventions.run(() -> files.rename(path(from), path(to)));
+  }
+
+  @Intercept(CALL + "realpath0")
+  byte[] realPath(long address) throws Exception {
+    String path = path(address);
+    UnixNativeConventions.run(() -> {
+      if (!files.isReal(path)) {
+        files.stat(path);
+      } else if (!files.exists(path)) {
+        throw Errno.ENOENT.exception();
+      }
+    });
+    return UnixNativeConventions.bytes(PathNames.canonical(path));
+  }
+
+  @Intercept(CALL + "readlink0")
+  void readLink(long path) throws Exception {
+    UnixNativeConventions.run(() -> {
+      files.get(path(path));
+      throw Errno.EINVAL.exception();
+    });
+  }
+
+  /**
+   * Without these features, the JDK lists directories by path and copies no extended attributes.
+   */
+  @Intercept({
+    CALL + "openatSupported",
+    CALL + "xattrSupported",
+    CALL + "fchmodatNoFollowSupported",
+    CALL + "flistxattr"
+  })
+  boolean hasOptionalFeature() {
+    return false;
+  }
+
+  @Intercept(CALL + "opendir0")
+  long openDirectory(long path) throws Exception {
+    listings.put(
+        ++lastListing, UnixNativeConventions.call(() -> files.list(path(path))).iterator());
+    return lastListing;
+  }
+
+  @Intercept(CALL + "readdir0")
+  byte @Nullable [] readDirectory(long listing) {
+    Iterator<String> names = Objects.requireNonNull(listings.get(listing));
+    return names.hasNext() ? UnixNativeConventions.bytes(names.next()) : null;
+  }
+
+  @Intercept(CALL + "closedir")
+  void closeDirectory(long listing) {
+    listings.remove(listing);
+  }
+
+  /** The source may be a real file. */
+  @Intercept({"sun.nio.fs.LinuxFileSystem.directCopy", "sun.nio.fs.LinuxFileSystem.bufferedCopy"})
+  int copy(Object fs, int target, int source) throws Exception {
+    FileDescriptor from = new FileDescriptor();
+    Vm.number(from, source);
+    FileInputStream in = new FileInputStream(from);
+    byte[] chunk = new byte[COPY_BYTES];
+    UnixNativeConventions.run(() -> {
+      for (int count = in.read(chunk); count > 0; count = in.read(chunk)) {
+        files.file(target).write(ByteBuffer.wrap(chunk, 0, count));
+      }
+    });
+    return 0;
+  }
+
+  /** The original's text depends on the real {@code errno}. */
+  @Intercept(CALL + "strerror")
+  byte[] describeError(int number) {
+    return UnixNativeConventions.bytes(Errno.describe(number));
+  }
+
+  @Intercept(CALL + "symlink0")
+  void symbolicLink() {
+    throw kernel.unsupported("a symbolic link");
+  }
+
+  @Intercept("sun.nio.fs.LinuxFileSystem.newWatchService")
+  void watch() {
+    throw kernel.unsupported("a WatchService");
+  }
+
+  /** The JDK caches open archives by inode number and by URL, which each node has its own of. */
+  @ProcessLocal({
+    "java.util.zip.ZipFile$Source.files",
+    "sun.net.www.protocol.jar.JarFileFactory.fileCache",
+    "sun.net.www.protocol.jar.JarFileFactory.urlCache"
+  })
+  Map<Object, Object> openArchives() {
+    return new HashMap<>();
+  }
+}

@@ -1,0 +1,196 @@
+package dev.faultline.program.io;
+
+import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.kernel.DescriptorTable;
+import dev.faultline.program.kernel.FileDescriptorTarget;
+import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.kernel.PassthroughSignal;
+import dev.faultline.program.kernel.SimulatedKernel;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** read(2), write(2) and close(2), for channels and streams. */
+public final class FileDescriptorInterceptors {
+
+  private static final String SOCKET = "sun.nio.ch.SocketDispatcher.";
+  private static final String FILE = "sun.nio.ch.UnixFileDispatcherImpl.";
+  private static final int IOVEC_BYTES = 16;
+
+  private final DescriptorTable descriptors;
+
+  public FileDescriptorInterceptors(SimulatedKernel kernel) {
+    this.descriptors = kernel.descriptors();
+  }
+
+  @Intercept({SOCKET + "read0", FILE + "read0"})
+  int read(FileDescriptor fd, long address, int length) throws IOException {
+    return ready(fd, FileDescriptorTarget.POLLIN).read(Vm.memory(address, length));
+  }
+
+  @Intercept({SOCKET + "write0", FILE + "write0"})
+  int write(FileDescriptor fd, long address, int length) throws IOException {
+    return write(descriptors.get(fd), Vm.memory(address, length));
+  }
+
+  /** A blocking write returns only when all is written. */
+  private static int write(FileDescriptorTarget target, ByteBuffer source) throws IOException {
+    int length = source.remaining();
+    try {
+      do {
+        target.awaitIfBlocking(FileDescriptorTarget.POLLOUT);
+      } while (target.write(source) > 0 && source.hasRemaining());
+    } catch (IOException e) {
+      // A call that has transferred bytes returns their count, and the next call fails.
+      if (source.remaining() == length) {
+        throw e;
+      }
+    }
+    return length > 0 && source.remaining() == length
+        ? FileDescriptorTarget.WOULD_BLOCK
+        : length - source.remaining();
+  }
+
+  @Intercept({SOCKET + "readv0", FILE + "readv0"})
+  long readVector(FileDescriptor fd, long address, int count) throws IOException {
+    return transfer(address, count, ready(fd, FileDescriptorTarget.POLLIN)::read);
+  }
+
+  /** Writes to a file at once, so that it appends atomically and syncs only once. */
+  @Intercept(FILE + "writev0")
+  long writeGathered(FileDescriptor fd, long address, int count) throws IOException {
+    List<ByteBuffer> buffers = buffers(address, count);
+    ByteBuffer all = ByteBuffer.allocate(buffers.stream().mapToInt(ByteBuffer::remaining).sum());
+    buffers.forEach(all::put);
+    return write(descriptors.get(fd), all.flip());
+  }
+
+  @Intercept(SOCKET + "writev0")
+  long writeVector(FileDescriptor fd, long address, int count) throws IOException {
+    FileDescriptorTarget target = descriptors.get(fd);
+    return transfer(address, count, buffer -> write(target, buffer));
+  }
+
+  private interface Transfer {
+    int apply(ByteBuffer buffer) throws IOException;
+  }
+
+  private static List<ByteBuffer> buffers(long address, int count) {
+    ByteBuffer vector =
+        Vm.memory(address, (long) count * IOVEC_BYTES).order(ByteOrder.nativeOrder());
+    List<ByteBuffer> buffers = new ArrayList<>(count);
+    while (vector.hasRemaining()) {
+      buffers.add(Vm.memory(vector.getLong(), vector.getLong()));
+    }
+    return buffers;
+  }
+
+  private static long transfer(long address, int count, Transfer transfer) throws IOException {
+    long total = 0;
+    for (ByteBuffer buffer : buffers(address, count)) {
+      int result;
+      try {
+        result = transfer.apply(buffer);
+      } catch (IOException e) {
+        if (total == 0) {
+          throw e;
+        }
+        return total;
+      }
+      if (result < 0) {
+        return total == 0 ? result : total;
+      }
+      total += result;
+      if (buffer.hasRemaining()) {
+        break;
+      }
+    }
+    return total;
+  }
+
+  @Intercept("java.io.FileInputStream.readBytes")
+  int readBytes(FileInputStream in, byte[] target, int offset, int length) throws IOException {
+    return length == 0
+        ? 0
+        : ready(in.getFD(), FileDescriptorTarget.POLLIN)
+            .read(ByteBuffer.wrap(target, offset, length));
+  }
+
+  @Intercept("java.io.FileInputStream.read0")
+  int readByte(FileInputStream in) throws IOException {
+    byte[] one = new byte[1];
+    return readBytes(in, one, 0, 1) < 0 ? FileDescriptorTarget.EOF : Byte.toUnsignedInt(one[0]);
+  }
+
+  @Intercept("java.io.FileOutputStream.writeBytes")
+  void writeBytes(FileOutputStream out, byte[] source, int offset, int length) throws IOException {
+    write(descriptors.get(out.getFD()), ByteBuffer.wrap(source, offset, length));
+  }
+
+  @Intercept("java.io.FileOutputStream.write")
+  void writeByte(FileOutputStream out, int value, boolean appends) throws IOException {
+    writeBytes(out, new byte[] {(byte) value}, 0, 1);
+  }
+
+  @Intercept("sun.nio.ch.IOUtil.configureBlocking")
+  void configureBlocking(FileDescriptor fd, boolean blocking) {
+    descriptors.get(fd).setBlocking(blocking);
+  }
+
+  /** Ends the calls of other threads, but keeps the number until they have returned. */
+  @Intercept("sun.nio.ch.UnixDispatcher.preClose0")
+  void preClose(FileDescriptor fd) {
+    descriptors.get(fd).close();
+  }
+
+  /**
+   * A channel compares the interrupted thread with the current one, which it knows by its facade.
+   */
+  @Intercept("java.nio.channels.spi.AbstractInterruptibleChannel.trySetTarget")
+  void interrupted(Object channel, Thread thread) {
+    Thread facade = Vm.facade(thread);
+    if (facade == null) {
+      throw new PassthroughSignal();
+    }
+    Vm.interruptedBy(channel, facade);
+  }
+
+  /** A signal would end a blocked call, which {@link #preClose} has done. */
+  @Intercept("sun.nio.ch.NativeThread.signal0")
+  void signal() {}
+
+  @Intercept({"sun.nio.ch.UnixDispatcher.close0", "java.io.FileDescriptor.close0"})
+  void close(FileDescriptor fd) {
+    int number = Vm.number(fd);
+    descriptors.close(number);
+    // The JDK keeps the numbers of the standard streams taken.
+    if (number > 2) {
+      Vm.number(fd, -1);
+    }
+  }
+
+  @Intercept(FILE + "closeIntFD")
+  void close(int fd) {
+    descriptors.close(fd);
+  }
+
+  /** The garbage collector closes only real descriptors. */
+  @Intercept("java.io.FileCleanable.register")
+  void registerCleanup(@Nullable FileDescriptor fd) {
+    if (fd != null) {
+      descriptors.get(fd);
+    }
+  }
+
+  private FileDescriptorTarget ready(FileDescriptor fd, int events) {
+    FileDescriptorTarget descriptor = descriptors.get(fd);
+    descriptor.awaitIfBlocking(events);
+    return descriptor;
+  }
+}

@@ -1,0 +1,130 @@
+package dev.faultline.program.loader;
+
+import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.kernel.HostEscape;
+import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.kernel.PassthroughSignal;
+import dev.faultline.program.kernel.SimulatedKernel;
+import java.nio.ByteBuffer;
+import java.security.ProtectionDomain;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Rewrites the classes that a guest defines itself, and keeps native code out. */
+@SuppressWarnings("DoNotCallSuggester") // Some handlers only refuse.
+public final class ClassLoaderInterceptors {
+
+  private static final String LOADER = "java.lang.ClassLoader.";
+
+  private final SimulatedKernel kernel;
+  private final GuestClassLoader application;
+
+  /** The result of the latest rewriting, whose definition is intercepted in turn. */
+  private byte @Nullable [] rewritten;
+
+  public ClassLoaderInterceptors(SimulatedKernel kernel, GuestClassLoader application) {
+    this.kernel = kernel;
+    this.application = application;
+  }
+
+  @Intercept(LOADER + "getSystemClassLoader")
+  ClassLoader systemLoader() {
+    return application;
+  }
+
+  @Intercept(LOADER + "defineClass1")
+  Class<?> define(
+      ClassLoader loader,
+      String name,
+      byte[] bytes,
+      int offset,
+      int length,
+      ProtectionDomain domain,
+      String source) {
+    if ("__dynamic_proxy__".equals(source)) {
+      throw new PassthroughSignal();
+    }
+    byte[] code = rewrite(loader, bytes, offset, length);
+    return Vm.defineClass(loader, name, code, 0, code.length, domain, source);
+  }
+
+  @Intercept(LOADER + "defineClass2")
+  Class<?> define(
+      ClassLoader loader,
+      String name,
+      ByteBuffer buffer,
+      int offset,
+      int length,
+      ProtectionDomain domain,
+      String source) {
+    byte[] bytes = new byte[length];
+    buffer.get(offset, bytes);
+    return define(loader, name, bytes, 0, length, domain, source);
+  }
+
+  @Intercept(LOADER + "defineClass0")
+  Class<?> define(
+      ClassLoader loader,
+      Class<?> lookup,
+      String name,
+      byte[] bytes,
+      int offset,
+      int length,
+      ProtectionDomain domain,
+      boolean initialize,
+      int flags,
+      Object data) {
+    // The JDK generates these once for each class that calls a caller-sensitive method
+    // reflectively.
+    if (name != null && name.contains("$$InjectedInvoker")) {
+      throw new PassthroughSignal();
+    }
+    byte[] code = rewrite(loader, bytes, offset, length);
+    return Vm.defineClass(
+        loader, lookup, name, code, 0, code.length, domain, initialize, flags, data);
+  }
+
+  private byte[] rewrite(@Nullable ClassLoader loader, byte[] bytes, int offset, int length) {
+    if (bytes == rewritten
+        || loader == null
+        || loader.getClass().getName().matches("(jdk\\.internal|sun)\\..*")) {
+      throw new PassthroughSignal();
+    }
+    if (loader == application) {
+      application.preventReuse();
+    } else {
+      kernel.scheduler().expectPinning();
+    }
+    rewritten =
+        HostEscape.call(() ->
+            application
+                .path
+                .rewriter
+                .rewrite(Arrays.copyOfRange(bytes, offset, offset + length), false)
+                .bytes());
+    return rewritten;
+  }
+
+  /** A proxy class keeps its methods, and they keep the enum constants of their annotations. */
+  @Intercept("java.lang.reflect.Proxy$ProxyBuilder.defineProxyClass")
+  void defineProxy(Object context, List<Class<?>> interfaces) {
+    if (!interfaces.stream().allMatch(Class::isAnnotation)) {
+      application.preventReuse();
+    }
+    throw new PassthroughSignal();
+  }
+
+  @Intercept({"java.lang.Runtime.load0", "java.lang.Runtime.loadLibrary0"})
+  void loadLibrary(Runtime runtime, Class<?> caller, String name) {
+    throw new UnsatisfiedLinkError(kernel.unsupported("the native library " + name).getMessage());
+  }
+
+  @Intercept({
+    "java.lang.foreign.Linker.nativeLinker",
+    "java.lang.foreign.SymbolLookup.libraryLookup"
+  })
+  void linkNativeCode() {
+    throw kernel.unsupported("native code");
+  }
+}

@@ -1,0 +1,143 @@
+package dev.faultline.program.net;
+
+import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.kernel.SimulatedKernel;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * DNS and network interfaces. A process knows itself, the servers, and the nodes that have
+ * connected to it.
+ */
+@SuppressWarnings("DoNotCallSuggester") // Only rewritten code calls handlers.
+public final class DnsInterceptors {
+
+  private static final String ADDRESS = "java.net.InetAddress.";
+  private static final String INTERFACE = "java.net.NetworkInterface.";
+  private static final String LOOPBACK = "lo";
+  private static final short PREFIX_BITS = 8;
+
+  private final SimulatedKernel kernel;
+  private final TcpStack network;
+  private final String host;
+
+  public DnsInterceptors(SimulatedKernel kernel, TcpStack network) {
+    this.kernel = kernel;
+    this.network = network;
+    this.host = kernel.spec().host();
+  }
+
+  @Intercept(ADDRESS + "getAllByName0")
+  InetAddress[] resolve(String name) throws UnknownHostException {
+    String node =
+        name.substring(0, name.length() - (name.endsWith(".") ? 1 : 0)).toLowerCase(Locale.ROOT);
+    InetAddress address =
+        node.equals("localhost")
+            ? InetAddress.getLoopbackAddress()
+            : network
+                .addressOf(node)
+                .orElseThrow(() -> new UnknownHostException(name + ": Name or service not known"));
+    return new InetAddress[] {NodeIpAddresses.named(name, address.getAddress())};
+  }
+
+  @Intercept(ADDRESS + "getHostFromNameService")
+  String reverse(InetAddress address) {
+    return address.isLoopbackAddress()
+        ? "localhost"
+        : network.nodeAt(address).orElse(address.getHostAddress());
+  }
+
+  @Intercept(ADDRESS + "getLocalHost")
+  InetAddress localHost() throws UnknownHostException {
+    return resolve(host)[0];
+  }
+
+  @Intercept({"java.net.Inet4AddressImpl.isReachable0", "java.net.Inet6AddressImpl.isReachable0"})
+  void ping() throws IOException {
+    throw new IOException(kernel.unsupported("ICMP"));
+  }
+
+  @Intercept(INTERFACE + "getAll")
+  NetworkInterface[] interfaces() throws UnknownHostException {
+    return new NetworkInterface[] {
+      newInterface("eth0", 2, host), newInterface(LOOPBACK, 1, "localhost")
+    };
+  }
+
+  private NetworkInterface newInterface(String name, int index, String node)
+      throws UnknownHostException {
+    InetAddress[] addresses = resolve(node);
+    InterfaceAddress binding = Vm.newInterfaceAddress();
+    Vm.address(binding, addresses[0]);
+    Vm.prefixLength(binding, PREFIX_BITS);
+    NetworkInterface created = Vm.newInterface(name, index, addresses);
+    Vm.displayName(created, name);
+    Vm.bindings(created, new InterfaceAddress[] {binding});
+    Vm.subInterfaces(created, new NetworkInterface[0]);
+    return created;
+  }
+
+  @Intercept(INTERFACE + "getByName0")
+  @Nullable NetworkInterface byName(String name) throws UnknownHostException {
+    return find(each -> each.getName().equals(name));
+  }
+
+  @Intercept(INTERFACE + "getByIndex0")
+  @Nullable NetworkInterface byIndex(int index) throws UnknownHostException {
+    return find(each -> each.getIndex() == index);
+  }
+
+  @Intercept(INTERFACE + "getByInetAddress0")
+  @Nullable NetworkInterface byAddress(InetAddress address) throws UnknownHostException {
+    return find(each -> each.inetAddresses().anyMatch(address::equals));
+  }
+
+  @Intercept(INTERFACE + "boundInetAddress0")
+  boolean isBound(InetAddress address) throws UnknownHostException {
+    return byAddress(address) != null;
+  }
+
+  @Intercept(INTERFACE + "isUp0")
+  boolean isUp() {
+    return true;
+  }
+
+  @Intercept(INTERFACE + "isLoopback0")
+  boolean isLoopback(String name) {
+    return name.equals(LOOPBACK);
+  }
+
+  @Intercept({INTERFACE + "supportsMulticast0", INTERFACE + "isP2P0"})
+  boolean hasSpecialFeature() {
+    return false;
+  }
+
+  @Intercept(INTERFACE + "getMTU0")
+  int mtu() {
+    return 1500;
+  }
+
+  @Intercept(INTERFACE + "getMacAddr0")
+  byte @Nullable [] hardwareAddress(byte[] address, String name) {
+    return isLoopback(name)
+        ? null
+        : ByteBuffer.allocate(6)
+            .putShort((short) 0x0242)
+            .put(NodeIpAddresses.of(host).getAddress())
+            .array();
+  }
+
+  private @Nullable NetworkInterface find(Predicate<NetworkInterface> wanted)
+      throws UnknownHostException {
+    return Stream.of(interfaces()).filter(wanted).findFirst().orElse(null);
+  }
+}

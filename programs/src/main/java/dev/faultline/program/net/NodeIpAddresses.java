@@ -1,0 +1,41 @@
+package dev.faultline.program.net;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The IPv4 addresses of nodes: {@code n7} is 10.0.0.7, {@code c7} 10.1.0.7, and {@code c7-s2}
+ * 11.0.2.7.
+ */
+public final class NodeIpAddresses {
+
+  private static final Pattern NODE = Pattern.compile("([nc])([1-9][0-9]{0,3})(?:-s([0-9]{1,4}))?");
+
+  private NodeIpAddresses() {}
+
+  /** Returns the address of a node, without its name. */
+  public static InetAddress of(String node) {
+    Matcher name = NODE.matcher(node);
+    if (!name.matches()) {
+      throw new IllegalArgumentException("no address for " + node);
+    }
+    int network =
+        name.group(3) != null
+            ? (11 << 24) | (Integer.parseInt(name.group(3)) << 8)
+            : (10 << 24) | (name.group(1).equals("c") ? 1 << 16 : 0);
+    return named(
+        null, ByteBuffer.allocate(4).putInt(network | Integer.parseInt(name.group(2))).array());
+  }
+
+  static InetAddress named(@Nullable String name, byte[] address) {
+    try {
+      return InetAddress.getByAddress(name, address);
+    } catch (UnknownHostException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package dev.faultline.program.runtime;
+
+import dev.faultline.program.kernel.DescriptorTable;
+import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.kernel.ProcessLocal;
+import dev.faultline.program.kernel.SimulatedKernel;
+import java.lang.management.MemoryUsage;
+import java.lang.management.ThreadInfo;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** JMX. The platform's beans describe an idle machine that never collects garbage. */
+@SuppressWarnings("DoNotCallSuggester") // Some handlers only refuse.
+public final class JmxInterceptors {
+
+  private static final String VM = "sun.management.VMManagementImpl.";
+  private static final String OS = "com.sun.management.internal.OperatingSystemImpl.";
+  private static final String FACTORY = "java.lang.management.ManagementFactory.";
+  private static final String THREADS = "sun.management.ThreadImpl.";
+  private static final int PROCESSORS = 2;
+
+  private final SimulatedKernel kernel;
+  private final long startNanos;
+  private final long startMillis;
+
+  public JmxInterceptors(SimulatedKernel kernel) {
+    this.kernel = kernel;
+    this.startNanos = kernel.timers().nanoTime();
+    this.startMillis = TimeUnit.NANOSECONDS.toMillis(kernel.timers().epochNanos());
+  }
+
+  @ProcessLocal(FACTORY + "platformMBeanServer")
+  MBeanServer server() {
+    return MBeanServerFactory.createMBeanServer();
+  }
+
+  @Intercept({"java.lang.Runtime.availableProcessors", VM + "getAvailableProcessors"})
+  int processors() {
+    return PROCESSORS;
+  }
+
+  @Intercept({VM + "getStartupTime", "sun.management.RuntimeImpl.getStartTime"})
+  long startTime() {
+    return startMillis;
+  }
+
+  @Intercept(VM + "getUptime0")
+  long uptime() {
+    return TimeUnit.NANOSECONDS.toMillis(kernel.timers().nanoTime() - startNanos);
+  }
+
+  @Intercept({
+    VM + "getVmArguments",
+    FACTORY + "getGarbageCollectorMXBeans",
+    FACTORY + "getMemoryPoolMXBeans",
+    FACTORY + "getMemoryManagerMXBeans",
+    "sun.management.ManagementFactoryHelper.getBufferPoolMXBeans"
+  })
+  List<Object> none() {
+    return List.of();
+  }
+
+  @Intercept("sun.management.MemoryImpl.getMemoryUsage0")
+  MemoryUsage memoryUsage() {
+    long heap = MemoryInterceptors.HEAP_BYTES;
+    return new MemoryUsage(heap, heap / 2, heap, heap);
+  }
+
+  @Intercept({
+    OS + "getTotalMemorySize",
+    OS + "getFreeMemorySize",
+    OS + "getCommittedVirtualMemorySize"
+  })
+  long memory() {
+    return 4 * MemoryInterceptors.HEAP_BYTES;
+  }
+
+  @Intercept({VM + "getLiveThreadCount", VM + "getPeakThreadCount", VM + "getTotalThreadCount"})
+  long threads() {
+    return kernel.scheduler().threads().count();
+  }
+
+  @Intercept(OS + "getOpenFileDescriptorCount0")
+  int openDescriptors() {
+    return kernel.descriptors().size();
+  }
+
+  @Intercept(OS + "getMaxFileDescriptorCount0")
+  int maxDescriptors() {
+    return DescriptorTable.MAX_OPEN;
+  }
+
+  @Intercept({
+    OS + "getProcessCpuTime0",
+    OS + "getProcessCpuLoad",
+    OS + "getCpuLoad",
+    OS + "getTotalSwapSpaceSize",
+    OS + "getFreeSwapSpaceSize",
+    "sun.management.BaseOperatingSystemImpl.getSystemLoadAverage",
+    "jdk.internal.platform.CgroupMetrics.isUseContainerSupport",
+    VM + "getDaemonThreadCount",
+    VM + "getTotalClassCount",
+    VM + "getUnloadedClassCount",
+    VM + "getTotalCompileTime",
+    VM + "isThreadCpuTimeEnabled",
+    VM + "isThreadAllocatedMemoryEnabled",
+    VM + "isThreadContentionMonitoringEnabled"
+  })
+  int zero() {
+    return 0;
+  }
+
+  @Intercept(THREADS + "getThreads")
+  Thread[] noThreads() {
+    return new Thread[0];
+  }
+
+  @Intercept(THREADS + "dumpThreads0")
+  ThreadInfo[] emptyDump() {
+    return new ThreadInfo[0];
+  }
+
+  @Intercept({THREADS + "findDeadlockedThreads0", THREADS + "findMonitorDeadlockedThreads0"})
+  Thread @Nullable [] noDeadlock() {
+    return null;
+  }
+
+  @Intercept("sun.rmi.server.UnicastServerRef.exportObject")
+  void exportRemoteObject() {
+    throw kernel.unsupported("RMI");
+  }
+
+  /** The JDK writes preferences from a thread that all processes would share. */
+  @Intercept({"java.util.prefs.Preferences.userRoot", "java.util.prefs.Preferences.systemRoot"})
+  void preferences() {
+    throw kernel.unsupported("java.util.prefs");
+  }
+}

@@ -1,0 +1,99 @@
+package dev.faultline.program.runtime;
+
+import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.kernel.PassthroughSignal;
+import java.lang.ref.Cleaner;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+/** Hides the garbage collector, and frees a process's native memory when it ends. */
+public final class MemoryInterceptors {
+
+  static final long HEAP_BYTES = 1L << 30;
+
+  private static final String RUNTIME = "java.lang.Runtime.";
+  private static final String UNSAFE = "sun.misc.Unsafe.";
+
+  /** The sizes of the allocations, by address. */
+  private final Map<Long, Long> allocated = new HashMap<>();
+
+  @Intercept({RUNTIME + "maxMemory", RUNTIME + "totalMemory"})
+  long heap() {
+    return HEAP_BYTES;
+  }
+
+  @Intercept(RUNTIME + "freeMemory")
+  long freeHeap() {
+    return HEAP_BYTES / 2;
+  }
+
+  @Intercept({RUNTIME + "gc", RUNTIME + "runFinalization", "jdk.internal.ref.CleanerImpl.start"})
+  void collectGarbage() {}
+
+  /** A cleanup runs only on request, except for the JDK's own, which release real resources. */
+  @Intercept("java.lang.ref.Cleaner.register")
+  Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
+    String type = action.getClass().getName();
+    if (Stream.of(
+            "java.util.zip.Inflater",
+            "java.util.zip.Deflater",
+            "sun.nio.ch.FileChannelImpl",
+            "java.lang.",
+            "jdk.internal.foreign.",
+            "sun.nio.fs.")
+        .anyMatch(type::startsWith)) {
+      throw new PassthroughSignal();
+    }
+    AtomicBoolean isDone = new AtomicBoolean();
+    return () -> {
+      if (!isDone.getAndSet(true)) {
+        action.run();
+      }
+    };
+  }
+
+  @Intercept(UNSAFE + "allocateMemory")
+  long allocate(Object unsafe, long bytes) {
+    return resize(0, bytes);
+  }
+
+  @Intercept(UNSAFE + "reallocateMemory")
+  long reallocate(Object unsafe, long address, long bytes) {
+    return resize(address, bytes);
+  }
+
+  @Intercept(UNSAFE + "freeMemory")
+  void free(Object unsafe, long address) {
+    resize(address, 0);
+  }
+
+  @Intercept("sun.nio.ch.EPoll.allocatePollArray")
+  long allocatePollArray(int events) {
+    return resize(0, (long) events * Vm.epollEventSize());
+  }
+
+  @Intercept("sun.nio.ch.EPoll.freePollArray")
+  void freePollArray(long address) {
+    resize(address, 0);
+  }
+
+  private long resize(long address, long bytes) {
+    long resized = Vm.reallocate(Vm.unsafe(), address, bytes);
+    long kept = Objects.requireNonNullElse(allocated.remove(address), 0L);
+    if (bytes > kept) {
+      // What an earlier process has left there must not show.
+      Vm.fill(Vm.unsafe(), resized + kept, bytes - kept, (byte) 0);
+    }
+    allocated.put(resized, bytes);
+    return resized;
+  }
+
+  public void freeAll() {
+    List.copyOf(allocated.keySet()).forEach(address -> resize(address, 0));
+  }
+}

@@ -1,0 +1,164 @@
+package dev.faultline.program.runtime;
+
+import dev.faultline.program.bridge.ThreadAdvice;
+import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.io.StandardStreams;
+import dev.faultline.program.kernel.GuestStackTraceFormatter;
+import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.kernel.ProcessDeath;
+import dev.faultline.program.kernel.ProcessLocal;
+import dev.faultline.program.kernel.SimulatedKernel;
+import dev.faultline.program.kernel.WaitQueue;
+import dev.faultline.program.net.TcpStack;
+import dev.faultline.program.wire.ProcessOutput;
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+
+/** How a process starts and exits. */
+@SuppressWarnings("DoNotCallSuggester") // Some handlers only refuse.
+public final class ProcessLifecycle {
+
+  private final SimulatedKernel kernel;
+  private final ClassLoader loader;
+  private final StandardStreams streams;
+  private final TcpStack network;
+  private final ThreadGroup group = new ThreadGroup("main");
+  private final SequencedSet<File> deleteOnExit = new LinkedHashSet<>();
+  private boolean isExiting;
+
+  public interface Task {
+    void run() throws Throwable;
+  }
+
+  public ProcessLifecycle(
+      SimulatedKernel kernel, ClassLoader loader, StandardStreams streams, TcpStack network) {
+    this.kernel = kernel;
+    this.loader = loader;
+    this.streams = streams;
+    this.network = network;
+  }
+
+  /** Starts a thread in which any exception ends the run. */
+  public Thread spawn(String name, Task task) {
+    Thread thread =
+        new Thread(
+            group,
+            () -> {
+              try {
+                task.run();
+              } catch (Throwable thrown) {
+                kernel.fail(ThreadAdvice.currentThread(), thrown);
+              }
+            },
+            name,
+            0,
+            false);
+    thread.setDaemon(false);
+    thread.setContextClassLoader(loader);
+    thread.start();
+    return thread;
+  }
+
+  public void startMain() {
+    kernel
+        .scheduler()
+        .onLastNonDaemon(
+            () -> exitFromOutside("exited because main returned and only daemon threads are left"));
+    spawn("main", this::runMain);
+  }
+
+  /** Calls {@code main} in any of the forms that the {@code java} launcher accepts. */
+  private void runMain() throws Throwable {
+    Class<?> type = Class.forName(kernel.spec().entryPoint(), true, loader);
+    Method main = Vm.findMain(type);
+    if (main == null) {
+      throw new NoSuchMethodException(type.getName() + ".main");
+    }
+    main.setAccessible(true);
+    Object receiver =
+        Modifier.isStatic(main.getModifiers())
+            ? null
+            : Vm.trustedLookup().unreflectConstructor(type.getDeclaredConstructor()).invoke();
+    try {
+      main.invoke(
+          receiver,
+          Arrays.copyOf(
+              new Object[] {kernel.spec().arguments().toArray(String[]::new)},
+              main.getParameterCount()));
+    } catch (InvocationTargetException e) {
+      Throwable thrown = e.getTargetException();
+      if (thrown instanceof Error) {
+        throw thrown;
+      }
+
+      kernel.emit(
+          new ProcessOutput.MainThrew(
+              "threw " + thrown + " in the thread \"main\"", GuestStackTraceFormatter.of(thrown)));
+      kernel.scheduler().uncaught(ThreadAdvice.currentThread(), thrown);
+    }
+  }
+
+  /** Handles SIGTERM. */
+  public void stop() {
+    exitFromOutside("exited on SIGTERM");
+  }
+
+  private void exitFromOutside(String reason) {
+    if (!isExiting) {
+      spawn("shutdown", () -> exit(withLastException(reason), ""));
+    }
+  }
+
+  @ProcessLocal("java.lang.ApplicationShutdownHooks.hooks")
+  IdentityHashMap<Thread, Thread> hooks() {
+    return new IdentityHashMap<>();
+  }
+
+  @Intercept("java.io.File.deleteOnExit")
+  void deleteOnExit(File file) {
+    deleteOnExit.add(file);
+  }
+
+  @Intercept("java.lang.Runtime.exit")
+  void exit(Runtime runtime, int status) {
+    exit(withLastException("exited with status " + status), GuestStackTraceFormatter.current());
+  }
+
+  private void exit(String reason, String stack) { // As in the JDK, a second call never returns.
+    new WaitQueue(kernel).await(() -> !isExiting, WaitQueue.FOREVER);
+    isExiting = true;
+    kernel.emit(new ProcessOutput.Exiting());
+    Vm.runShutdownHooks();
+    deleteOnExit.reversed().forEach(File::delete);
+    halt(reason, stack);
+  }
+
+  @Intercept("java.lang.Runtime.halt")
+  void halt(Runtime runtime, int status) {
+    halt(withLastException("halted with status " + status), GuestStackTraceFormatter.current());
+  }
+
+  private void halt(String reason, String stack) {
+    kernel.descriptors().closeAll();
+    network.abortAll();
+    kernel.emit(new ProcessOutput.Exit(reason, stack));
+    kernel.kill();
+    throw new ProcessDeath();
+  }
+
+  private String withLastException(String reason) {
+    return reason + streams.lastException().map(each -> "; it last logged " + each).orElse("");
+  }
+
+  @Intercept("java.lang.ProcessImpl.start")
+  void startProcess() throws IOException {
+    throw new IOException(kernel.unsupported("a child process"));
+  }
+}

@@ -1,0 +1,98 @@
+package dev.faultline.program.runtime;
+
+import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.kernel.ProcessLocal;
+import dev.faultline.program.kernel.SimulatedKernel;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Seeds all of the JDK's random generators from the run's seed. */
+public final class RandomInterceptors {
+
+  private static final String NATIVE = "sun.security.provider.NativePRNG$RandomIO.";
+  private static final String SEEDS = "sun.security.provider.SeedGenerator.";
+  private static final String LOCAL = "java.util.concurrent.ThreadLocalRandom.";
+  private static final int SHA1_BYTES = 20;
+
+  private final SimulatedKernel kernel;
+
+  public RandomInterceptors(SimulatedKernel kernel) {
+    this.kernel = kernel;
+  }
+
+  @Intercept({
+    "java.util.Random.seedUniquifier",
+    "jdk.internal.util.random.RandomSupport.initialSeed"
+  })
+  long seed() {
+    return ofCaller().nextLong();
+  }
+
+  @ProcessLocal({
+    LOCAL + "seeder",
+    "java.util.SplittableRandom.defaultGen",
+    "jdk.internal.random.L128X1024MixRandom.defaultGen",
+    "jdk.internal.random.L128X128MixRandom.defaultGen",
+    "jdk.internal.random.L128X256MixRandom.defaultGen",
+    "jdk.internal.random.L32X64MixRandom.defaultGen",
+    "jdk.internal.random.L64X1024MixRandom.defaultGen",
+    "jdk.internal.random.L64X128MixRandom.defaultGen",
+    "jdk.internal.random.L64X128StarStarRandom.defaultGen",
+    "jdk.internal.random.L64X256MixRandom.defaultGen",
+    "jdk.internal.random.Xoroshiro128PlusPlus.defaultGen",
+    "jdk.internal.random.Xoshiro256PlusPlus.DEFAULT_GEN"
+  })
+  AtomicLong seeder() {
+    return new AtomicLong(kernel.random("seeders").nextLong());
+  }
+
+  @ProcessLocal(LOCAL + "probeGenerator")
+  AtomicInteger probes() {
+    return new AtomicInteger();
+  }
+
+  @Intercept(NATIVE + "implNextBytes")
+  void nextBytes(Object source, byte[] bytes) {
+    fill(bytes);
+  }
+
+  @Intercept(NATIVE + "implGenerateSeed")
+  byte[] generateSeed(@Nullable Object source, int length) {
+    byte[] bytes = new byte[length];
+    fill(bytes);
+    return bytes;
+  }
+
+  /** The original writes to the real /dev/random. */
+  @Intercept(NATIVE + "implSetSeed")
+  void addEntropy() {}
+
+  @Intercept(SEEDS + "generateSeed")
+  void fill(byte[] bytes) {
+    ofCaller().nextBytes(bytes);
+  }
+
+  @Intercept(SEEDS + "getSystemEntropy")
+  byte[] systemEntropy() {
+    return generateSeed(null, SHA1_BYTES);
+  }
+
+  /**
+   * Each class has its own generator, so that what the JDK draws only once changes no other draw.
+   */
+  private SplittableRandom ofCaller() {
+    return kernel.random(
+        StackWalker.getInstance()
+            .walk(frames ->
+                frames
+                    .map(StackWalker.StackFrame::getClassName)
+                    .filter(name ->
+                        !name.startsWith("dev.faultline.program.")
+                            && !name.contains("Random")
+                            && !name.contains("PRNG"))
+                    .findFirst())
+            .orElse(""));
+  }
+}

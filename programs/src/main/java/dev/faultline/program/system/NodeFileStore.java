@@ -1,0 +1,56 @@
+package dev.faultline.program.system;
+
+import dev.faultline.disk.Disk;
+import dev.faultline.disk.NamedDisk;
+import dev.faultline.disk.SimulatedDisk;
+import dev.faultline.node.Context;
+import dev.faultline.program.storage.FileVolume;
+import dev.faultline.program.wire.FileChange;
+import dev.faultline.program.wire.ProcessInput;
+import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.program.wire.ProcessSpec;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Keeps the files of a node's process on the node's disk. */
+final class NodeFileStore {
+  private final SimulatedDisk disk;
+  private final FileVolume volume;
+
+  NodeFileStore(Context<?> context) {
+    this.disk = device(context.disk());
+    this.volume = disk.volume(context.self().name(), FileVolume.class, FileVolume::new);
+  }
+
+  /** The sessions of a client share its machine's disk. */
+  private static SimulatedDisk device(Disk disk) {
+    return disk instanceof NamedDisk view ? device(view.disk()) : (SimulatedDisk) disk;
+  }
+
+  List<FileChange> open(ProcessSpec spec) {
+    return volume.open(spec.files(), spec.writebackNanos());
+  }
+
+  void write(FileChange change) {
+    volume.write(change);
+  }
+
+  void sync(ProcessOutput.Sync request, Consumer<ProcessInput.Synced> done) {
+    FileVolume.Sync sync = volume.beginSync(request.inode());
+    disk.sync(
+        sync::succeed,
+        () -> done.accept(new ProcessInput.Synced(request.id(), true)),
+        () -> {
+          sync.fail();
+          done.accept(new ProcessInput.Synced(request.id(), false));
+        });
+  }
+
+  boolean isFull() {
+    return !disk.hasRoom();
+  }
+
+  boolean isBroken() {
+    return disk.isBroken();
+  }
+}

@@ -1,0 +1,106 @@
+package dev.faultline.program.wire;
+
+import dev.faultline.values.RecordShape;
+import java.lang.reflect.Constructor;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** How a record is taken apart and built. Reflection is too slow for the records of every event. */
+record RecordReflection(
+    int size, Function<Object, Object[]> components, Function<Object[], Object> constructor) {
+
+  @SuppressWarnings("unchecked") // The list was a response's outputs.
+  private static final Map<Class<?>, RecordReflection> FREQUENT =
+      Map.ofEntries(
+          direct(
+              WorkerRequest.class,
+              it ->
+                  new Object[] {
+                    it.process(),
+                    it.nanoTime(),
+                    it.epochNanos(),
+                    it.seed(),
+                    it.isDiskFull(),
+                    it.input()
+                  },
+              v ->
+                  new WorkerRequest(
+                      (long) v[0],
+                      (long) v[1],
+                      (long) v[2],
+                      (long) v[3],
+                      (boolean) v[4],
+                      (ProcessInput) v[5])),
+          direct(
+              WorkerResponse.class,
+              it -> new Object[] {it.outputs(), it.wakeAt()},
+              v -> new WorkerResponse((List<ProcessOutput>) v[0], (long) v[1])),
+          direct(
+              ProcessInput.Receive.class,
+              it -> new Object[] {it.peer(), it.segment()},
+              v -> new ProcessInput.Receive((String) v[0], (Segment) v[1])),
+          direct(
+              ProcessOutput.Send.class,
+              it -> new Object[] {it.peer(), it.segment()},
+              v -> new ProcessOutput.Send((String) v[0], (Segment) v[1])),
+          direct(
+              Segment.Data.class,
+              it -> new Object[] {it.socket(), it.payload()},
+              v -> new Segment.Data((int) v[0], (String) v[1])));
+
+  private static final ClassValue<RecordReflection> SHAPES =
+      new ClassValue<>() {
+        @Override
+        protected RecordReflection computeValue(Class<?> type) {
+          return Objects.requireNonNullElseGet(FREQUENT.get(type), () -> reflective(type));
+        }
+      };
+
+  static RecordReflection of(Class<?> type) {
+    return SHAPES.get(type);
+  }
+
+  private static <R> Map.Entry<Class<?>, RecordReflection> direct(
+      Class<R> type, Function<R, Object[]> components, Function<Object[], Object> constructor) {
+    return Map.entry(
+        type,
+        new RecordReflection(
+            type.getRecordComponents().length, components.compose(type::cast), constructor));
+  }
+
+  private static Object build(Constructor<?> constructor, Object[] values) {
+    try {
+      return constructor.newInstance(values);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException("cannot decode " + constructor.getName(), e);
+    }
+  }
+
+  private static RecordReflection reflective(Class<?> type) {
+    RecordShape shape = RecordShape.of(type);
+    // RecordShape.make builds a method handle in each call, so it is used only for inlined
+    // components.
+    Class<?>[] types =
+        IntStream.range(0, shape.size()).mapToObj(shape::type).toArray(Class<?>[]::new);
+    Function<Object[], Object> constructor;
+    try {
+      Constructor<?> canonical = type.getDeclaredConstructor(types);
+      canonical.setAccessible(true);
+      constructor = values -> build(canonical, values);
+    } catch (NoSuchMethodException inlined) {
+      constructor = shape::make;
+    }
+    return new RecordReflection(
+        shape.size(),
+        record -> {
+          Object[] values = new Object[shape.size()];
+          Arrays.setAll(values, i -> shape.readAsDeclared(record, i));
+          return values;
+        },
+        constructor);
+  }
+}

@@ -1,9 +1,0 @@
-package dev.faultline.program.wire;
-
-/**
- * An event for one process.
- *
- * @param seed decides the order of threads during this event
- */
-public record Request(
-    long process, long nanoTime, long epochNanos, long seed, boolean isDiskFull, Input input) {}

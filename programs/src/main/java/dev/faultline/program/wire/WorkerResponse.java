@@ -1,0 +1,12 @@
+package dev.faultline.program.wire;
+
+import java.util.List;
+
+/**
+ * What a process did until all its threads were blocked.
+ *
+ * @param wakeAt the monotonic time of its next timeout, or {@link #NEVER}
+ */
+public record WorkerResponse(List<ProcessOutput> outputs, long wakeAt) {
+  public static final long NEVER = Long.MAX_VALUE;
+}

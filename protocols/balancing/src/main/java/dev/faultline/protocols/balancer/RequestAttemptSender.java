@@ -1,0 +1,136 @@
+package dev.faultline.protocols.balancer;
+
+import dev.faultline.node.Context;
+import dev.faultline.protocols.balancer.BalancerMessage.Call;
+import dev.faultline.protocols.balancer.calls.CallSettings;
+import dev.faultline.protocols.balancer.calls.RetryPolicy;
+import dev.faultline.protocols.balancer.health.HostSet;
+import dev.faultline.protocols.balancer.policy.Host;
+import dev.faultline.protocols.balancer.policy.Policy;
+import dev.faultline.protocols.balancer.policy.Status;
+import dev.faultline.values.NodeId;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends attempts to the hosts that a policy picks, and tracks them until they end.
+ *
+ * @param <R> a request
+ */
+public final class RequestAttemptSender<R> {
+
+  private final Context<?> context;
+  private final CallSettings calls;
+  private final boolean retriesAnywhere;
+  private final UpstreamPool upstreams;
+  private final HostSet hostSet;
+  private final Policy policy;
+  private final Transport<R> transport;
+  private final AttemptDeadlineTracker deadlines;
+  private final HostPicker picker;
+
+  /** Creates a sender; {@code hostSet} offers the policy some of the {@code upstreams}. */
+  public RequestAttemptSender(
+      Context<?> context,
+      CallSettings calls,
+      UpstreamPool upstreams,
+      HostSet hostSet,
+      String policyName,
+      Policy policy,
+      Transport<R> transport) {
+    this.context = context;
+    this.calls = calls;
+    this.retriesAnywhere =
+        calls.retries().filter(retries -> retries.host() == RetryPolicy.Target.ANY).isPresent();
+    this.upstreams = upstreams;
+    this.hostSet = hostSet;
+    this.policy = policy;
+    this.transport = transport;
+    this.deadlines = new AttemptDeadlineTracker(context, attempt -> end(attempt, Answer.NONE));
+    this.picker = new HostPicker(context, policyName, policy, hostSet, upstreams.all());
+  }
+
+  /**
+   * Sends an attempt; returns null if no host is eligible.
+   *
+   * @param number see {@link Call#attempt}
+   * @param leftNanos the time until the request's deadline
+   * @param earlier the previous attempt of the request
+   * @param done receives the result once, by the deadline, unless the attempt is cancelled
+   */
+  @Nullable RequestAttempt dispatch(
+      R request,
+      int number,
+      long leftNanos,
+      @Nullable RequestAttempt earlier,
+      Consumer<Answer> done) {
+    int before = retriesAnywhere ? 0 : Call.attemptsBefore(number);
+    Upstream upstream =
+        picker.pick(transport.key(request), before, retriesAnywhere ? null : earlier);
+    if (upstream == null) {
+      return null;
+    }
+    long timeoutNanos = calls.patienceNanos(leftNanos);
+    RequestAttempt attempt = upstream.begin(context.nanoTime(), timeoutNanos, done, earlier);
+    deadlines.add(attempt);
+    hostSet.sent(upstream, attempt.sentNanos);
+    transport.send(upstream.id(), request, attempt.sequence, number, timeoutNanos);
+    return attempt;
+  }
+
+  Transport<R> transport() {
+    return transport;
+  }
+
+  /** Passes each host that the policy picks to a listener. */
+  void onPick(Consumer<Host> listener) {
+    picker.onPick(listener);
+  }
+
+  /** Cancels an open attempt, without counting it against the host in policy or health state. */
+  void cancel(RequestAttempt attempt) {
+    long now = context.nanoTime();
+    deadlines.remove(attempt);
+    attempt.upstream.end(attempt, Status.TIMED_OUT, now - attempt.sentNanos, now);
+    transport.cancel(attempt.upstream.id(), attempt.sequence);
+  }
+
+  /** Ends an attempt with the host's answer, unless it has ended already. */
+  public void answered(NodeId from, long sequence, Answer answer) {
+    Upstream upstream = upstreams.find(from);
+    RequestAttempt attempt = upstream == null ? null : upstream.find(sequence);
+    if (attempt != null) {
+      deadlines.remove(attempt);
+      end(attempt, answer);
+    }
+  }
+
+  /** Handles a connection reset. The open attempts on it may have been executed. */
+  public void disconnected(NodeId peer) {
+    Upstream upstream = upstreams.find(peer);
+    if (upstream == null) {
+      return;
+    }
+    for (RequestAttempt attempt : upstream.openAttempts()) {
+      // The end of one attempt may have cancelled another.
+      if (attempt.isOpen()) {
+        deadlines.remove(attempt);
+        end(attempt, Answer.RESET);
+      }
+    }
+  }
+
+  private void end(RequestAttempt attempt, Answer answer) {
+    long now = context.nanoTime();
+    Status status = answer.status();
+    long latencyNanos = upstreams.rules().latencyNanos(status, now - attempt.sentNanos);
+    attempt.upstream.end(attempt, status, latencyNanos, now);
+    policy.ended(attempt.upstream, status, latencyNanos, now);
+    hostSet.ended(attempt.upstream, status, now);
+    if (answer != Answer.SERVED) {
+      hostSet.failed(attempt.upstream, answer.failure(), now);
+    }
+    transport.ended(attempt.upstream.id(), attempt.sequence, answer);
+    attempt.done.accept(answer);
+  }
+}

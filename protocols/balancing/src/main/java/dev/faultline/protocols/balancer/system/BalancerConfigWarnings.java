@@ -1,0 +1,239 @@
+package dev.faultline.protocols.balancer.system;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultRule;
+import dev.faultline.network.Locality;
+import dev.faultline.network.Placement;
+import dev.faultline.network.RoundTrips;
+import dev.faultline.protocols.balancer.BalancerConfig;
+import dev.faultline.protocols.balancer.Route;
+import dev.faultline.protocols.balancer.calls.CallSettings;
+import dev.faultline.protocols.balancer.health.CheckSettings;
+import dev.faultline.protocols.balancer.health.HealthSettings;
+import dev.faultline.protocols.balancer.policy.Status;
+import dev.faultline.random.Distribution;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
+import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Finds settings that do not fit the scenario: probes that time out or miss errors, retries that
+ * never happen, useless hedges, and clients that are too skewed for zone-aware routing.
+ */
+record BalancerConfigWarnings(Route route, RunSettings run) {
+  private static final String PROBE_TIMEOUT = "health.check.timeout";
+
+  /** A zone may have this multiple of an even share of clients: 7 of 20 with three zones. */
+  private static final double TOLERATED_SKEW = 1.1;
+
+  List<Misfit> all() {
+    CallSettings balancers = route.config().balancerCalls();
+    return Stream.of(
+            route.health().check().map(CheckSettings::patience).flatMap(this::checkProbeTimeout),
+            route.health().check().flatMap(this::checkLegacyTiming),
+            // A balancer with an attempt timeout responds early enough for its client to retry.
+            checkRetries("clients", route.config().clientCalls())
+                .filter(any -> balancers.attemptTimeout().isEmpty()),
+            checkRetries("balancers", balancers),
+            checkHedging("clients", route.config().clientCalls()),
+            checkHedging("balancers", balancers),
+            checkEmptyHealth(),
+            checkUndetectedErrors(),
+            checkZones())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** Warns of unevenly spread clients, since each assumes that all zones have equally many. */
+  private Optional<Misfit> checkZones() {
+    Route first = route.ofClients();
+    if (!first.routing().zoneAware() || first.hosts().size() < first.routing().zoneMinHosts()) {
+      return Optional.empty();
+    }
+    Placement placement = run.placement();
+    // With nearestRegion, each region divides its requests by itself.
+    SortedMap<String, SortedMap<String, Integer>> regions = new TreeMap<>();
+    for (NodeId host : first.hosts()) {
+      Locality place = placement.locality(host);
+      String region = first.routing().nearestRegion() ? place.region() : "";
+      regions.computeIfAbsent(region, any -> new TreeMap<>()).put(place.zone(), 0);
+    }
+    for (NodeId client : run.clients()) {
+      String zone = placement.locality(client).zone();
+      regions.values().forEach(zones -> zones.computeIfPresent(zone, (any, count) -> count + 1));
+    }
+    return regions.values().stream().flatMap(zones -> checkSkew(zones).stream()).findFirst();
+  }
+
+  private static Optional<Misfit> checkSkew(SortedMap<String, Integer> clientsByZone) {
+    int all = clientsByZone.values().stream().mapToInt(count -> count).sum();
+    return clientsByZone.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .filter(most -> most.getValue() > TOLERATED_SKEW * all / clientsByZone.size())
+        .map(most ->
+            warning(
+                "routing.zoneAware",
+                "assumes that clients are spread evenly over "
+                    + clientsByZone.size()
+                    + " zones, but "
+                    + (most.getKey().isEmpty() ? "the nodes without a zone" : most.getKey())
+                    + " has "
+                    + most.getValue()
+                    + " of "
+                    + all
+                    + ", so its servers get more than their share; spread the clients evenly, or turn it off"));
+  }
+
+  private Optional<Misfit> checkLegacyTiming(CheckSettings check) {
+    return run.semantics().isAtLeast(Semantics.V4)
+            || check.patience().compareTo(check.interval()) <= 0
+        ? Optional.empty()
+        : Optional.of(probeTimeoutError("before semantics 4, expected at most the interval"));
+  }
+
+  private Optional<Misfit> checkProbeTimeout(Duration timeout) {
+    List<NodeId> balancers = route.balancers();
+    List<NodeId> probing = balancers.isEmpty() ? run.clients() : balancers;
+    if (probing.isEmpty()) {
+      return Optional.empty();
+    }
+    RoundTrips network = new RoundTrips(run.network(), run.placement());
+    Duration shortest = network.atBest().until(1, probing, route.hosts()).getFirst();
+    if (timeout.compareTo(shortest) <= 0) {
+      return Optional.of(
+          probeTimeoutError(
+              Durations.format(timeout)
+                  + " would eject every server; expected more than the shortest round trip, "
+                  + Durations.format(shortest)));
+    }
+    return checkFarthest(
+            "servers", network.until(route.hosts().size(), probing, route.hosts()), timeout)
+        .or(() ->
+            balancers.size() > 1
+                ? checkFarthest(
+                    "balancers", network.until(balancers.size(), run.clients(), balancers), timeout)
+                : Optional.empty());
+  }
+
+  private static Optional<Misfit> checkFarthest(
+      String hosts, List<Duration> roundTrips, Duration timeout) {
+    return roundTrips.stream()
+        .max(Duration::compareTo)
+        .filter(longest -> timeout.compareTo(longest) <= 0)
+        .map(longest ->
+            warning(
+                PROBE_TIMEOUT,
+                "after "
+                    + Durations.format(timeout)
+                    + " the farthest "
+                    + hosts
+                    + " are marked unhealthy, since a round trip to them takes "
+                    + Durations.format(longest)));
+  }
+
+  private Optional<Misfit> checkRetries(String callers, CallSettings calls) {
+    return calls
+        .retries()
+        .filter(policy -> policy.attempts() > 1 && policy.retries(Status.TIMED_OUT))
+        .filter(any -> calls.attemptTimeout().isEmpty() && mayGoUnanswered())
+        .map(any ->
+            warning(
+                callers + ".retries",
+                "an attempt that gets no answer waits until the request's deadline, and is never retried; set "
+                    + callers
+                    + ".attemptTimeout"));
+  }
+
+  /** Warns if only {@code work} varies: it is the same in each attempt, so hedging cannot help. */
+  private Optional<Misfit> checkHedging(String callers, CallSettings calls) {
+    BalancerConfig config = route.config();
+    boolean requestsDiffer =
+        !run.replayed()
+            && run.operations().isEmpty()
+            && run.workload()
+                .filter(load -> load.work().map(BalancerConfigWarnings::varies).orElse(true))
+                .isPresent();
+    boolean attemptsDiffer =
+        config.attemptWork().filter(BalancerConfigWarnings::varies).isPresent()
+            || route.hosts().stream()
+                    .map(server -> config.speeds().getOrDefault(server, 1.0))
+                    .distinct()
+                    .count()
+                > 1
+            || !config.errors().isEmpty()
+            || !run.actions().isEmpty()
+            || !run.rules().isEmpty()
+            || !run.network().link().loss().isNone();
+    return calls
+        .hedging()
+        .filter(hedging -> hedging.attempts() > 1 && requestsDiffer && !attemptsDiffer)
+        .map(any ->
+            warning(
+                callers + ".hedging",
+                "cannot reduce tail latency, because workload.work is sampled once for all attempts of a request; put the part that varies between attempts into attemptWork"));
+  }
+
+  private static boolean varies(Distribution work) {
+    return work.sample(0) != work.sample(-1);
+  }
+
+  /** Warns that an empty {@code health} section enables nothing, unlike other empty sections. */
+  private Optional<Misfit> checkEmptyHealth() {
+    return route
+        .config()
+        .health()
+        .filter(HealthSettings.DEFAULT::equals)
+        .map(any -> warning("health", "has no effect without check, outliers or passive in it"));
+  }
+
+  private Optional<Misfit> checkUndetectedErrors() {
+    BalancerConfig config = route.config();
+    HealthSettings health = route.health();
+    if (health.check().isEmpty() || health.outliers().isPresent() || health.passive().isPresent()) {
+      return Optional.empty();
+    }
+    return route.hosts().stream()
+        .filter(server -> Share.ALL.equals(config.errors().get(server)))
+        .filter(server -> !config.probeErrors().containsKey(server))
+        .findFirst()
+        .map(server ->
+            warning(
+                "health.check",
+                server
+                    + " fails every request but passes its probes, since errors applies to requests only; set probeErrors: { "
+                    + server
+                    + ": 100% }, or use health.outliers"));
+  }
+
+  private boolean mayGoUnanswered() {
+    return !run.network().link().loss().isNone()
+        || Stream.concat(
+                run.actions().stream().map(FaultAction::effect),
+                run.rules().stream().map(FaultRule::effect))
+            .map(
+                effect -> effect instanceof Effect.RollingRestart rolling ? rolling.each() : effect)
+            .anyMatch(effect ->
+                effect instanceof Effect.Crash
+                    || effect instanceof Effect.Pause
+                    || effect instanceof Effect.Partition);
+  }
+
+  private static Misfit probeTimeoutError(String message) {
+    return new Misfit(PROBE_TIMEOUT, message, /* refused= */ true);
+  }
+
+  private static Misfit warning(String setting, String message) {
+    return new Misfit(setting, message, /* refused= */ false);
+  }
+}

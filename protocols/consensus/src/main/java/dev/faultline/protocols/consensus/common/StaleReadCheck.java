@@ -1,0 +1,27 @@
+package dev.faultline.protocols.consensus.common;
+
+import dev.faultline.values.Durations;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** The part of the check against stale reads that is the same for Raft and Multi-Paxos. */
+public final class StaleReadCheck {
+  public static final String REASON =
+      "A leader that is new, or has been replaced without knowing it, may not have the latest"
+          + " writes: a client could read an old value.";
+
+  private StaleReadCheck() {}
+
+  /**
+   * Returns why a lease read is a violation, as the end of its message, or null if the lease is
+   * valid (Ongaro's dissertation, section 6.4.1).
+   */
+  public static @Nullable String leaseViolation(Duration lease, long ageNanos, boolean handedOver) {
+    if (handedOver) {
+      return "by its lease after it told another to take over";
+    }
+    return ageNanos >= lease.toNanos()
+        ? "by a lease that lasts " + Durations.format(lease) + " and is older"
+        : null;
+  }
+}

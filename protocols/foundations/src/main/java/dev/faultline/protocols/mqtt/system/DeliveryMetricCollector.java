@@ -1,0 +1,190 @@
+package dev.faultline.protocols.mqtt.system;
+
+import dev.faultline.check.Sighting;
+import dev.faultline.figures.LostWritesMetricCollector;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.Problem;
+import dev.faultline.figures.ProblemThresholds;
+import dev.faultline.protocols.mqtt.ApplicationMessage;
+import dev.faultline.protocols.mqtt.MqttConfig;
+import dev.faultline.protocols.mqtt.MqttFact.Closed;
+import dev.faultline.protocols.mqtt.MqttFact.Delivered;
+import dev.faultline.protocols.mqtt.MqttFact.Enqueued;
+import dev.faultline.protocols.mqtt.MqttFact.PacketSent;
+import dev.faultline.protocols.mqtt.MqttFact.PublishCompleted;
+import dev.faultline.protocols.mqtt.MqttFact.Published;
+import dev.faultline.protocols.mqtt.MqttFact.Subscribed;
+import dev.faultline.protocols.mqtt.MqttSetup;
+import dev.faultline.protocols.mqtt.Packet.DeliveryPacket;
+import dev.faultline.protocols.mqtt.invariants.DeliveryHistory;
+import dev.faultline.protocols.mqtt.invariants.DeliveryHistory.Delivery;
+import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What became of the messages that were published during the load, counted for each subscriber. */
+final class DeliveryMetricCollector implements LostWritesMetricCollector {
+  private static final Metric DELIVERED =
+      new Metric("delivered", "messages delivered", MetricUnit.COUNT);
+  private static final Metric LOST = new Metric("lost", "messages lost", MetricUnit.COUNT);
+  private static final Metric DUPLICATES = new Metric("duplicates", "duplicates", MetricUnit.COUNT);
+  private static final Metric PACKETS =
+      new Metric("packetsPerMessage", "packets per message", MetricUnit.RATIO);
+  private static final Metric DELAY =
+      new Metric("longestDelivery", "longest delivery", MetricUnit.NANOSECONDS);
+  private static final Metric UNACKNOWLEDGED =
+      new Metric("unacknowledged", "neither acknowledged nor delivered", MetricUnit.COUNT);
+  private static final Metric SHARE =
+      new Metric("deliveredShare", "share delivered", MetricUnit.SHARE);
+  private static final Metric QUEUE =
+      new Metric("longestQueue", "longest subscriber queue", MetricUnit.COUNT);
+
+  private final MqttConfig config;
+  private final long from;
+  private final long to;
+  private final DeliveryHistory history;
+  private final MaxWaitTracker delay;
+  private int longestQueue;
+
+  // These cover the whole run, because the packets of a backlog come after the load.
+  private long published;
+  private long packets;
+
+  DeliveryMetricCollector(MqttSetup setup, long from, long to) {
+    this.config = setup.config();
+    this.from = from;
+    this.to = to;
+    this.history = new DeliveryHistory(setup);
+    this.delay = new MaxWaitTracker(to);
+  }
+
+  @Override
+  public List<Metric> metrics() {
+    return List.of(DELIVERED, LOST, DUPLICATES, PACKETS, DELAY, UNACKNOWLEDGED, SHARE, QUEUE);
+  }
+
+  @Override
+  public Metric lostWrites() {
+    return LOST;
+  }
+
+  @Override
+  public String writeNoun() {
+    return "message";
+  }
+
+  @Override
+  public Optional<List<Long>> lossTimes() {
+    return Optional.of(
+        history.all().stream()
+            .filter(each -> each.isMissing() && !each.isOutstanding())
+            .map(Delivery::lostAt)
+            .toList());
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, long time) {
+    switch (fact) {
+      case PacketSent sent -> packets += sent.packet() instanceof DeliveryPacket ? 1 : 0;
+      case Published(ApplicationMessage message) -> {
+        published++;
+        if (time >= from && time < to) {
+          history.published(message, new Sighting(fact, node, time, /* event= */ 0));
+        }
+      }
+      case PublishCompleted(ApplicationMessage message) -> history.completed(message, node);
+      case Delivered delivered -> {
+        Delivery delivery = history.delivered(delivered.message(), node);
+        if (delivery != null && delivery.copies() == 1) {
+          delay.add(delivery.publishedAt(), time);
+        }
+      }
+      case Enqueued(int length) when time >= from && time < to ->
+          longestQueue = Math.max(longestQueue, length);
+      case Subscribed() -> history.subscribed(node);
+      case Closed closed -> history.disconnected(node, time);
+      case Crashed() -> history.disconnected(node, time);
+      default -> {}
+    }
+  }
+
+  @Override
+  public Measurements measure(long end) {
+    long delivered = 0;
+    long duplicates = 0;
+    long lost = 0;
+    long outstanding = 0;
+    long unacknowledged = 0;
+    for (Delivery delivery : history.all()) {
+      if (delivery.copies() > 0) {
+        delivered++;
+        duplicates += delivery.copies() - 1;
+      } else if (delivery.isOutstanding()) {
+        outstanding++;
+        delay.addUnfinished(delivery.publishedAt(), end);
+      } else if (delivery.isMissing()) {
+        lost++;
+      } else if (!delivery.precedesSubscription()) {
+        unacknowledged++;
+      }
+    }
+    return new Measurements(
+            List.of(
+                DELIVERED.exactly(delivered),
+                outstanding == 0
+                    ? LOST.exactly(lost)
+                    : LOST.atLeast(lost, outstanding + " more had not arrived when the run ended"),
+                DUPLICATES.exactly(duplicates),
+                PACKETS.ratio(packets, published, "nothing was published"),
+                delay.as(DELAY, "nothing was delivered"),
+                UNACKNOWLEDGED.exactly(unacknowledged),
+                SHARE.ratio(delivered, history.all().size(), "nothing was published"),
+                QUEUE.exactly(longestQueue)),
+            List.of(),
+            notes())
+        .withProblems(problems(lost, end));
+  }
+
+  private List<Problem> problems(long lost, long end) {
+    Optional<Problem> loss =
+        LOST.problemIfAny(lost, "message", "lost")
+            .map(problem -> problem.withEquivalentChecks("figure." + SHARE.key()));
+    Optional<Problem> wait =
+        Optional.of(delay.nanos())
+            .filter(nanos -> ProblemThresholds.isMost(nanos, Math.min(end, to) - from))
+            .map(nanos ->
+                DELAY
+                    .problem(
+                        "deliveries were delayed by " + Durations.words(Duration.ofNanos(nanos)))
+                    .withLimitBelow(nanos.doubleValue()));
+    return Stream.concat(loss.stream(), wait.stream()).toList();
+  }
+
+  private List<String> notes() {
+    String scope =
+        config.qos() == 0
+            ? "at QoS 0 an operation succeeds 1 ms after it is sent, even if it is lost"
+            : "latency, availability and impact are those of the hop from device to broker";
+    long early =
+        history.all().stream()
+            .filter(each -> each.copies() == 0 && each.precedesSubscription())
+            .count();
+    List<String> notes = new ArrayList<>(List.of(scope));
+    if (early > 0) {
+      notes.add("published before the first subscription, so neither delivered nor lost: " + early);
+    }
+    if (longestQueue > config.maxInflight()) {
+      notes.add(
+          "messages queued at the broker: a subscriber was away, or maxInflight limited its rate");
+    }
+    return notes;
+  }
+}

@@ -1,0 +1,122 @@
+package dev.faultline.protocols.blocks.invariants.metadata;
+
+import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
+import dev.faultline.protocols.blocks.BlockFact.BlockRemoved;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
+import dev.faultline.protocols.blocks.Call;
+import dev.faultline.protocols.blocks.CallResult;
+import dev.faultline.protocols.blocks.CallResult.Allocated;
+import dev.faultline.protocols.blocks.CallResult.Listing;
+import dev.faultline.protocols.blocks.CallResult.Located;
+import dev.faultline.protocols.blocks.LocatedBlock;
+import dev.faultline.protocols.blocks.MetadataFact.CallAnswered;
+import dev.faultline.protocols.blocks.MetadataFact.EditApplied;
+import dev.faultline.protocols.blocks.MetadataFact.WriteAcknowledged;
+import dev.faultline.protocols.blocks.Status;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Edits, answers and acknowledged writes agree with a sequential file system. */
+final class NamespaceConsistencyInvariant extends NamedInvariant {
+  private final ReferenceFileSystem reference;
+  private final long blockBytes;
+  private final Set<Integer> removed = new TreeSet<>();
+  private int txid;
+  private long newestStamp;
+
+  NamespaceConsistencyInvariant(BlockStoreClusterSetup cluster) {
+    super(
+        MetadataInvariants.about(fact -> "the namespace"),
+        "namespace",
+        "Jobs rely on exclusive creates, atomic renames and a single writer for each file, and readers on getting what was written.",
+        List.of(
+            EditApplied.class, BlockRemoved.class, CallAnswered.class, WriteAcknowledged.class));
+    this.reference = new ReferenceFileSystem(cluster);
+    this.blockBytes = cluster.blockBytes();
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    switch (fact) {
+      case BlockRemoved block when block.txid() > txid -> removed.add(block.block());
+      case EditApplied edit when edit.txid() > txid -> {
+        txid = edit.txid();
+        edit.result().ifPresent(result -> apply(edit.edit().mutation(), result, node, verdicts));
+        removed.clear();
+      }
+      case CallAnswered answer when answer.txid() == txid && !matches(answer) ->
+          violated(
+              verdicts,
+              ViolationMessage.withSignature(
+                  "%s answered a query with other files or blocks than those after edit %d",
+                  "%s answered a query with files or blocks that differ from the namespace after edit %d",
+                  node,
+                  txid));
+      case WriteAcknowledged write when !write.equals(reference.addedUnder(write.lease())) ->
+          violated(
+              verdicts,
+              ViolationMessage.withSignature(
+                  "%s acknowledged a write that differs from what its file gained under lease %d",
+                  "%s acknowledged a write that differs from the data added to its file under lease %d",
+                  node,
+                  write.lease()));
+      default -> {}
+    }
+  }
+
+  private void apply(Call.Mutation mutation, CallResult result, NodeId node, Verdicts verdicts) {
+    Status expected = reference.apply(mutation, result);
+    if (expected != result.status()) {
+      violated(
+          verdicts,
+          "%s applied edit %d with the result %s instead of %s",
+          node,
+          txid,
+          result.status(),
+          expected);
+    } else if (!removed.equals(reference.removedBlocks())) {
+      violated(
+          verdicts,
+          ViolationMessage.withSignature(
+              "%s removed other blocks in edit %d than those that it deletes or abandons",
+              "%s removed blocks in edit %d that differ from those that the edit deletes or abandons",
+              node,
+              txid));
+    } else if (mutation instanceof Call.Commit commit && commit.block().length() > blockBytes) {
+      violated(
+          verdicts,
+          "%s committed block %d with more than dfs.blocksize",
+          node,
+          commit.block().id());
+    } else if (result instanceof Allocated allocated) {
+      if (allocated.stamp() <= newestStamp) {
+        violated(
+            verdicts,
+            "%s issued the generation stamp %d after %d",
+            node,
+            allocated.stamp(),
+            newestStamp);
+      }
+      newestStamp = allocated.stamp();
+    }
+  }
+
+  private boolean matches(CallAnswered answer) {
+    if (answer.call() instanceof Call.Open(String path)) {
+      return reference
+          .blocksOf(path)
+          .equals(
+              answer.result() instanceof Located located
+                  ? Optional.of(located.blocks().stream().map(LocatedBlock::block).toList())
+                  : Optional.empty());
+    }
+    return !(answer.call() instanceof Call.ListFiles list)
+        || answer.result().equals(new Listing(reference.list(list.path())));
+  }
+}

@@ -1,0 +1,110 @@
+package dev.faultline.protocols.blocks.system;
+
+import dev.faultline.check.Invariant;
+import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
+import dev.faultline.protocols.blocks.config.HdfsConfig;
+import dev.faultline.protocols.blocks.config.StorageConfig;
+import dev.faultline.protocols.blocks.invariants.BlockInvariants;
+import dev.faultline.protocols.blocks.invariants.metadata.MetadataInvariants;
+import dev.faultline.random.Distribution;
+import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.Timeout;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The parts of a deployment that are the same for a block store alone and under another system. */
+public final class BlockStoreComponents {
+
+  private static final Duration LATENCY = Duration.ofMillis(1);
+
+  /** The slowest call of the recovery phase: two batches of the edit log, and a round trip. */
+  private static final Duration CALL = Duration.ofMillis(50);
+
+  /** Standbys that poll at the same moment may split the journal nodes, and try again. */
+  private static final int FAILOVERS = 16;
+
+  /** Allows for a copy whose source turns out to be corrupt, and for copies that share a disk. */
+  private static final int COPY_ATTEMPTS = 4;
+
+  private BlockStoreComponents() {}
+
+  public static List<Invariant> invariants(BlockStoreClusterSetup cluster) {
+    return Stream.concat(
+            BlockInvariants.all(cluster).stream(), MetadataInvariants.all(cluster).stream())
+        .toList();
+  }
+
+  /**
+   * Returns how many data nodes may be down while fully replicated blocks stay readable and new
+   * ones can be written.
+   */
+  public static int toleratedDataNodes(BlockStoreClusterSetup cluster) {
+    return Math.min(
+        cluster.hdfs().replication() - 1,
+        cluster.dataNodes().size() - cluster.hdfs().minReplication());
+  }
+
+  public static List<Timeout> timeouts(BlockStoreClusterSetup cluster) {
+    return List.of(
+        new Timeout(
+            "failoverTimeout",
+            cluster.config().failoverTimeout(),
+            Timeout.Waiting.SERVERS,
+            2,
+            "no standby can become active"));
+  }
+
+  /**
+   * Returns limits within which a file of one block is written, and all blocks are repaired even if
+   * only one is copied at a time.
+   */
+  public static Recovery recovery(BlockStoreClusterSetup cluster) {
+    return recovery(cluster, 1);
+  }
+
+  static Recovery recovery(BlockStoreClusterSetup cluster, long blocksPerWrite) {
+    StorageConfig config = cluster.config();
+    HdfsConfig hdfs = config.hdfs();
+    Duration onDisk = Duration.ofNanos(config.diskBandwidth().nanos(cluster.blockBytes()));
+    Duration write = times(onDisk.plus(CALL).multipliedBy(2L * hdfs.replication()), blocksPerWrite);
+    Duration bound =
+        config
+            .failoverTimeout()
+            .plus(config.rpcRetry())
+            .plus(CALL)
+            .multipliedBy(FAILOVERS)
+            .plus(config.leaveSafeModeAfter())
+            .plus(hdfs.deadAfter())
+            .plus(hdfs.recheckInterval())
+            .plus(hdfs.socketTimeout().multipliedBy(2L * hdfs.replication()))
+            .plus(write);
+    Duration retry = hdfs.pendingTimeout().plus(hdfs.pendingCheckPeriod());
+    Duration repair =
+        onDisk
+            .plusNanos(
+                config.copyBandwidth().map(limit -> limit.nanos(cluster.blockBytes())).orElse(0L))
+            .plus(hdfs.redundancyInterval())
+            .plus(hdfs.heartbeatInterval())
+            .plus(CALL)
+            .multipliedBy(COPY_ATTEMPTS)
+            .plus(config.maxCopies().map(retry::dividedBy).orElse(Duration.ZERO))
+            .multipliedBy(hdfs.replication());
+    int servers =
+        cluster.dataNodes().size() + cluster.nameNodes().size() + cluster.journalNodes().size();
+    return new Recovery(new Distribution.Constant(LATENCY), bound, servers)
+        .withTurn(write)
+        .withCatchUp(times(repair, blocksPerWrite))
+        .restingWithin(
+            bound
+                .plus(hdfs.leaseHardLimit())
+                .plus(retry.multipliedBy(2L * hdfs.replication()))
+                .plus(times(repair, cluster.preloadedBlocks() + 1L)));
+  }
+
+  /** Multiplies up to a year, so that sums of the results fit into nanoseconds. */
+  private static Duration times(Duration time, long factor) {
+    return Collections.min(List.of(time.multipliedBy(factor), Duration.ofDays(365)));
+  }
+}

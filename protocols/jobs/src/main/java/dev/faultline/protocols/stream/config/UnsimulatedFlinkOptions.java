@@ -1,0 +1,69 @@
+package dev.faultline.protocols.stream.config;
+
+import dev.faultline.values.DataSize;
+import dev.faultline.values.UnsimulatedPropertyCatalog;
+import dev.faultline.values.ValueSyntax;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Flink's former names of options, and its syntax for values. */
+final class UnsimulatedFlinkOptions implements UnsimulatedPropertyCatalog {
+  private static final Map<Class<?>, ValueSyntax> SYNTAX =
+      Map.of(
+          Duration.class,
+              new ValueSyntax(
+                  Pattern.compile(
+                      "([0-9]{1,15}) *(|min|d|(?:milli|millisecond|sec|second|minute|hour|day)s?)"),
+                  match -> duration(Long.parseLong(match.group(1)), match.group(2))),
+          DataSize.class,
+              new ValueSyntax(
+                  Pattern.compile("([0-9]{1,15}) *([kmg]?)b?"),
+                  match -> size(match.group(1), match.group(2))),
+          CheckpointingMode.class,
+              new ValueSyntax(
+                  Pattern.compile("exactly_once|at_least_once"),
+                  match -> match.group().toUpperCase(Locale.ROOT)),
+          RestartStrategy.class,
+              new ValueSyntax(
+                  Pattern.compile("off|disable|(fixed|exponential)delay"),
+                  match -> match.group(1) == null ? "none" : match.group(1) + "-delay"));
+
+  @Override
+  public String currentName(String key) {
+    return switch (key) {
+      case "restart-strategy", "high-availability" -> key + ".type";
+      case "execution.checkpointing.unaligned" -> key + ".enabled";
+      case "execution.buffer-timeout" -> key + ".interval";
+      default -> key;
+    };
+  }
+
+  /** Outside a file, a former key is refused with its current name. */
+  @Override
+  public Optional<String> placeOf(String key) {
+    String current = currentName(key);
+    return current.equals(key)
+        ? Optional.empty()
+        : Optional.of("under its current name " + current);
+  }
+
+  @Override
+  public Optional<ValueSyntax> syntaxOf(Class<?> type) {
+    return Optional.ofNullable(SYNTAX.get(type));
+  }
+
+  private static String duration(long amount, String unit) {
+    if (unit.isEmpty() || unit.startsWith("milli")) {
+      return amount + "ms";
+    }
+    return unit.startsWith("d") ? 24 * amount + "h" : amount + unit.substring(0, 1);
+  }
+
+  /** Flink's units are powers of 1024. */
+  private static String size(String amount, String prefix) {
+    return amount + (prefix.isEmpty() ? "B" : prefix.toUpperCase(Locale.ROOT) + "iB");
+  }
+}

@@ -1,0 +1,205 @@
+package dev.faultline.protocols.stream.metrics;
+
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.Panel;
+import dev.faultline.figures.Problem;
+import dev.faultline.figures.ProblemThresholds;
+import dev.faultline.protocols.stream.StreamFact.CheckpointAborted;
+import dev.faultline.protocols.stream.StreamFact.CheckpointCompleted;
+import dev.faultline.protocols.stream.StreamFact.CheckpointTriggered;
+import dev.faultline.protocols.stream.StreamFact.JobStarted;
+import dev.faultline.protocols.stream.StreamFact.WindowSnapshot;
+import dev.faultline.protocols.stream.StreamJobSetup;
+import dev.faultline.protocols.stream.history.JobStatus;
+import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The checkpoints and restarts of a job. */
+final class CheckpointMetricCollector {
+  private static final Metric DOWNTIME =
+      new Metric("downtime", "job downtime", MetricUnit.NANOSECONDS);
+  private static final Metric RESTARTS = new Metric("restarts", "restarts", MetricUnit.COUNT);
+  private static final Metric COMPLETED =
+      new Metric("checkpoints", "checkpoints", MetricUnit.COUNT);
+  private static final Metric EXPIRED =
+      new Metric("checkpointsExpired", "checkpoints expired", MetricUnit.COUNT);
+  private static final Metric DURATION =
+      new Metric("checkpointTime", "longest checkpoint", MetricUnit.NANOSECONDS);
+  private static final Metric ALIGNMENT =
+      new Metric("alignmentTime", "longest alignment", MetricUnit.NANOSECONDS);
+  static final List<Metric> FIGURES =
+      List.of(DOWNTIME, RESTARTS, COMPLETED, EXPIRED, DURATION, ALIGNMENT);
+  static final List<Metric> OF_CHECKPOINTS = List.of(COMPLETED, EXPIRED, DURATION, ALIGNMENT);
+
+  private static final String RUNNING = "running";
+  private static final String NOT_RUNNING = "not running";
+  private static final String INCOMPLETE = "incomplete";
+  private static final String COMPLETE = "complete";
+
+  private final NodeId jobManager;
+  private final MeasuredPeriod period;
+  private final JobStatus job;
+  private final SortedMap<Long, Long> triggeredAt = new TreeMap<>();
+  private final List<Panel.Interval> states = new ArrayList<>();
+  private final List<Panel.Interval> checkpoints = new ArrayList<>();
+  private boolean running;
+  private long stateSince;
+  private int starts;
+  private int expired;
+  private long alignment = -1;
+
+  CheckpointMetricCollector(StreamJobSetup setup, MeasuredPeriod period, JobStatus job) {
+    this.jobManager = setup.jobManager();
+    this.period = period;
+    this.job = job;
+  }
+
+  void on(Fact fact, NodeId node, long time) {
+    starts += fact instanceof JobStarted ? 1 : 0;
+    if (time > period.to()) {
+      return;
+    }
+    switch (fact) {
+      case CheckpointTriggered triggered -> triggeredAt.put(triggered.checkpoint(), time);
+      case CheckpointCompleted completed -> {
+        end(completed.checkpoint(), COMPLETE, time);
+        abandonBefore(completed.checkpoint(), time);
+      }
+      case CheckpointAborted aborted -> {
+        end(aborted.checkpoint(), INCOMPLETE, time);
+        expired += aborted.expired() && period.contains(time) ? 1 : 0;
+      }
+      case WindowSnapshot snapshot when period.contains(time) ->
+          alignment = Math.max(alignment, snapshot.alignmentNanos());
+      case Crashed crashed when node.equals(jobManager) -> abandonBefore(Long.MAX_VALUE, time);
+      default -> {}
+    }
+    if (running != job.isRunning()) {
+      states.add(state(time));
+      running = job.isRunning();
+      stateSince = time;
+    }
+  }
+
+  private Panel.Interval state(long until) {
+    return new Panel.Interval("job", running ? RUNNING : NOT_RUNNING, stateSince, until);
+  }
+
+  private void abandonBefore(long checkpoint, long time) {
+    List.copyOf(triggeredAt.headMap(checkpoint).keySet())
+        .forEach(each -> end(each, INCOMPLETE, time));
+  }
+
+  private void end(long checkpoint, String kind, long time) {
+    Long start = triggeredAt.remove(checkpoint);
+    if (start != null) {
+      checkpoints.add(interval(checkpoint, kind, start, time));
+    }
+  }
+
+  /**
+   * A checkpoint that a crash interrupts ends there; the wait for a timeout is not its duration.
+   */
+  private Panel.Interval interval(long checkpoint, String kind, long from, long until) {
+    long to = running || kind.equals(COMPLETE) ? until : Math.max(from, stateSince);
+    return new Panel.Interval(
+        "checkpoints", kind, from, to, "checkpoint " + checkpoint + ", " + kind);
+  }
+
+  /** Returns all checkpoints; those in progress last until the end of the load. */
+  private List<Panel.Interval> all(long end) {
+    List<Panel.Interval> all = new ArrayList<>(checkpoints);
+    triggeredAt.forEach((checkpoint, start) ->
+        all.add(interval(checkpoint, INCOMPLETE, start, period.until(end).to())));
+    return all;
+  }
+
+  List<MetricValue> values(long end) {
+    List<Panel.Interval> measured =
+        all(end).stream().filter(each -> period.contains(each.to())).toList();
+    return List.of(
+        downtime(end),
+        RESTARTS.exactly(Math.max(0, starts - 1)),
+        COMPLETED.exactly(
+            (double) measured.stream().filter(each -> each.kind().equals(COMPLETE)).count()),
+        EXPIRED.exactly(expired),
+        measured.stream()
+            .max(Comparator.comparingLong(each -> each.to() - each.from()))
+            .map(CheckpointMetricCollector::duration)
+            .orElseGet(() -> DURATION.unmeasured("no checkpoint started")),
+        alignment < 0
+            ? ALIGNMENT.unmeasured("no barrier reached a window")
+            : ALIGNMENT.exactly(alignment));
+  }
+
+  /**
+   * Returns the problem of a job that gave up, did not return, or was down for most of the load.
+   */
+  Optional<Problem> outage(long end) {
+    return downtime(end)
+        .knownAmount()
+        .filter(nanos -> nanos > 0)
+        .flatMap(nanos ->
+            describeOutage(nanos.longValue(), end)
+                .map(summary -> DOWNTIME.problem(summary).withLimitBelow(nanos)));
+  }
+
+  private Optional<String> describeOutage(long downtime, long end) {
+    if (job.permanentFailure().isPresent()) {
+      return Optional.of("the job failed permanently");
+    }
+    long measured = period.overlap(0, end);
+    if (!running && ProblemThresholds.isNotable(period.overlap(stateSince, end), measured)) {
+      return Optional.of("the job was down when the load ended");
+    }
+    return ProblemThresholds.isMost(downtime, measured)
+        ? Optional.of("the job was down for " + Durations.words(Duration.ofNanos(downtime)))
+        : Optional.empty();
+  }
+
+  /** The time before the job first runs is not downtime. */
+  private MetricValue downtime(long end) {
+    if (states.isEmpty()) {
+      return DOWNTIME.unmeasured("the job did not start during the load");
+    }
+    long nanos =
+        states.stream()
+            .skip(1)
+            .filter(each -> each.kind().equals(NOT_RUNNING))
+            .mapToLong(each -> period.overlap(each.from(), each.to()))
+            .sum();
+    return running
+        ? DOWNTIME.exactly(nanos)
+        : DOWNTIME.atLeast(
+            (double) (nanos + period.overlap(stateSince, end)),
+            "the job was down when the load ended");
+  }
+
+  private static MetricValue duration(Panel.Interval longest) {
+    double nanos = (double) (longest.to() - longest.from());
+    return longest.kind().equals(COMPLETE)
+        ? DURATION.exactly(nanos)
+        : DURATION.atLeast(nanos, "a checkpoint did not complete");
+  }
+
+  Panel panel(long end) {
+    List<Panel.Interval> intervals = new ArrayList<>(states);
+    intervals.add(state(period.until(end).to()));
+    intervals.addAll(all(end));
+    return new Panel.Timeline(
+        "The job and its checkpoints",
+        intervals,
+        List.of(RUNNING, NOT_RUNNING, INCOMPLETE, COMPLETE));
+  }
+}

@@ -1,0 +1,156 @@
+package dev.faultline.protocols.kafka.config;
+
+import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.RunSettings;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds settings that are valid, but have no effect or not the intended one. */
+public final class KafkaConfigWarnings {
+  private KafkaConfigWarnings() {}
+
+  public static List<InactiveSetting> inactiveSettings(KafkaConfig config, RunSettings run) {
+    List<ResolvedConsumerGroup> groups = ResolvedClusterConfig.of(config, run.nodes()).groups();
+    return Stream.of(
+            InactiveSetting.unless(
+                config.producer().transactionalId().isPresent(),
+                "producer.transactional.id",
+                "commitInterval",
+                "aborts"),
+            InactiveSetting.unless(
+                config.usesTransactions(),
+                "producer.transactional.id or a group with exactlyOnce",
+                "producer.transaction.timeout.ms",
+                "broker.transaction.version",
+                "broker.transaction.max.timeout.ms",
+                "broker.transaction.state.log.replication.factor",
+                "broker.transaction.state.log.min.isr",
+                "broker.transaction.abort.timed.out.transaction.cleanup.interval.ms"),
+            InactiveSetting.unless(
+                config.broker().autoLeaderRebalanceEnable(),
+                "auto.leader.rebalance.enable: true",
+                "broker.leader.imbalance.check.interval.seconds"),
+            InactiveSetting.unless(
+                !groups.isEmpty(),
+                "at least one consumer in system.nodes",
+                "consumer",
+                "broker.offsets.topic.replication.factor"),
+            InactiveSetting.unless(
+                config.groups().isEmpty(), "a scenario without groups", "consumer.group.id"),
+            InactiveSetting.unless(
+                groups.isEmpty() || any(groups, ConsumerConfig::enableAutoCommit),
+                "enable.auto.commit: true",
+                "consumer.auto.commit.interval.ms"),
+            InactiveSetting.unless(
+                any(groups, consumer -> consumer.groupProtocol() == GroupProtocol.CLASSIC),
+                "a group with group.protocol: classic",
+                "broker.group.initial.rebalance.delay.ms"),
+            InactiveSetting.unless(
+                any(groups, consumer -> consumer.groupProtocol() == GroupProtocol.CONSUMER),
+                "a group with group.protocol: consumer",
+                "broker.group.consumer.heartbeat.interval.ms",
+                "broker.group.consumer.session.timeout.ms"))
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  public static List<Misfit> misfits(ResolvedClusterConfig plan, RunSettings run) {
+    KafkaConfig config = plan.config();
+    return Stream.of(
+            implicitIdempotence(config.producer()),
+            plan.topics().stream().flatMap(topic -> cappedMinimum(config, topic)).distinct(),
+            plan.groups().stream().flatMap(group -> fetchTimeout(group.consumer())).distinct(),
+            timeouts(config),
+            warnIf(
+                plan.groups().stream()
+                    .anyMatch(group ->
+                        group.topic().replicationFactor()
+                            > config.broker().offsetsTopicReplicationFactor()),
+                "broker.offsets.topic.replication.factor",
+                "it is below that of a consumed topic, so a group can lose its coordinator and its offsets in a failure that the topic survives"),
+            warnIf(
+                plan.topics().stream().map(ResolvedTopicConfig::flushMessages).distinct().count()
+                    > 1,
+                "topics",
+                "flush.messages differs between topics, internal ones included, but a simulated flush syncs the whole disk: the other topics lose fewer records than in Kafka"),
+            warnIf(
+                run.network().isLossy() && run.network().tcp().isEmpty(),
+                "producer.request.timeout.ms",
+                "without network.tcp, each lost message stalls its connection until the request times out; set network.tcp: true to have it retransmitted"))
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  private static Stream<Misfit> implicitIdempotence(ProducerConfig producer) {
+    return producer.idempotenceConflict().stream()
+        .flatMap(conflict ->
+            warnIf(
+                producer.enableIdempotence().isEmpty(),
+                "producer.enable.idempotence",
+                conflict + " turns idempotence off, as in Kafka; set it to false to confirm"));
+  }
+
+  private static Stream<Misfit> cappedMinimum(KafkaConfig config, ResolvedTopicConfig topic) {
+    if (topic.name().equals(ResolvedClusterConfig.TRANSACTIONS_TOPIC)) {
+      return capped(
+          "broker.transaction.state.log.min.isr",
+          config.broker().transactionStateLogMinIsr(),
+          topic);
+    }
+    return config
+        .topics()
+        .getOrDefault(topic.name(), TopicConfig.DEFAULT)
+        .minInsyncReplicas()
+        .map(own -> capped("topics." + topic.name() + ".min.insync.replicas", own, topic))
+        .orElseGet(
+            () -> capped("broker.min.insync.replicas", config.broker().minInsyncReplicas(), topic));
+  }
+
+  private static Stream<Misfit> capped(String path, int stated, ResolvedTopicConfig topic) {
+    return warnIf(
+        stated > topic.minInSync(),
+        path,
+        stated
+            + " exceeds the replication factor of "
+            + topic.name()
+            + ", so Kafka uses "
+            + topic.minInSync());
+  }
+
+  private static Stream<Misfit> fetchTimeout(ConsumerConfig consumer) {
+    return warnIf(
+        consumer.fetchMaxWait().compareTo(consumer.requestTimeout()) >= 0,
+        "consumer.fetch.max.wait.ms",
+        "it is not below request.timeout.ms, so fetches from idle partitions time out");
+  }
+
+  private static Stream<Misfit> timeouts(KafkaConfig config) {
+    BrokerConfig broker = config.broker();
+    ProducerConfig producer = config.producer();
+    return Stream.concat(
+        warnIf(
+            broker
+                    .brokerHeartbeatInterval()
+                    .multipliedBy(2)
+                    .compareTo(broker.brokerSessionTimeout())
+                > 0,
+            "broker.broker.heartbeat.interval.ms",
+            "it is more than half of broker.session.timeout.ms, so one missed heartbeat fences a broker"),
+        warnIf(
+            producer.transactionalId().isPresent()
+                && config.commitInterval().compareTo(producer.transactionTimeout()) >= 0,
+            "commitInterval",
+            "it is not below transaction.timeout.ms, so transactions can be aborted before they commit"));
+  }
+
+  private static boolean any(List<ResolvedConsumerGroup> groups, Predicate<ConsumerConfig> test) {
+    return groups.stream().map(ResolvedConsumerGroup::consumer).anyMatch(test);
+  }
+
+  private static Stream<Misfit> warnIf(boolean applies, String path, String problem) {
+    return applies ? Stream.of(new Misfit(path, problem, false)) : Stream.empty();
+  }
+}

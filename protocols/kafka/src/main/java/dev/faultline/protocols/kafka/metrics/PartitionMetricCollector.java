@@ -1,0 +1,201 @@
+package dev.faultline.protocols.kafka.metrics;
+
+import dev.faultline.protocols.kafka.KafkaFact.Appended;
+import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
+import dev.faultline.protocols.kafka.KafkaFact.Committed;
+import dev.faultline.protocols.kafka.KafkaFact.LogRecovered;
+import dev.faultline.protocols.kafka.KafkaFact.PartitionChanged;
+import dev.faultline.protocols.kafka.KafkaFact.Replicated;
+import dev.faultline.protocols.kafka.KafkaFact.ReplicationFact;
+import dev.faultline.protocols.kafka.KafkaFact.SegmentsDeleted;
+import dev.faultline.protocols.kafka.KafkaFact.Truncated;
+import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
+import dev.faultline.protocols.kafka.history.DivergentLogHistory;
+import dev.faultline.protocols.kafka.history.OpenTransactions;
+import dev.faultline.protocols.kafka.log.LogEntry;
+import dev.faultline.protocols.kafka.log.LogPosition;
+import dev.faultline.protocols.kafka.metadata.PartitionState;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionTimeline;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.ReplicationState;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeIdMap;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Follows the leader, the ISR and the committed log of one partition. */
+final class PartitionMetricCollector {
+  private record Append(LogPosition end, long time) {}
+
+  final TopicPartition partition;
+
+  /** The records that wait for each group that consumes the partition. */
+  final List<ConsumerBacklog> backlogs = new ArrayList<>();
+
+  private final DivergentLogHistory tree = new DivergentLogHistory();
+  private final NodeIdMap<LogPosition> ends = new NodeIdMap<>();
+  private final List<ReplicationState> states = new ArrayList<>();
+  private final OpenTransactions open = new OpenTransactions();
+  private final Deque<Append> uncommitted = new ArrayDeque<>();
+
+  /** The ends of committed logs that a later leader did not have in full. */
+  private final List<LogPosition> abandoned = new ArrayList<>();
+
+  private PartitionState state;
+  private LogPosition committed = LogPosition.START;
+
+  /** The log of the latest leader, as it was when that last appended to it. */
+  private LogPosition leaderLog = LogPosition.START;
+
+  private int leaderEpoch;
+  private Optional<NodeId> runningLeader;
+
+  PartitionMetricCollector(TopicPartition partition, PartitionState initial) {
+    this.partition = partition;
+    this.state = initial;
+    this.runningLeader = initial.leader();
+    record(0);
+  }
+
+  void on(ReplicationFact fact, NodeId node, long time) {
+    switch (fact) {
+      case Appended appended -> appended(node, appended.entry(), time);
+      case Replicated replicated -> ends.put(node, replicated.end());
+      case Committed commit -> committed(commit.end(), time);
+      case Truncated truncated -> ends.put(node, truncated.end());
+      case LogRecovered recovered -> ends.put(node, recovered.end());
+      case BecameLeader leader -> elected(node, leader.epoch(), time);
+      case SegmentsDeleted deleted -> {}
+      case PartitionChanged change -> {
+        if (change.state().partitionEpoch() > state.partitionEpoch()) {
+          state = change.state();
+          record(time);
+        }
+      }
+    }
+  }
+
+  private void appended(NodeId leader, LogEntry entry, long time) {
+    tree.add(entry);
+    LogPosition end = entry.end();
+    ends.put(leader, end);
+    if (entry.leaderEpoch() == leaderEpoch) {
+      leaderLog = end;
+      if (entry.batch().marker() == null) {
+        uncommitted.addLast(new Append(end, time));
+      }
+    }
+  }
+
+  private void elected(NodeId leader, int epoch, long time) {
+    if (epoch >= leaderEpoch) {
+      leaderEpoch = epoch;
+      leaderLog = ends.getOrDefault(leader, LogPosition.START);
+      runningLeader = Optional.of(leader);
+      committed = survivingPart(committed);
+      backlogs.forEach(backlog -> backlog.discard(committed.offset(), entry -> true, time));
+      uncommitted.removeIf(append -> !tree.contains(leaderLog, append.end()));
+      record(time);
+    }
+  }
+
+  private void committed(LogPosition end, long time) {
+    LogPosition surviving = survivingPart(end);
+    if (surviving.offset() > committed.offset()) {
+      tree.forEach(committed.offset(), surviving, entry -> offer(entry, time));
+      committed = surviving;
+    }
+  }
+
+  /** Returns what the leader has of a committed log, and remembers the log if that is not all. */
+  private LogPosition survivingPart(LogPosition end) {
+    LogPosition surviving = tree.commonPrefix(end, leaderLog);
+    if (surviving.offset() < end.offset()) {
+      abandoned.add(end);
+    }
+    return surviving;
+  }
+
+  /** Compares with the last leader, because a further election can bring records back. */
+  private long committedLost() {
+    Set<LogPosition> seen = new HashSet<>();
+    List<LogEntry> lost = new ArrayList<>();
+    for (LogPosition end : abandoned.reversed()) {
+      if (!seen.contains(end)) {
+        tree.forEach(
+            tree.commonPrefix(end, leaderLog).offset(),
+            end,
+            entry -> {
+              if (seen.add(entry.end())) {
+                lost.add(entry);
+              }
+            });
+      }
+    }
+    return lost.stream().mapToLong(entry -> entry.endOffset() - entry.baseOffset()).sum();
+  }
+
+  private void offer(LogEntry entry, long time) {
+    List<LogEntry> decided = open.add(entry);
+    boolean isKnown =
+        !uncommitted.isEmpty() && uncommitted.getFirst().end().offset() <= entry.endOffset();
+    long appendedAt = isKnown ? uncommitted.removeFirst().time() : time;
+    for (ConsumerBacklog backlog : backlogs) {
+      if (entry.batch().marker() == null) {
+        backlog.waitsSince(appendedAt);
+        backlog.add(entry, time);
+      } else if (backlog.readsCommitted
+          && OpenTransactions.isAbortMarker(entry)
+          && !decided.isEmpty()) {
+        long producer = entry.batch().producer().id();
+        backlog.discard(
+            decided.getFirst().baseOffset(),
+            each -> each.batch().producer().id() == producer,
+            time);
+      }
+    }
+  }
+
+  void stopped(NodeId node, long time) {
+    if (runningLeader.equals(Optional.of(node))) {
+      runningLeader = Optional.empty();
+      record(time);
+    }
+  }
+
+  void runEnded(long end) {
+    if (!uncommitted.isEmpty()) {
+      backlogs.forEach(backlog -> backlog.neverCommitted(uncommitted.getFirst().time(), end));
+    }
+  }
+
+  private void record(long time) {
+    Optional<NodeId> leader = runningLeader.filter(any -> leaderEpoch == state.leaderEpoch());
+    if (states.isEmpty()
+        || !states.getLast().leader().equals(leader)
+        || !states.getLast().inSync().equals(state.isr())) {
+      states.add(new ReplicationState(time, leader, state.isr()));
+    }
+  }
+
+  /** Visits the batches in the log of the latest leader. */
+  void readLog(Consumer<LogEntry> action) {
+    tree.forEach(0, leaderLog, action);
+  }
+
+  PartitionTimeline timeline(ResolvedTopicConfig topic) {
+    return new PartitionTimeline(
+        partition.name(),
+        topic.isInternal(),
+        topic.replicationFactor(),
+        topic.minInSync(),
+        states,
+        committedLost());
+  }
+}

@@ -1,0 +1,79 @@
+package dev.faultline.protocols.kafka.metrics;
+
+import dev.faultline.protocols.kafka.history.OpenTransactions;
+import dev.faultline.protocols.kafka.history.RecordBitSet;
+import dev.faultline.protocols.kafka.history.RecordOrderClassifier;
+import dev.faultline.protocols.kafka.log.LogEntry;
+import dev.faultline.protocols.kafka.log.LogRecord;
+import dev.faultline.protocols.kafka.log.LogRecord.Data;
+import dev.faultline.protocols.kafka.log.RecordBatch;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.TopicFigures;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Compares what the producers of a topic were told with what its logs finally hold. */
+final class TopicMetricCollector {
+  private final RecordBitSet acknowledged = new RecordBitSet();
+  private final Set<RecordBatch> aborted = new HashSet<>();
+
+  void acknowledged(RecordBatch batch) {
+    for (LogRecord record : batch.records()) {
+      acknowledged.add((Data) record);
+    }
+  }
+
+  void aborted(RecordBatch batch) {
+    aborted.add(batch);
+  }
+
+  TopicFigures figures(String name, List<PartitionMetricCollector> partitions) {
+    Scan scan = new Scan();
+    partitions.forEach(scan::read);
+    return new TopicFigures(
+        name,
+        acknowledged.size(),
+        acknowledged.size() - scan.found,
+        scan.duplicated,
+        scan.reordered,
+        scan.abortedVisible);
+  }
+
+  private final class Scan {
+    final RecordBitSet seen = new RecordBitSet();
+    long found;
+    long duplicated;
+    long reordered;
+    long abortedVisible;
+
+    void read(PartitionMetricCollector partition) {
+      OpenTransactions open = new OpenTransactions();
+      RecordOrderClassifier order = new RecordOrderClassifier(seen);
+      partition.readLog(entry -> {
+        List<LogEntry> decided = open.add(entry);
+        if (!OpenTransactions.isAbortMarker(entry)) {
+          decided.forEach(visible -> count(visible.batch(), order));
+        }
+      });
+      // A commit is acknowledged before its markers are written.
+      for (LogEntry entry : open.undecided()) {
+        for (LogRecord record : entry.batch().records()) {
+          found += seen.add((Data) record) && acknowledged.contains((Data) record) ? 1 : 0;
+        }
+      }
+    }
+
+    private void count(RecordBatch batch, RecordOrderClassifier order) {
+      abortedVisible += batch.transactional() && aborted.contains(batch) ? batch.size() : 0;
+      for (LogRecord record : batch.records()) {
+        RecordOrderClassifier.Arrival arrival = order.add((Data) record);
+        if (arrival == RecordOrderClassifier.Arrival.DUPLICATE) {
+          duplicated++;
+        } else {
+          found += acknowledged.contains((Data) record) ? 1 : 0;
+          reordered += arrival == RecordOrderClassifier.Arrival.REORDERED ? 1 : 0;
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package dev.faultline.protocols.kafka.results;
+
+import static dev.faultline.figures.ProblemThresholds.NOTABLE_SHARE;
+
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.Problem;
+import dev.faultline.figures.ProblemThresholds;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.LagSample;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NumberFormats;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds damaged records, and consumer groups that do not keep up, in a partitioned log. */
+record KafkaProblemFinder(KafkaMetricCalculator log) {
+  /** A smaller backlog can be a few polls, unless it is half of all records. */
+  private static final int NOTABLE_LAG = 100;
+
+  private static final int MIN_LAG = 10;
+
+  /** Returns the problems, the most serious first. */
+  List<Problem> all() {
+    List<Optional<Problem>> all = new ArrayList<>();
+    all.add(count(KafkaMetric.LOST, "acknowledged record", "lost"));
+    all.add(count(KafkaMetric.SKIPPED, "record", "skipped by consumers"));
+    for (GroupFigures group : log.figures().groups()) {
+      all.add(stalled(group).or(() -> fallsBehind(group)).or(() -> longStall(group)));
+    }
+    all.add(count(KafkaMetric.ABORTED_VISIBLE, "aborted record", "visible as committed"));
+    all.add(
+        count(KafkaMetric.DUPLICATED, "duplicate", "written")
+            .map(problem -> problem.withEquivalentChecks("executedTwice")));
+    all.add(count(KafkaMetric.REORDERED, "record", "written out of order"));
+    return all.stream().flatMap(Optional::stream).toList();
+  }
+
+  private Optional<Problem> count(KafkaMetric measure, String noun, String fate) {
+    return measure.metric().problemIfAny(log.amount(measure), noun, fate);
+  }
+
+  private Optional<Problem> stalled(GroupFigures group) {
+    return group
+        .longestStall()
+        .filter(stall -> log.cutOffBy(stall).isPresent())
+        .filter(stall -> ProblemThresholds.isNotable(loadEnd() - stall.from(), measuredNanos()))
+        .map(stall ->
+            ofGroup(
+                group,
+                KafkaMetric.STALL,
+                loadEnd() - stall.from(),
+                "stopped making progress",
+                "it did not advance in "
+                    + stall.partition()
+                    + " during the last "
+                    + Durations.words(Duration.ofNanos(loadEnd() - stall.from()))
+                    + " of the load"));
+  }
+
+  /** Reports a stall that ended, but took most of the load. */
+  private Optional<Problem> longStall(GroupFigures group) {
+    return group
+        .longestStall()
+        .filter(stall -> log.cutOffBy(stall).isEmpty() && stall.from() < loadEnd())
+        .filter(stall -> ProblemThresholds.isMost(stall.length(), measuredNanos()))
+        .map(stall ->
+            ofGroup(
+                group,
+                KafkaMetric.STALL,
+                stall.length(),
+                "stalled for " + Durations.words(Duration.ofNanos(stall.length())),
+                "it did not advance in " + stall.partition()));
+  }
+
+  /** Reports a notable lag that grew in each of the last two quarters of the load. */
+  private Optional<Problem> fallsBehind(GroupFigures group) {
+    long quarter = measuredNanos() / 4;
+    long last = lagAt(group.lag(), loadEnd());
+    long before = lagAt(group.lag(), loadEnd() - quarter);
+    long earlier = lagAt(group.lag(), loadEnd() - 2 * quarter);
+    boolean grows = earlier > 0 && before > 1.1 * (double) earlier && last > 1.1 * (double) before;
+    boolean isNotable =
+        last >= NOTABLE_LAG
+            ? last >= NOTABLE_SHARE / 2 * (double) group.processed()
+            : last >= MIN_LAG && 2 * last >= group.processed();
+    if (!grows || !isNotable) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ofGroup(
+            group,
+            KafkaMetric.LAG,
+            last,
+            "kept falling behind",
+            "its lag was "
+                + NumberFormats.count(last, "record")
+                + " and growing when the load ended"));
+  }
+
+  private static long lagAt(List<LagSample> samples, long time) {
+    return samples.stream()
+        .filter(sample -> sample.time() < time)
+        .reduce((earlier, later) -> later)
+        .map(LagSample::records)
+        .orElse(0L);
+  }
+
+  private static Problem ofGroup(
+      GroupFigures group, KafkaMetric measure, long amount, String predicate, String evidence) {
+    // A gate on the stall or on the lag, of this group or of all, shows that the user watches it.
+    String[] gates =
+        Stream.of(KafkaMetric.STALL, KafkaMetric.LAG)
+            .flatMap(each -> Stream.of(each.metric(), each.metric(group.name())))
+            .map(Metric::checkName)
+            .toArray(String[]::new);
+    return measure
+        .metric(group.name())
+        .problem("group " + group.name() + " " + predicate)
+        .withCause(evidence + group.bottleneck().map(text -> "; " + text).orElse(""))
+        .withLimitBelow((double) amount)
+        .withEquivalentChecks(gates);
+  }
+
+  private long loadEnd() {
+    return Math.min(log.faultsEnd(), log.end());
+  }
+
+  private long measuredNanos() {
+    return loadEnd() - log.warmUp();
+  }
+}

@@ -1,0 +1,274 @@
+package dev.faultline.protocols.services.app;
+
+import dev.faultline.node.ConnectionListener;
+import dev.faultline.node.ContainerProcess;
+import dev.faultline.node.Context;
+import dev.faultline.node.Node;
+import dev.faultline.node.Shutdown;
+import dev.faultline.order.Release;
+import dev.faultline.protocols.balancer.Answer;
+import dev.faultline.protocols.balancer.DuplicateFilter;
+import dev.faultline.protocols.client.TimerQueue;
+import dev.faultline.protocols.services.KubernetesSafetyRules;
+import dev.faultline.protocols.services.ServicesMessage;
+import dev.faultline.protocols.services.ServicesMessage.Cancel;
+import dev.faultline.protocols.services.ServicesMessage.GoAway;
+import dev.faultline.protocols.services.ServicesMessage.Ping;
+import dev.faultline.protocols.services.ServicesMessage.Pong;
+import dev.faultline.protocols.services.ServicesMessage.ProbeKind;
+import dev.faultline.protocols.services.ServicesMessage.ProbeRequest;
+import dev.faultline.protocols.services.ServicesMessage.ProbeResponse;
+import dev.faultline.protocols.services.ServicesMessage.Request;
+import dev.faultline.protocols.services.ServicesMessage.Response;
+import dev.faultline.protocols.services.ServicesMessage.Scrape;
+import dev.faultline.protocols.services.TrafficFact;
+import dev.faultline.protocols.services.config.AutoscalerSpec;
+import dev.faultline.protocols.services.config.PodSpec;
+import dev.faultline.protocols.services.config.Probe;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
+import dev.faultline.protocols.services.plan.ResolvedService;
+import dev.faultline.protocols.services.watch.EndpointTable;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The process in a pod: it starts up, serves requests and probes, and shuts down. */
+public final class PodApplication
+    implements Node<ServicesMessage>, ConnectionListener<ServicesMessage> {
+
+  /** The resolution of the metrics that autoscalers read, as that of metrics-server. */
+  public static final Duration METRIC_RESOLUTION = Duration.ofSeconds(15);
+
+  /** How long a draining process waits for requests that cross its GOAWAY, as Go's HTTP/2 does. */
+  private static final Duration GO_AWAY_TIMEOUT = Duration.ofSeconds(1);
+
+  private final Context<ServicesMessage> context;
+  private final ContainerProcess process;
+  private final ResolvedService service;
+  private final Release release;
+  private final KubernetesSafetyRules rules;
+  private final boolean isWarm;
+  private final DownstreamClients callers;
+  private final ThreadPool threads;
+  private final RequestCounters counters;
+  private final RequestHandlerContext handlers;
+  private final DuplicateFilter duplicates = new DuplicateFilter();
+  private final Optional<ConnectionLimit> connections;
+
+  /** The callers that keep their connections alive. */
+  private final SequencedSet<NodeId> keptAlive = new LinkedHashSet<>();
+
+  private State state = State.STARTING;
+  private @Nullable Shutdown shutdown;
+
+  private enum State {
+    STARTING,
+    SERVING,
+    /** Only the connections that are kept alive still get their requests in. */
+    CLOSING,
+    DRAINING
+  }
+
+  private record View(State state, int busyThreads, int queued) {}
+
+  /**
+   * What a process gets from its kubelet.
+   *
+   * @param isWarm whether it has been running since before time 0
+   */
+  public record Environment(
+      ResolvedCallGraph plan,
+      ResolvedService service,
+      Release release,
+      EndpointTable endpoints,
+      KubernetesSafetyRules rules,
+      boolean isWarm) {}
+
+  public PodApplication(
+      Context<ServicesMessage> context, ContainerProcess process, Environment environment) {
+    this.context = context;
+    this.process = process;
+    this.service = environment.service();
+    this.release = environment.release();
+    this.rules = environment.rules();
+    this.isWarm = environment.isWarm();
+    Tracer tracer = new Tracer(context, service.name());
+    this.callers =
+        new DownstreamClients(context, service.edges(), environment.endpoints(), tracer, rules);
+    this.threads = new ThreadPool(context, service.spec().process());
+    this.counters = new RequestCounters(environment.plan().latencyBounds());
+    this.connections = service.spec().database().map(ConnectionLimit::new);
+    this.handlers =
+        new RequestHandlerContext(
+            context,
+            process,
+            release,
+            callers,
+            tracer,
+            new TimerQueue<>(context, "wait", Runnable::run),
+            service.spec().cache().map(spec -> new ReadThroughCache(context, spec, isWarm)));
+  }
+
+  @Override
+  public void start() {
+    release.crashAfter().ifPresent(time -> context.timer("crash", process::exit).restart(time));
+    if (service.spec().autoscaler().flatMap(AutoscalerSpec::busyThreads).isPresent()) {
+      threads.reportUsageEvery(METRIC_RESOLUTION);
+    }
+    if (isWarm) {
+      state = State.SERVING;
+      return;
+    }
+    long startup = service.spec().process().startupTime().sample(context.random().nextLong());
+    if (startup == 0) {
+      initialize();
+    } else {
+      context.timer("startup", this::initialize).restart(startup);
+    }
+  }
+
+  private void initialize() {
+    Optional<String> onStart = service.spec().process().onStart();
+    if (onStart.isEmpty()) {
+      initialized(Answer.SERVED);
+    } else {
+      RequestExecution.internal(handlers, service.endpoint(onStart.get()), this::initialized).run();
+    }
+  }
+
+  private void initialized(Answer answer) {
+    if (answer != Answer.SERVED) {
+      process.exit();
+    } else if (state == State.STARTING) {
+      state = State.SERVING;
+    }
+  }
+
+  @Override
+  public void receive(NodeId from, ServicesMessage message) {
+    switch (message) {
+      case Request request -> onRequest(from, request);
+      case Response response -> callers.receive(from, response);
+      case Cancel cancel -> threads.cancel(from, cancel);
+      case GoAway goAway -> callers.closeIdleConnections(from);
+      case ProbeRequest probe -> onProbe(from, probe);
+      case Scrape scrape when state == State.SERVING ->
+          context.send(from, counters.metrics(scrape));
+      case Ping ping when state == State.SERVING -> context.send(from, new Pong());
+      default -> {} // The rest is for the control plane, or finds the port closed.
+    }
+  }
+
+  private void onRequest(NodeId from, Request request) {
+    if (!rules.accepts(duplicates.isFirstCopy(from, request.session(), request.sequence()))) {
+      return;
+    }
+    if (state != State.SERVING && !(state == State.CLOSING && keptAlive.contains(from))) {
+      context.send(from, request.response(Answer.REFUSED));
+      return;
+    }
+    context.report(new TrafficFact.RequestAccepted(request.edge()));
+    if (request.isKeptAlive()) {
+      keptAlive.add(from);
+    }
+    long arrived = context.nanoTime();
+    if (connections.isPresent() && !connections.get().acquire(from, arrived)) {
+      counters.add(false, 0);
+      context.send(from, request.response(Answer.QUEUE_FULL));
+      return;
+    }
+    threads.submit(
+        RequestExecution.of(
+            handlers,
+            service.endpoints().get(request.endpoint()),
+            from,
+            request,
+            answer -> respond(from, request, arrived, answer)));
+  }
+
+  private void respond(NodeId to, Request request, long arrived, Answer answer) {
+    long now = context.nanoTime();
+    connections.ifPresent(limit -> limit.release(to, now));
+    if (answer == Answer.GAVE_UP) {
+      return; // A cancelled hedge is no error of this pod.
+    }
+    counters.add(answer == Answer.SERVED, now - arrived);
+    if (answer == Answer.SERVED) {
+      context.report(new TrafficFact.RequestServed(request.edge()));
+    }
+    if (answer != Answer.NONE) {
+      context.send(to, request.response(answer));
+    }
+  }
+
+  private void onProbe(NodeId kubelet, ProbeRequest probe) {
+    Consumer<Answer> respond =
+        answer ->
+            context.send(
+                kubelet, new ProbeResponse(probe.kind(), probe.number(), answer == Answer.SERVED));
+    Optional<String> endpoint =
+        probeOf(service.spec().pod(), probe.kind()).flatMap(Probe::endpoint);
+    if (state != State.SERVING || (release.neverReady() && probe.kind() == ProbeKind.READINESS)) {
+      respond.accept(Answer.REFUSED);
+    } else if (endpoint.isEmpty()) {
+      respond.accept(Answer.SERVED);
+    } else {
+      threads.submit(
+          RequestExecution.internal(handlers, service.endpoint(endpoint.get()), respond));
+    }
+  }
+
+  /** Returns a pod's probe of one kind. */
+  public static Optional<Probe> probeOf(PodSpec pod, ProbeKind kind) {
+    return switch (kind) {
+      case STARTUP -> pod.startupProbe();
+      case READINESS -> pod.readinessProbe();
+      case LIVENESS -> pod.livenessProbe();
+    };
+  }
+
+  @Override
+  public void stop(Shutdown signal) {
+    shutdown = signal;
+    switch (service.spec().process().onSigterm()) {
+      case EXIT -> signal.exit();
+      case IGNORE -> {}
+      case DRAIN -> {
+        if (keptAlive.isEmpty()) {
+          drain();
+        } else {
+          state = State.CLOSING;
+          keptAlive.forEach(caller -> context.send(caller, new GoAway()));
+          context.timer("go away", this::drain).restart(GO_AWAY_TIMEOUT);
+        }
+      }
+    }
+  }
+
+  private void drain() {
+    state = State.DRAINING;
+    threads.whenIdle(Objects.requireNonNull(shutdown)::exit);
+  }
+
+  @Override
+  public void refused(NodeId peer, ServicesMessage message) {
+    callers.refused(peer, message);
+  }
+
+  @Override
+  public void disconnected(NodeId peer) {
+    callers.disconnected(peer);
+    keptAlive.remove(peer);
+    connections.ifPresent(limit -> limit.disconnected(peer));
+  }
+
+  @Override
+  public Record view() {
+    return new View(state, threads.busy(), threads.queued());
+  }
+}

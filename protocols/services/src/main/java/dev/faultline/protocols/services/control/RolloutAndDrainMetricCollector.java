@@ -1,0 +1,96 @@
+package dev.faultline.protocols.services.control;
+
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.Problem;
+import dev.faultline.figures.ProblemThresholds;
+import dev.faultline.protocols.services.control.CommandFact.CommandEnded;
+import dev.faultline.protocols.services.control.CommandFact.CommandStarted;
+import dev.faultline.protocols.services.control.CommandFact.Kind;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Times the rollouts and drains of the fault phase. */
+public final class RolloutAndDrainMetricCollector implements MetricCollector {
+  private static final Metric ROLLOUT_TIME =
+      new Metric("rolloutTime", "longest rollout", MetricUnit.NANOSECONDS);
+  private static final Metric DRAIN_TIME =
+      new Metric("drainTime", "longest drain", MetricUnit.NANOSECONDS);
+
+  private record Command(CommandStarted started, long from, long to, boolean completed) {
+    long nanos(long end) {
+      return Math.min(to, end) - from;
+    }
+  }
+
+  private final long durationNanos;
+  private final Map<Integer, Command> commands = new TreeMap<>();
+
+  public RolloutAndDrainMetricCollector(long durationNanos) {
+    this.durationNanos = durationNanos;
+  }
+
+  @Override
+  public List<Metric> metrics() {
+    return List.of(ROLLOUT_TIME, DRAIN_TIME);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, long time) {
+    if (fact instanceof CommandStarted started) {
+      commands.put(started.command(), new Command(started, time, Long.MAX_VALUE, false));
+    } else if (fact instanceof CommandEnded(int number, boolean completed)) {
+      Command open = Objects.requireNonNull(commands.get(number));
+      commands.put(number, new Command(open.started(), open.from(), time, completed));
+    }
+  }
+
+  @Override
+  public Measurements measure(long endOfRun) {
+    long end = Math.min(endOfRun, durationNanos);
+    List<MetricValue> values = new ArrayList<>();
+    List<Metric> unused = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>();
+    for (Kind kind : Kind.values()) {
+      Metric figure = kind == Kind.ROLLOUT ? ROLLOUT_TIME : DRAIN_TIME;
+      Optional<Command> longest = longest(ofKind(kind), end);
+      Optional<Command> incomplete = longest(ofKind(kind).filter(each -> !each.completed()), end);
+      if (longest.isEmpty()) {
+        values.add(figure.unmeasured("there was no " + kind.name().toLowerCase(Locale.ROOT)));
+        unused.add(figure);
+      } else if (incomplete.isEmpty()) {
+        values.add(figure.exactly(longest.get().nanos(end)));
+      } else {
+        String summary = incomplete.get().started().description() + " did not complete";
+        values.add(figure.atLeast(longest.get().nanos(end), summary));
+        long waited = incomplete.get().nanos(end);
+        if (waited > ProblemThresholds.BRIEF_NANOS) {
+          problems.add(figure.problem(summary).withLimitBelow((double) waited));
+        }
+      }
+    }
+    return new Measurements(values, List.of(), List.of())
+        .withInapplicable(unused)
+        .withProblems(problems);
+  }
+
+  private Stream<Command> ofKind(Kind kind) {
+    return commands.values().stream().filter(command -> command.started().kind() == kind);
+  }
+
+  private static Optional<Command> longest(Stream<Command> commands, long end) {
+    return commands.max(Comparator.comparingLong(command -> command.nanos(end)));
+  }
+}

@@ -1,0 +1,68 @@
+package dev.faultline.protocols.services.metrics;
+
+import dev.faultline.callgraph.ClusterEvent;
+import dev.faultline.callgraph.ClusterEvent.Kind;
+import dev.faultline.callgraph.ClusterLog;
+import dev.faultline.callgraph.ClusterLog.Binding;
+import dev.faultline.callgraph.Telemetry;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Builds the {@link ClusterLog} of a run. */
+final class KubernetesEventCollector {
+  private final Map<Kind, Map<String, ClusterEvent>> events = new EnumMap<>(Kind.class);
+
+  /** The commands that have not completed, by their number. */
+  private final Map<Integer, ClusterEvent> incomplete = new TreeMap<>();
+
+  private final Map<NodeId, Binding> current = new LinkedHashMap<>();
+  private final List<Binding> past = new ArrayList<>();
+
+  void add(Kind kind, String text, long now) {
+    Map<String, ClusterEvent> ofKind = events.computeIfAbsent(kind, first -> new LinkedHashMap<>());
+    ClusterEvent known = ofKind.get(text);
+    if (known != null) {
+      ofKind.put(text, new ClusterEvent(kind, text, known.first(), now, known.count() + 1));
+    } else if (ofKind.size() < ClusterLog.MAX_PER_KIND) {
+      ofKind.put(text, new ClusterEvent(kind, text, now, now, 1));
+    }
+  }
+
+  void add(Telemetry.CommandProgressed progress, long now) {
+    ClusterEvent known = incomplete.remove(progress.command());
+    long start = known == null ? now : known.first();
+    progress
+        .incomplete()
+        .ifPresent(text ->
+            incomplete.put(
+                progress.command(), new ClusterEvent(Kind.INCOMPLETE, text, start, start, 1)));
+  }
+
+  void add(Telemetry.PodPlaced placed, long now) {
+    Binding old = current.remove(placed.pod());
+    if (old != null) {
+      past.add(new Binding(old.pod(), old.host(), old.isPrimary(), old.from(), now));
+    }
+    placed
+        .host()
+        .map(host -> new Binding(placed.pod(), host, placed.isPrimary(), now, Long.MAX_VALUE))
+        .ifPresent(binding -> current.put(placed.pod(), binding));
+  }
+
+  ClusterLog log() {
+    return new ClusterLog(
+        Stream.concat(
+                incomplete.values().stream().limit(ClusterLog.MAX_PER_KIND),
+                events.values().stream().flatMap(ofKind -> ofKind.values().stream()))
+            .sorted(Comparator.comparingLong(ClusterEvent::first))
+            .toList(),
+        Stream.concat(past.stream(), current.values().stream()).toList());
+  }
+}

@@ -1,0 +1,79 @@
+package dev.faultline.protocols.services.plan;
+
+import static dev.faultline.protocols.services.config.ServicesConfig.MAX_CALLS;
+import static dev.faultline.protocols.services.config.ServicesConfig.MAX_DEPTH;
+
+import dev.faultline.protocols.services.plan.ServiceReferenceResolver.Endpoint;
+import dev.faultline.protocols.services.plan.ServiceReferenceResolver.Reference;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Rejects endpoints that call themselves, and requests that can cause too many calls. */
+final class CallCycleCheck {
+
+  private final ServiceReferenceResolver declared;
+  private final List<Endpoint> path = new ArrayList<>();
+
+  /** What a request to each endpoint can cause at most, without retries; never iterated. */
+  private final Map<Endpoint, Extent> extents = new HashMap<>();
+
+  private record Extent(long calls, int depth) {}
+
+  private CallCycleCheck(ServiceReferenceResolver declared) {
+    this.declared = declared;
+  }
+
+  static void run(ServiceReferenceResolver declared) {
+    CallCycleCheck check = new CallCycleCheck(declared);
+    for (String service : declared.services().keySet()) {
+      declared.endpointsOf(service).forEach(check::extent);
+    }
+  }
+
+  private Extent extent(Endpoint endpoint) {
+    Extent known = extents.get(endpoint);
+    if (known != null) {
+      return known;
+    }
+    path.add(endpoint);
+    long calls = 0;
+    int depth = 0;
+    for (Reference call : declared.references(endpoint)) {
+      requireNoCycle(call);
+      require(path.size() <= MAX_DEPTH, call, "calls nest deeper than " + MAX_DEPTH + " levels");
+      Extent below = extent(call.callee());
+      calls += call.times() * (1 + below.calls());
+      depth = Math.max(depth, 1 + below.depth());
+      require(depth <= MAX_DEPTH, call, "calls nest deeper than " + MAX_DEPTH + " levels");
+      require(calls <= MAX_CALLS, call, "one request can cause more than " + MAX_CALLS + " calls");
+    }
+    path.removeLast();
+    Extent extent = new Extent(calls, depth);
+    extents.put(endpoint, extent);
+    return extent;
+  }
+
+  private void requireNoCycle(Reference call) {
+    int first = path.indexOf(call.callee());
+    if (first >= 0) {
+      String cycle =
+          path.stream().skip(first).map(Endpoint::toString).collect(Collectors.joining(" → "));
+      throw new IllegalArgumentException(
+          call.path()
+              + ": unbounded recursion: "
+              + cycle
+              + " → "
+              + call.callee()
+              + "; call another endpoint that ends it");
+    }
+  }
+
+  private static void require(boolean holds, Reference call, String otherwise) {
+    if (!holds) {
+      throw new IllegalArgumentException(call.path() + ": " + otherwise);
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package dev.faultline.protocols.services.plan;
+
+import dev.faultline.callgraph.CallGraph;
+import dev.faultline.protocols.balancer.system.PolicyRegistry;
+import dev.faultline.protocols.services.config.EdgeSettings;
+import dev.faultline.protocols.services.config.MonitoringSpec;
+import dev.faultline.protocols.services.config.ServiceSpec;
+import dev.faultline.protocols.services.config.ServicesConfig;
+import dev.faultline.protocols.services.config.Slo;
+import dev.faultline.protocols.services.plan.ServiceReferenceResolver.Endpoint;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Builds the {@link ResolvedCallGraph} of settings that a {@link CallGraphValidator} has accepted.
+ */
+final class CallGraphResolver {
+
+  private final ServicesConfig config;
+  private final ServiceReferenceResolver declared;
+  private final PolicyRegistry policies = new PolicyRegistry(List.of());
+  private final List<String> order = new ArrayList<>();
+  private final List<CallGraph.Edge> edges = new ArrayList<>();
+
+  CallGraphResolver(ServicesConfig config, ServiceReferenceResolver declared) {
+    this.config = config;
+    this.declared = declared;
+  }
+
+  ResolvedCallGraph plan() {
+    SequencedMap<Endpoint, Double> routes = declared.routes(config.ingress());
+    NavigableSet<String> entries = ServiceReferenceResolver.servicesOf(routes.keySet().stream());
+    Set<String> visited = new HashSet<>();
+    Stream.of(
+            declared.uncalledServices().stream().filter(name -> !entries.contains(name)),
+            entries.reversed().stream(),
+            config.services().keySet().stream())
+        .flatMap(names -> names)
+        .toList()
+        .forEach(service -> addAfterCallers(service, visited));
+    CallResolver ingress = addEdges(CallGraph.INGRESS, entries, config.ingress().edges());
+    List<ResolvedCall> calls = new ArrayList<>();
+    routes.forEach((endpoint, share) -> calls.add(ingress.route(endpoint, share)));
+    List<ResolvedService> services = order.stream().map(this::service).toList();
+    return new ResolvedCallGraph(
+        config,
+        new CallGraph(order, edges),
+        services,
+        ingress.outgoing(),
+        List.copyOf(calls),
+        config.monitoring().map(CallGraphResolver::latencyBounds).orElse(List.of()));
+  }
+
+  /** Builds a reverse postorder, which puts callers first unless services call each other. */
+  private void addAfterCallers(String service, Set<String> visited) {
+    if (visited.add(service)) {
+      declared.calleesOf(service).reversed().forEach(callee -> addAfterCallers(callee, visited));
+      order.addFirst(service);
+    }
+  }
+
+  private ResolvedService service(String name) {
+    ServiceSpec spec = declared.service(name);
+    CallResolver calls = addEdges(name, declared.calleesOf(name), spec.edges());
+    return new ResolvedService(
+        order.indexOf(name),
+        NodeId.of(name),
+        spec,
+        declared.endpointsOf(name).stream().map(calls::endpoint).toList(),
+        calls.outgoing());
+  }
+
+  /** Adds the edges of one caller to the graph, and returns the resolver of its calls. */
+  private CallResolver addEdges(
+      String caller, NavigableSet<String> callees, SortedMap<String, EdgeSettings> given) {
+    List<ResolvedCallEdge> outgoing = new ArrayList<>();
+    for (String callee : callees) {
+      EdgeSettings settings = given.getOrDefault(callee, EdgeSettings.DEFAULT);
+      outgoing.add(
+          new ResolvedCallEdge(
+              edges.size(),
+              order.indexOf(callee),
+              settings,
+              settings.calls(),
+              policies.named(settings.policy())));
+      edges.add(new CallGraph.Edge(caller, callee));
+    }
+    return new CallResolver(declared, List.copyOf(callees), List.copyOf(outgoing));
+  }
+
+  private static List<Duration> latencyBounds(MonitoringSpec monitoring) {
+    NavigableSet<Duration> bounds = new TreeSet<>();
+    monitoring.slo().flatMap(Slo::latency).ifPresent(bounds::add);
+    monitoring.alerts().values().forEach(rule -> rule.slowerThan().ifPresent(bounds::add));
+    return List.copyOf(bounds);
+  }
+}

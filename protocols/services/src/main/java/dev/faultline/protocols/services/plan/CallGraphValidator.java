@@ -1,0 +1,113 @@
+package dev.faultline.protocols.services.plan;
+
+import dev.faultline.callgraph.CallGraph;
+import dev.faultline.callgraph.PodNames;
+import dev.faultline.protocols.balancer.policy.BuiltInPolicy;
+import dev.faultline.protocols.balancer.policy.Feedback;
+import dev.faultline.protocols.services.config.EdgeSettings;
+import dev.faultline.protocols.services.config.MonitoringSpec;
+import dev.faultline.protocols.services.config.ServiceSpec;
+import dev.faultline.protocols.services.config.ServicesConfig;
+import dev.faultline.values.UnknownWordException;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/** Validates the settings as a whole, where no single record of them can. */
+record CallGraphValidator(ServicesConfig config, ServiceReferenceResolver declared) {
+
+  /** Limits memory: a pod keeps state for each pod that it has called. */
+  private static final long MAX_POD_PAIRS = 10_000_000;
+
+  /** The policies that need no reports from servers. */
+  private static final List<String> POLICIES =
+      BuiltInPolicy.all().stream()
+          .filter(policy -> policy.feedback() == Feedback.NONE)
+          .map(BuiltInPolicy::word)
+          .toList();
+
+  /** Throws an {@link IllegalArgumentException} with the path of the first invalid setting. */
+  void run() {
+    CallCycleCheck.run(declared);
+    long pairs = 0;
+    for (String name : config.services().keySet()) {
+      ServiceSpec spec = declared.service(name);
+      NavigableSet<String> callees = declared.calleesOf(name);
+      declared.internalEndpoints(name);
+      requireDistinctFromPods(name);
+      requireValidEdges(name, "services." + name, spec.edges(), callees);
+      for (String callee : callees) {
+        pairs += (long) spec.maxReplicas() * declared.service(callee).maxReplicas();
+      }
+    }
+    if (pairs > MAX_POD_PAIRS) {
+      throw new IllegalArgumentException(
+          "services: expected at most "
+              + MAX_POD_PAIRS
+              + " pairs of a pod and a pod that it may call, got "
+              + pairs);
+    }
+    requireValidEdges(
+        CallGraph.INGRESS,
+        "ingress",
+        config.ingress().edges(),
+        ServiceReferenceResolver.servicesOf(declared.routes(config.ingress()).keySet().stream()));
+    config.monitoring().ifPresent(this::requireValidRules);
+  }
+
+  private void requireDistinctFromPods(String name) {
+    Optional<String> owner =
+        PodNames.serviceOf(name).filter(service -> config.services().containsKey(service));
+    if (owner.isPresent()) {
+      throw new IllegalArgumentException(
+          "services." + name + ": a pod of " + owner.get() + " has this name; choose another");
+    }
+  }
+
+  private void requireValidEdges(
+      String caller, String ofCaller, SortedMap<String, EdgeSettings> edges, Set<String> callees) {
+    edges.forEach((callee, settings) -> {
+      String path = ofCaller + ".edges." + callee;
+      declared.service(callee, path);
+      if (!callees.contains(callee)) {
+        throw new IllegalArgumentException(
+            path
+                + ": "
+                + caller
+                + " never calls "
+                + callee
+                + "; add it to "
+                + (caller.equals(CallGraph.INGRESS)
+                    ? "ingress.routes"
+                    : "the calls of an endpoint"));
+      }
+      if (!POLICIES.contains(settings.policy().word())) {
+        throw new UnknownWordException(path + ".policy", settings.policy().word(), POLICIES);
+      }
+      try {
+        settings.calls();
+      } catch (IllegalArgumentException conflict) {
+        throw new IllegalArgumentException(path + "." + conflict.getMessage(), conflict);
+      }
+    });
+  }
+
+  private void requireValidRules(MonitoringSpec monitoring) {
+    if (monitoring.slo().isEmpty() && monitoring.alerts().isEmpty()) {
+      throw new IllegalArgumentException("monitoring: expected an slo, such as 99.9%, or alerts");
+    }
+    monitoring.slo().ifPresent(slo -> requireScope(slo.service(), "monitoring.slo.service"));
+    monitoring
+        .alerts()
+        .forEach(
+            (name, rule) -> requireScope(rule.service(), "monitoring.alerts." + name + ".service"));
+  }
+
+  private void requireScope(String name, String path) {
+    if (!name.equals(CallGraph.INGRESS)) {
+      declared.service(name, path);
+    }
+  }
+}

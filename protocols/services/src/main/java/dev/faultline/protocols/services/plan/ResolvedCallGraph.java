@@ -1,0 +1,38 @@
+package dev.faultline.protocols.services.plan;
+
+import dev.faultline.callgraph.CallGraph;
+import dev.faultline.protocols.services.config.ServicesConfig;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A validated system of services.
+ *
+ * @param services in the order of {@link CallGraph#services}
+ * @param ingressEdges the edges that leave the ingress, which its routes refer to
+ * @param routes the calls of the ingress; their probabilities add up to 1
+ * @param latencyBounds the latencies above which processes count slow requests, for alerts
+ */
+public record ResolvedCallGraph(
+    ServicesConfig config,
+    CallGraph graph,
+    List<ResolvedService> services,
+    List<ResolvedCallEdge> ingressEdges,
+    List<ResolvedCall> routes,
+    List<Duration> latencyBounds) {
+
+  /** Resolves and validates the settings; throws {@link IllegalArgumentException} with a path. */
+  public static ResolvedCallGraph of(ServicesConfig config) {
+    ServiceReferenceResolver declared = new ServiceReferenceResolver(config.services());
+    new CallGraphValidator(config, declared).run();
+    return new CallGraphResolver(config, declared).plan();
+  }
+
+  public ResolvedService service(int index) {
+    return services.get(index);
+  }
+
+  public ResolvedService service(String name) {
+    return services.get(graph.services().indexOf(name));
+  }
+}

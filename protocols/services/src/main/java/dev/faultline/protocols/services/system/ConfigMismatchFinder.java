@@ -1,0 +1,194 @@
+package dev.faultline.protocols.services.system;
+
+import static dev.faultline.protocols.services.system.SuspiciousValueWarnings.path;
+
+import dev.faultline.callgraph.PodNames;
+import dev.faultline.fault.Effect;
+import dev.faultline.order.Release;
+import dev.faultline.protocols.services.config.ClusterSpec;
+import dev.faultline.protocols.services.config.Cpu;
+import dev.faultline.protocols.services.config.Memory;
+import dev.faultline.protocols.services.config.PodSpec;
+import dev.faultline.protocols.services.config.Resources;
+import dev.faultline.protocols.services.config.TopologyKey;
+import dev.faultline.protocols.services.control.PodPlacer;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
+import dev.faultline.protocols.services.plan.ResolvedService;
+import dev.faultline.protocols.services.watch.ClusterState;
+import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Finds the settings that do not suit the hosts, the network or the faults of a run. */
+record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialState initial) {
+
+  List<Misfit> all() {
+    List<Misfit> misfits = new ArrayList<>();
+    ClusterState state = new ClusterState(initial.objects());
+    long zones = zones();
+    for (ResolvedService service : plan.services()) {
+      long pending =
+          state.pods(service.index()).stream().filter(pod -> pod.host().isEmpty()).count();
+      if (pending > 0) {
+        misfits.add(unschedulable(service, pending, zones));
+      } else if (zones == 1) {
+        addSpreadingOverOneZone(service, misfits);
+      }
+      SuspiciousValueWarnings.addBytesOfMemory(service, misfits);
+      if (run.placement().sites().stream().anyMatch(site -> site.name().equals(service.name()))) {
+        misfits.add(new Misfit(path(service), "a failure domain has this name too", true));
+      }
+      SuspiciousValueWarnings.addMinutesOfCpu(service, misfits);
+      SuspiciousValueWarnings.addReplicasOutsideAutoscaler(service, misfits);
+      addMissingPods(service, misfits);
+      if (isRolledOutNeverReady(service) && service.spec().pod().readinessProbe().isEmpty()) {
+        misfits.add(
+            new Misfit(
+                path(service), "it has no readinessProbe, so neverReady has no effect", false));
+      }
+    }
+    plan.config()
+        .monitoring()
+        .ifPresent(monitoring -> {
+          SuspiciousValueWarnings.addShortWindows(monitoring, misfits);
+          SuspiciousValueWarnings.addLowObjective(monitoring, misfits);
+        });
+    if (run.service().isPresent()) {
+      misfits.add(
+          new Misfit(
+              "services",
+              "system.serviceTime delays only the kubelets; a request takes the cpu and wait of its endpoint",
+              false));
+    }
+    if (!run.network().checksums()) {
+      misfits.add(new Misfit("services", "calls need network.checksums, as TCP has them", true));
+    }
+    return misfits;
+  }
+
+  private Misfit unschedulable(ResolvedService service, long pending, long zones) {
+    ClusterSpec cluster = plan.config().cluster();
+    Resources resources = service.spec().pod().resources();
+    boolean fitsEmptyHost =
+        resources.cpuRequest() <= 1000L * cluster.hostCpu()
+            && resources.memoryRequest() <= cluster.hostMemory().bytes();
+    String hosts =
+        "cluster.hostCpu " + cluster.hostCpu() + " and hostMemory " + cluster.hostMemory();
+    if (!fitsEmptyHost) {
+      return new Misfit(
+          path(service) + ".resources",
+          "a pod requests cpu "
+              + new Cpu(resources.cpuRequest())
+              + " and memory "
+              + new Memory(resources.memoryRequest())
+              + ", which fits no host with "
+              + hosts
+              + SuspiciousValueWarnings.millicoresHint(new Cpu(resources.cpuRequest())),
+          true);
+    }
+    if (service.spec().pod().podAntiAffinity().equals(Optional.of(TopologyKey.ZONE))
+        && service.spec().replicas() > zones) {
+      return new Misfit(
+          path(service) + ".podAntiAffinity",
+          "it allows one pod in each zone, so at most "
+              + zones
+              + " of "
+              + service.spec().replicas()
+              + " pods can run; put the hosts in more network.zones, or use kubernetes.io/hostname",
+          pending == service.spec().replicas());
+    }
+    return new Misfit(
+        path(service) + ".replicas",
+        pending
+            + " of "
+            + service.spec().replicas()
+            + " pods fit on none of the "
+            + run.nodes().size()
+            + " hosts with "
+            + hosts
+            + ", given the other pods and the spreading rules; raise system.nodes",
+        pending == service.spec().replicas());
+  }
+
+  private long zones() {
+    return run.nodes().stream()
+        .map(run.placement()::locality)
+        .map(PodPlacer::zoneOf)
+        .distinct()
+        .count();
+  }
+
+  private static void addSpreadingOverOneZone(ResolvedService service, List<Misfit> misfits) {
+    PodSpec pod = service.spec().pod();
+    String advice = "; set network.zones, or use kubernetes.io/hostname";
+    if (pod.podAntiAffinity().equals(Optional.of(TopologyKey.ZONE))) {
+      misfits.add(
+          new Misfit(
+              path(service) + ".podAntiAffinity",
+              "all hosts are in one zone, so no second pod can run, not even in a rollout" + advice,
+              false));
+    }
+    if (pod.topologySpreadConstraints().stream()
+        .anyMatch(each -> each.topologyKey() == TopologyKey.ZONE)) {
+      misfits.add(
+          new Misfit(
+              path(service) + ".topologySpreadConstraints",
+              "all hosts are in one zone, so spreading over zones has no effect" + advice,
+              false));
+    }
+  }
+
+  private void addMissingPods(ResolvedService service, List<Misfit> misfits) {
+    int replicas = service.spec().replicas();
+    if (service.spec().autoscaler().isPresent()
+        || UnusedSettingsFinder.effects(run).anyMatch(effect -> mayReplacePods(effect, service))) {
+      return;
+    }
+    UnusedSettingsFinder.effects(run)
+        .flatMap(effect -> effect.named().stream())
+        .distinct()
+        .filter(node -> PodNames.serviceOf(node.toString()).equals(Optional.of(service.name())))
+        .filter(pod ->
+            IntStream.rangeClosed(1, replicas)
+                .noneMatch(number -> PodNames.of(service.id(), number).equals(pod)))
+        .forEach(pod ->
+            misfits.add(
+                new Misfit(
+                    path(service) + ".replicas",
+                    "a fault names "
+                        + pod
+                        + ", but the service has "
+                        + NumberFormats.count(replicas, "pod")
+                        + " and nothing creates another",
+                    false)));
+  }
+
+  /** A fault on pods only restarts their containers, whereas one on hosts can get them evicted. */
+  private boolean mayReplacePods(Effect effect, ResolvedService service) {
+    if (effect instanceof Effect.Rollout rollout) {
+      return rollout.service().equals(service.id());
+    }
+    return effect.named().isEmpty() || !effect.named().stream().allMatch(this::isServiceOrPod);
+  }
+
+  private boolean isServiceOrPod(NodeId node) {
+    Set<String> services = plan.config().services().keySet();
+    return services.contains(node.toString())
+        || PodNames.serviceOf(node.toString()).filter(services::contains).isPresent();
+  }
+
+  private boolean isRolledOutNeverReady(ResolvedService service) {
+    return UnusedSettingsFinder.effects(run)
+        .anyMatch(effect ->
+            effect instanceof Effect.Rollout(NodeId target, Release release)
+                && target.equals(service.id())
+                && release.neverReady());
+  }
+}

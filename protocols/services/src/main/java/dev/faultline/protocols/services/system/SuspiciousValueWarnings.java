@@ -1,0 +1,113 @@
+package dev.faultline.protocols.services.system;
+
+import dev.faultline.protocols.services.config.Cpu;
+import dev.faultline.protocols.services.config.MonitoringSpec;
+import dev.faultline.protocols.services.monitoring.Prometheus;
+import dev.faultline.protocols.services.plan.ResolvedService;
+import dev.faultline.random.Distribution;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.values.Durations;
+import java.time.Duration;
+import java.util.List;
+
+/** Warns of values that are valid but probably not what was meant, whatever the run. */
+final class SuspiciousValueWarnings {
+
+  private SuspiciousValueWarnings() {}
+
+  /** Returns a suffix for the message about an amount that is more likely to be millicores. */
+  static String millicoresHint(Cpu cpu) {
+    return cpu.millicores() >= 50_000 && cpu.millicores() % 1000 == 0
+        ? "; did you mean " + cpu + "m?"
+        : "";
+  }
+
+  /** Kubernetes reads {@code 512} as bytes and {@code 512m} as thousandths of a byte. */
+  static void addBytesOfMemory(ResolvedService service, List<Misfit> misfits) {
+    long bytes = service.spec().pod().resources().memoryRequest();
+    if (bytes > 0 && bytes < 100_000) {
+      misfits.add(
+          new Misfit(
+              path(service) + ".resources",
+              "a pod requests only " + bytes + " B of memory; write mebibytes as in 512Mi",
+              false));
+    }
+  }
+
+  /**
+   * Under {@code resources}, {@code 5m} means millicores, so users write it for an endpoint too.
+   */
+  static void addMinutesOfCpu(ResolvedService service, List<Misfit> misfits) {
+    service
+        .spec()
+        .endpoints()
+        .forEach((name, endpoint) -> {
+          if (endpoint.cpu() instanceof Distribution.Constant(Duration time)
+              && time.toSeconds() >= 60
+              && time.toSecondsPart() == 0) {
+            misfits.add(
+                new Misfit(
+                    path(service) + ".endpoints." + name + ".cpu",
+                    "each request takes "
+                        + time.toMinutes()
+                        + " minutes of CPU time; m means minutes here, and ms milliseconds",
+                    false));
+          }
+        });
+  }
+
+  static void addReplicasOutsideAutoscaler(ResolvedService service, List<Misfit> misfits) {
+    int replicas = service.spec().replicas();
+    service
+        .spec()
+        .autoscaler()
+        .filter(scaler ->
+            replicas > 0 && (replicas < scaler.lowestReplicas() || replicas > scaler.maxReplicas()))
+        .ifPresent(scaler ->
+            misfits.add(
+                new Misfit(
+                    path(service) + ".replicas",
+                    replicas
+                        + " is only the starting count; the autoscaler then keeps "
+                        + scaler.lowestReplicas()
+                        + " to "
+                        + scaler.maxReplicas()
+                        + " pods",
+                    false)));
+  }
+
+  static void addShortWindows(MonitoringSpec monitoring, List<Misfit> misfits) {
+    Duration twoScrapes = monitoring.scrapeInterval().multipliedBy(2);
+    String problem =
+        "a window shorter than two scrape intervals, "
+            + Durations.format(twoScrapes)
+            + ", often has fewer than two samples and so no value";
+    monitoring
+        .alerts()
+        .forEach((name, rule) -> {
+          if (rule.metric().isOfRequests() && rule.window().compareTo(twoScrapes) < 0) {
+            misfits.add(new Misfit("monitoring.alerts." + name + ".window", problem, false));
+          }
+        });
+    if (monitoring.slo().isPresent() && twoScrapes.compareTo(Duration.ofMinutes(5)) > 0) {
+      misfits.add(new Misfit("monitoring.slo", problem, false));
+    }
+  }
+
+  static void addLowObjective(MonitoringSpec monitoring, List<Misfit> misfits) {
+    if (monitoring
+        .slo()
+        .filter(slo -> Prometheus.FAST_BURN_RATE * (1 - slo.objective().value()) >= 1)
+        .isPresent()) {
+      misfits.add(
+          new Misfit(
+              "monitoring.slo",
+              "with so low an objective, even a total outage cannot fire slo/FastBurn",
+              false));
+    }
+  }
+
+  static String path(ResolvedService service) {
+    return "services." + service.name();
+  }
+}

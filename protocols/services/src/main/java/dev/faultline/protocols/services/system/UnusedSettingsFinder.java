@@ -1,0 +1,167 @@
+package dev.faultline.protocols.services.system;
+
+import static dev.faultline.simulation.InactiveSetting.unless;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultRule;
+import dev.faultline.protocols.services.config.AlertRule;
+import dev.faultline.protocols.services.config.AutoscalerSpec;
+import dev.faultline.protocols.services.config.EndpointSpec;
+import dev.faultline.protocols.services.config.MonitoringSpec;
+import dev.faultline.protocols.services.config.Resources;
+import dev.faultline.protocols.services.config.ScalingBehavior;
+import dev.faultline.protocols.services.config.ServiceSpec;
+import dev.faultline.protocols.services.config.ServicesConfig;
+import dev.faultline.protocols.services.config.Strategy;
+import dev.faultline.protocols.services.plan.ReachableEndpointFinder;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
+import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.RunSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+
+/** Finds the settings that other settings make ineffective. */
+record UnusedSettingsFinder(ServicesConfig config, RunSettings run) {
+
+  /** Returns the effects of a run's single and repeated faults. */
+  static Stream<Effect> effects(RunSettings run) {
+    return Stream.concat(
+        run.actions().stream().map(FaultAction::effect),
+        run.rules().stream().map(FaultRule::effect));
+  }
+
+  List<InactiveSetting> all() {
+    SortedSet<String> requested = ReachableEndpointFinder.of(config);
+    List<Stream<InactiveSetting>> found = new ArrayList<>();
+    config
+        .services()
+        .forEach((name, spec) ->
+            found.add(
+                Stream.of(ofEndpoints(name, spec, requested), ofProcess(spec), ofDeployment(spec))
+                    .flatMap(each -> within("services." + name, each))));
+    found.add(UnusedCallSettingsFinder.of(ResolvedCallGraph.of(config), run));
+    found.add(unless(run.recovery() != Healing.NONE, "recovery: true", "recoverWithin"));
+    config.monitoring().ifPresent(spec -> found.add(within("monitoring", ofMonitoring(spec))));
+    return found.stream().flatMap(each -> each).toList();
+  }
+
+  private static Stream<InactiveSetting> within(String section, Stream<InactiveSetting> settings) {
+    return settings.map(each -> new InactiveSetting(section + "." + each.name(), each.needs()));
+  }
+
+  private static Stream<InactiveSetting> ofEndpoints(
+      String service, ServiceSpec spec, Set<String> requested) {
+    List<String> unused =
+        spec.endpoints().keySet().stream()
+            .filter(name -> !requested.contains(service + "/" + name))
+            .toList();
+    String needs = "a route, a call or a probe that leads to " + service;
+    return unused.size() == spec.endpoints().size()
+        ? unless(
+            false,
+            needs,
+            "endpoints",
+            "edges",
+            "threads",
+            "queue",
+            "parallelism",
+            "cache",
+            "database.maxConnections")
+        : unused.stream().map(name -> new InactiveSetting("endpoints." + name, needs + "/" + name));
+  }
+
+  private static Stream<InactiveSetting> ofProcess(ServiceSpec spec) {
+    boolean hasCostlyMiss =
+        spec.endpoints().values().stream()
+            .anyMatch(endpoint ->
+                !endpoint.calls().isEmpty()
+                    || !endpoint.waitTime().equals(EndpointSpec.DEFAULT.waitTime()));
+    return Stream.of(
+            unless(!spec.process().threads().isUnlimited(), "a limit on threads", "queue"),
+            unless(
+                spec.cache().isEmpty() || hasCostlyMiss,
+                "wait or calls in an endpoint of this service, which only a miss runs",
+                "cache"),
+            unless(
+                spec.cache().filter(cache -> cache.hitRate().isNone()).isEmpty(),
+                "a hitRate above 0%",
+                "cache.ttl",
+                "cache.coalescing"),
+            unless(
+                spec.database().filter(db -> db.maxConnections().isUnlimited()).isEmpty(),
+                "a limit on maxConnections",
+                "database.idleTimeout"))
+        .flatMap(each -> each);
+  }
+
+  private Stream<InactiveSetting> ofDeployment(ServiceSpec spec) {
+    Resources resources = spec.pod().resources();
+    int cores = config.cluster().hostCpu();
+    return Stream.of(
+            unless(
+                resources.requests().memory().isEmpty(),
+                "requests.memory to be omitted: it is only that setting's default, as memory use is not simulated",
+                "resources.limits.memory"),
+            resources.limits().cpu().filter(limit -> limit.millicores() > 1000L * cores).stream()
+                .map(limit ->
+                    new InactiveSetting(
+                        "resources.limits.cpu",
+                        "a value below the cluster.hostCpu of "
+                            + cores
+                            + SuspiciousValueWarnings.millicoresHint(limit))),
+            unless(
+                spec.strategy().type() == Strategy.Type.ROLLING_UPDATE,
+                "type: RollingUpdate",
+                "strategy.rollingUpdate"),
+            unless(spec.maxReplicas() > 1, "a standby: replicas of 2 or more", "database.failover"),
+            unless(spec.replicas() > 0, "replicas above 0, as in Kubernetes", "autoscaler"),
+            within(
+                "autoscaler",
+                spec.autoscaler().stream().flatMap(UnusedSettingsFinder::ofAutoscaler)))
+        .flatMap(each -> each);
+  }
+
+  private static Stream<InactiveSetting> ofAutoscaler(AutoscalerSpec scaler) {
+    if (scaler.lowestReplicas() == scaler.maxReplicas()) {
+      return unless(
+          false, "maxReplicas above minReplicas", "cpuUtilization", "busyThreads", "behavior");
+    }
+    return scaler.behavior().stream()
+        .flatMap(behavior ->
+            Stream.concat(
+                within("behavior.scaleUp", ofDirection(behavior.scaleUp())),
+                within("behavior.scaleDown", ofDirection(behavior.scaleDown()))));
+  }
+
+  private static Stream<InactiveSetting> ofDirection(ScalingBehavior.Rules rules) {
+    return unless(
+        rules.selectPolicy() != ScalingBehavior.SelectPolicy.DISABLED,
+        "selectPolicy: Max or Min",
+        "stabilizationWindowSeconds",
+        "policies");
+  }
+
+  private static Stream<InactiveSetting> ofMonitoring(MonitoringSpec monitoring) {
+    boolean readsScrapes =
+        monitoring.slo().isPresent()
+            || monitoring.alerts().values().stream()
+                .anyMatch(rule -> rule.metric() != AlertRule.Metric.UNAVAILABLE_REPLICAS);
+    return Stream.concat(
+        unless(
+            readsScrapes,
+            "an slo, or an alert on another metric than unavailable-replicas",
+            "scrape_interval",
+            "scrape_timeout"),
+        monitoring.alerts().entrySet().stream()
+            .flatMap(alert ->
+                unless(
+                    alert.getValue().metric().isOfRequests(),
+                    "metric: error-ratio or slow-ratio",
+                    "alerts." + alert.getKey() + ".window")));
+  }
+}

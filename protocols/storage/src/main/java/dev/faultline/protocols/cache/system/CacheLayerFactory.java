@@ -1,0 +1,75 @@
+package dev.faultline.protocols.cache.system;
+
+import dev.faultline.protocols.cache.BackingStoreAdapter;
+import dev.faultline.protocols.cache.CacheConfig;
+import dev.faultline.protocols.cache.CacheSafetyRules;
+import dev.faultline.protocols.cache.CacheSetup;
+import dev.faultline.protocols.cache.flawed.CacheFlaw;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Tier;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/** What a store's protocol calls to offer a cache. */
+public final class CacheLayerFactory {
+  /** The cache nodes, {@code m1} onwards. */
+  public static final Tier TIER = new Tier("caches", 'm', 0, 0);
+
+  private CacheLayerFactory() {}
+
+  /** Returns the servers that are not cache nodes. */
+  private static List<NodeId> storeNodes(List<NodeId> servers) {
+    return servers.stream().filter(server -> server.name().charAt(0) != TIER.letter()).toList();
+  }
+
+  /**
+   * Deploys a store, behind a cache if there are cache nodes.
+   *
+   * @param store deploys the store on its own nodes, with its own flaw
+   */
+  @SuppressWarnings("unchecked") // The store's nodes get only the store's messages.
+  public static Deployment<?> deploy(
+      Optional<CacheConfig> config,
+      BackingStoreAdapter adapter,
+      List<NodeId> nodes,
+      Optional<String> flaw,
+      BiFunction<List<NodeId>, Optional<String>, Deployment<?>> store) {
+    Optional<CacheFlaw> own =
+        Stream.of(CacheFlaw.values())
+            .filter(each -> flaw.equals(Optional.of(each.name())))
+            .findFirst();
+    Deployment<?> backend =
+        store.apply(storeNodes(nodes), own.isPresent() ? Optional.empty() : flaw);
+    List<NodeId> caches = TIER.among(nodes);
+    if (caches.isEmpty() && config.isEmpty()) {
+      return backend;
+    }
+    if (caches.isEmpty()) {
+      throw new IllegalArgumentException(
+          "cache: a cache needs nodes, such as nodes: { servers: 3, caches: 2 }; write cache: false for no cache");
+    }
+    if (config.isEmpty()) {
+      throw new IllegalArgumentException(
+          "cache: cache nodes need this section; write cache: true in config for its defaults, or caches: 0 in nodes for no cache");
+    }
+    CacheSafetyRules rules = own.map(CacheFlaw::rules).orElseGet(CacheSafetyRules::new);
+    return new CachedDeployment(
+        (Deployment<Object>) backend,
+        storeNodes(nodes),
+        new CacheSetup(config.get(), rules, adapter, caches));
+  }
+
+  /** Returns the cache's settings and flaws that have no effect in a run. */
+  public static Stream<InactiveSetting> inactiveSettings(
+      Optional<CacheConfig> config, RunSettings run) {
+    return config
+        .map(cache -> new CacheConfigWarnings(cache, run).inactiveSettings())
+        .orElseGet(
+            () -> InactiveSetting.unless(false, "the section cache and cache nodes", "M01", "M02"));
+  }
+}

@@ -1,0 +1,199 @@
+package dev.faultline.protocols.leaderless.client;
+
+import dev.faultline.node.Context;
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.leaderless.Query;
+import dev.faultline.protocols.leaderless.QuorumClusterSetup;
+import dev.faultline.protocols.leaderless.QuorumFact.FailedOver;
+import dev.faultline.protocols.leaderless.QuorumMessage;
+import dev.faultline.protocols.leaderless.QuorumMessage.ClientRead;
+import dev.faultline.protocols.leaderless.QuorumMessage.ClientReply;
+import dev.faultline.protocols.leaderless.QuorumMessage.ClientWrite;
+import dev.faultline.protocols.leaderless.QuorumMessage.Ping;
+import dev.faultline.protocols.leaderless.QuorumMessage.Pong;
+import dev.faultline.protocols.leaderless.QuorumMessage.Reconnect;
+import dev.faultline.protocols.leaderless.Status;
+import dev.faultline.protocols.leaderless.config.QuorumConfig;
+import dev.faultline.protocols.leaderless.config.ServerSettings;
+import dev.faultline.protocols.leaderless.data.Dot;
+import dev.faultline.protocols.leaderless.data.Row;
+import dev.faultline.protocols.leaderless.data.Version;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/**
+ * Sends requests to coordinators. It repeats a request only if its coordinator has restarted or
+ * stops answering pings, so it adds no load to a store that is merely slow.
+ */
+final class QuorumClientDriver {
+  private static final int PING_AT_TICK = 2;
+  private static final int DOWN_AT_TICK = 3;
+
+  /**
+   * A read, or the write of a version.
+   *
+   * @param isProbe whether it is a read of the {@link FreshnessProbe}
+   * @param deadline when the application stops waiting, by {@link Context#nanoTime}
+   */
+  record Request(
+      Query query,
+      Optional<Version> write,
+      boolean isProbe,
+      long deadline,
+      BiConsumer<Status, Row> done) {}
+
+  private record Attempt(Request request, NodeId coordinator, long sent, boolean isRetry) {}
+
+  private final Context<QuorumMessage> context;
+  private final QuorumClusterSetup setup;
+  private final CoordinatorPicker picker;
+  private final Timer heartbeat;
+  private final Map<Dot, Attempt> open = new LinkedHashMap<>();
+  private final Map<NodeId, Integer> generations = new HashMap<>();
+
+  /** For each coordinator that owes a response, the ticks since it was last heard. */
+  private final SortedMap<NodeId, Integer> silence = new TreeMap<>();
+
+  private Dot lastId = Dot.NONE;
+
+  QuorumClientDriver(Context<QuorumMessage> context, QuorumClusterSetup setup) {
+    this.context = context;
+    this.setup = setup;
+    this.picker = new CoordinatorPicker(context, setup);
+    this.heartbeat = context.timer("heartbeat", this::tick);
+  }
+
+  void start() {
+    lastId = new Dot(context.random().nextLong(), 0);
+  }
+
+  Dot nextId() {
+    lastId = lastId.next();
+    return lastId;
+  }
+
+  int openRequests() {
+    return open.size();
+  }
+
+  void execute(Request request) {
+    NodeId coordinator =
+        picker
+            .pick(request.query(), this::isUp)
+            .or(() -> picker.pick(request.query(), any -> true))
+            .orElseThrow();
+    send(request, coordinator, false);
+  }
+
+  private void send(Request request, NodeId coordinator, boolean isRetry) {
+    Dot id = nextId();
+    open.put(id, new Attempt(request, coordinator, context.nanoTime(), isRetry));
+    context.send(
+        coordinator,
+        request
+            .write()
+            .<QuorumMessage>map(version ->
+                new ClientWrite(
+                    id,
+                    generations.getOrDefault(coordinator, 1),
+                    request.query(),
+                    version,
+                    setup.bytes(Row.of(version))))
+            .orElseGet(() -> new ClientRead(id, request.query(), request.isProbe())));
+    if (!heartbeat.isRunning()) {
+      heartbeat.restart(setup.config().clientHeartbeat());
+    }
+  }
+
+  void receive(NodeId from, QuorumMessage message) {
+    silence.remove(from);
+    if (message instanceof ClientReply reply) {
+      onReply(reply);
+    } else if (message instanceof Pong pong) {
+      generations.put(from, pong.generation());
+    } else if (message instanceof Reconnect reconnect) {
+      generations.put(from, reconnect.generation());
+      Attempt attempt = open.remove(reconnect.id());
+      if (attempt != null) {
+        send(attempt.request(), from, true);
+      }
+    }
+  }
+
+  private void onReply(ClientReply reply) {
+    picker.learn(reply.ring());
+    Attempt attempt = open.remove(reply.id());
+    if (attempt != null) {
+      boolean mayHaveWritten = attempt.isRetry() && attempt.request().write().isPresent();
+      attempt
+          .request()
+          .done()
+          .accept(
+              reply.status() == Status.UNAVAILABLE && mayHaveWritten
+                  ? Status.TIMEOUT
+                  : reply.status(),
+              reply.row());
+    }
+  }
+
+  private boolean isUp(NodeId node) {
+    return silence.getOrDefault(node, 0) < DOWN_AT_TICK;
+  }
+
+  private void tick() {
+    open.values().forEach(attempt -> silence.putIfAbsent(attempt.coordinator(), 0));
+    silence.replaceAll((node, ticks) -> Math.min(DOWN_AT_TICK, ticks + 1));
+    silence.forEach((node, ticks) -> {
+      if (ticks >= PING_AT_TICK) {
+        context.send(node, new Ping());
+      }
+    });
+    new LinkedHashMap<>(open).forEach(this::review);
+    if (!open.isEmpty() || !silence.isEmpty()) {
+      heartbeat.restart(setup.config().clientHeartbeat());
+    }
+  }
+
+  private void review(Dot id, Attempt attempt) {
+    Request request = attempt.request();
+    if (isLost(attempt)) {
+      open.remove(id);
+      request.done().accept(Status.TIMEOUT, Row.EMPTY);
+    } else if (!isUp(attempt.coordinator()) && mayRetry(request)) {
+      picker
+          .pick(request.query(), this::isUp)
+          .ifPresent(next -> {
+            open.remove(id);
+            context.report(new FailedOver(request.query().key(), next));
+            send(request, next, true);
+          });
+    }
+  }
+
+  /** A coordinator would have reported a timeout long ago. */
+  private boolean isLost(Attempt attempt) {
+    ServerSettings settings = setup.config().server();
+    Duration timeout =
+        attempt.request().write().isPresent()
+            ? settings.writeRequestTimeout()
+            : settings.readRequestTimeout();
+    return context.nanoTime() - attempt.sent()
+        > 2 * timeout.plus(setup.config().clientHeartbeat()).toNanos();
+  }
+
+  /** A write that gets a new timestamp from each coordinator is not idempotent. */
+  private boolean mayRetry(Request request) {
+    boolean idempotent =
+        request.write().isEmpty()
+            || setup.config().usesVectorClocks()
+            || setup.config().timestamps() == QuorumConfig.Timestamps.CLIENT;
+    return idempotent && context.nanoTime() - request.deadline() < 0;
+  }
+}

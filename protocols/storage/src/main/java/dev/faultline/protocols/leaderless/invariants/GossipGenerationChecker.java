@@ -1,0 +1,29 @@
+package dev.faultline.protocols.leaderless.invariants;
+
+import dev.faultline.check.Sighting;
+import dev.faultline.values.NodeId;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Checks that each start of a server has a higher generation than the one before. */
+final class GossipGenerationChecker {
+  private record Start(int generation, Sighting sighting) {}
+
+  private final ClusterHistory cluster;
+  private final Map<NodeId, Start> lastStarts = new HashMap<>();
+
+  GossipGenerationChecker(ClusterHistory cluster) {
+    this.cluster = cluster;
+  }
+
+  void onStarted(int generation, Sighting sighting) {
+    Start last = lastStarts.put(sighting.node(), new Start(generation, sighting));
+    if (last != null) {
+      cluster.require(
+          QuorumSafetyProperty.GENERATIONS_INCREASE,
+          generation > last.generation(),
+          last.sighting(),
+          () -> sighting.node() + " restarted without increasing its generation");
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package dev.faultline.protocols.leaderless.metrics;
+
+import dev.faultline.protocols.leaderless.AuditFact.Recovered;
+import dev.faultline.protocols.leaderless.QuorumFact.RingChanged;
+import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Notices when a step of a membership change has to wait for a server that is down. */
+final class BlockedRingChangeDetector {
+  private final Set<NodeId> down = new HashSet<>();
+  private final Set<NodeId> awaited = new TreeSet<>();
+
+  private List<NodeId> participants = List.of();
+  private boolean outlastedLoad;
+
+  void on(Fact fact, NodeId node, boolean inRecovery) {
+    if (fact instanceof Crashed) {
+      down.add(node);
+    } else if (fact instanceof Recovered) {
+      if (down.remove(node) && inRecovery && participants.contains(node)) {
+        awaited.add(node);
+        outlastedLoad = true;
+      }
+    } else if (fact instanceof RingChanged step) {
+      participants = step.ring().isStable() ? List.of() : step.members();
+      step.members().stream().filter(down::contains).forEach(awaited::add);
+    }
+  }
+
+  boolean outlastedLoad() {
+    return outlastedLoad;
+  }
+
+  Optional<String> note() {
+    if (awaited.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "A membership change had to wait for the restart of "
+            + awaited.stream().map(NodeId::name).collect(Collectors.joining(", "))
+            + ": unlike Cassandra, this model cannot remove or replace a dead server.");
+  }
+}

@@ -1,0 +1,327 @@
+package dev.faultline.protocols.leaderless.metrics;
+
+import dev.faultline.check.Sighting;
+import dev.faultline.figures.LostWritesMetricCollector;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.Panel;
+import dev.faultline.figures.Problem;
+import dev.faultline.protocols.leaderless.QuorumFact;
+import dev.faultline.protocols.leaderless.QuorumFact.ChunkSent;
+import dev.faultline.protocols.leaderless.QuorumFact.FailedOver;
+import dev.faultline.protocols.leaderless.QuorumFact.FallbackUsed;
+import dev.faultline.protocols.leaderless.QuorumFact.HintExpired;
+import dev.faultline.protocols.leaderless.QuorumFact.HintStored;
+import dev.faultline.protocols.leaderless.QuorumFact.HintWindowExceeded;
+import dev.faultline.protocols.leaderless.QuorumFact.ReadReturned;
+import dev.faultline.protocols.leaderless.QuorumFact.RowUpdated;
+import dev.faultline.protocols.leaderless.QuorumFact.Speculated;
+import dev.faultline.protocols.leaderless.QuorumFact.TimedOut;
+import dev.faultline.protocols.leaderless.QuorumFact.TombstonePurged;
+import dev.faultline.protocols.leaderless.QuorumFact.Unavailable;
+import dev.faultline.protocols.leaderless.Source;
+import dev.faultline.protocols.leaderless.config.QuorumConfig;
+import dev.faultline.protocols.leaderless.invariants.ConfiguredQuorumGuarantees;
+import dev.faultline.protocols.leaderless.invariants.QuorumInvariantChecker;
+import dev.faultline.protocols.leaderless.invariants.QuorumSafetyProperty;
+import dev.faultline.protocols.leaderless.invariants.ViolationSink;
+import dev.faultline.protocols.leaderless.invariants.ViolationSink.Excuse;
+import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts anomalies, hints and repairs over the whole run, including the recovery phase, in which
+ * many show. Requests are counted only between the warm-up and the end of the load.
+ */
+public final class QuorumStoreMetricCollector implements LostWritesMetricCollector {
+  private static final int CHART_POINTS = 500;
+
+  private enum Measure {
+    LOST_WRITES("lostWrites", "acknowledged writes lost"),
+    LOST_UPDATES("lostUpdates", "acknowledged appends lost"),
+    LOST_UPDATE_SHARE("lostUpdateShare", "share of appends lost", MetricUnit.SHARE),
+    RESURRECTED("resurrectedDeletes", "deletes undone"),
+    DIVERGENT("divergentKeys", "divergent keys at the end"),
+    MAX_SIBLINGS("maxSiblings", "most versions in one read"),
+    SIBLING_READS("siblingReads", "reads with siblings"),
+    UNAVAILABLE("unavailableRequests", "unavailable requests"),
+    TIMEOUTS("coordinatorTimeouts", "coordinator timeouts"),
+    FAILOVERS("clientFailovers", "client failovers"),
+    SPECULATIONS("speculativeRetries", "speculative retries"),
+    FALLBACKS("fallbackRequests", "requests to fallback servers"),
+    HINTS("hintsStored", "hints stored"),
+    HINTS_DROPPED("hintsDropped", "hints expired or skipped"),
+    HINT_REPAIRS("hintRepairs", "rows repaired by hints"),
+    READ_REPAIRS("readRepairs", "rows repaired by reads"),
+    ANTI_ENTROPY_REPAIRS("antiEntropyRepairs", "rows repaired by anti-entropy"),
+    REPAIR_BYTES("repairBytes", "data sent by anti-entropy", MetricUnit.BYTES),
+    PURGED("tombstonesPurged", "tombstones purged"),
+    BYTES_MOVED("bytesMoved", "bytes moved", MetricUnit.BYTES),
+    MOVE_TIME("moveTime", "longest range movement", MetricUnit.NANOSECONDS);
+
+    private final String key;
+    private final String description;
+    private final MetricUnit unit;
+
+    Measure(String key, String description) {
+      this(key, description, MetricUnit.COUNT);
+    }
+
+    Measure(String key, String description, MetricUnit unit) {
+      this.key = key;
+      this.description = description;
+      this.unit = unit;
+    }
+
+    Metric figure() {
+      return new Metric(key, description, unit);
+    }
+  }
+
+  private final QuorumConfig config;
+  private final long warmUpNanos;
+  private final long durationNanos;
+  private final QuorumInvariantChecker auditor;
+  private final RangeMovementTimer movements;
+  private final Map<Measure, Long> amounts = new EnumMap<>(Measure.class);
+  private final List<Panel.Point> pendingHints = new ArrayList<>(List.of(new Panel.Point(0, 0)));
+  private final NavigableSet<Long> crashes = new TreeSet<>();
+  private final List<Long> lossTimes = new ArrayList<>();
+  private long appends;
+  private boolean finished;
+
+  public QuorumStoreMetricCollector(QuorumConfig config, long warmUpNanos, long durationNanos) {
+    this.config = config;
+    this.warmUpNanos = warmUpNanos;
+    this.durationNanos = durationNanos;
+    this.movements = new RangeMovementTimer(durationNanos);
+    this.auditor = new QuorumInvariantChecker(config, new AnomalyCounter());
+  }
+
+  private final class AnomalyCounter implements ViolationSink {
+    @Override
+    public boolean checksSteps() {
+      return false;
+    }
+
+    @Override
+    public void tested(QuorumSafetyProperty property, boolean promised) {
+      if (property == QuorumSafetyProperty.NO_LOST_UPDATES) {
+        appends++;
+      }
+    }
+
+    @Override
+    public void found(
+        QuorumSafetyProperty property, Excuse excuse, @Nullable Sighting earlier, String message) {
+      switch (property) {
+        case NO_LOST_WRITES -> {
+          count(Measure.LOST_WRITES);
+          lossTimes.add(lossTime(Objects.requireNonNull(earlier).time(), excuse));
+        }
+        case NO_LOST_UPDATES -> count(Measure.LOST_UPDATES);
+        case NO_RESURRECTION -> count(Measure.RESURRECTED);
+        case REPLICAS_CONVERGE -> count(Measure.DIVERGENT);
+        default -> {}
+      }
+    }
+  }
+
+  @Override
+  public List<Metric> metrics() {
+    return Stream.of(Measure.values()).map(Measure::figure).toList();
+  }
+
+  @Override
+  public Metric lostWrites() {
+    return Measure.LOST_WRITES.figure();
+  }
+
+  @Override
+  public Optional<List<Long>> lossTimes() {
+    finish();
+    return Optional.of(List.copyOf(lossTimes));
+  }
+
+  /** A write with a stale timestamp is lost at once; any other needs a crash or an expired hint. */
+  private long lossTime(long acknowledged, Excuse excuse) {
+    Long crash = crashes.ceiling(acknowledged);
+    return crash == null || excuse == Excuse.TIMESTAMPS ? acknowledged : crash;
+  }
+
+  private void finish() {
+    if (!finished) {
+      finished = true;
+      auditor.finish();
+    }
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, long time) {
+    if (fact instanceof Crashed) {
+      crashes.add(time);
+    }
+    auditor.on(new Sighting(fact, node, time, 0));
+    sampleHints(time);
+    movements.on(fact, node, time);
+    if (fact instanceof QuorumFact event) {
+      countBackgroundWork(event);
+      if (time >= warmUpNanos && time <= durationNanos) {
+        countRequest(event);
+      }
+    }
+  }
+
+  private void countRequest(QuorumFact fact) {
+    switch (fact) {
+      case ReadReturned read -> {
+        amounts.merge(Measure.MAX_SIBLINGS, (long) read.siblings().size(), Math::max);
+        if (read.siblings().size() > 1) {
+          count(Measure.SIBLING_READS);
+        }
+      }
+      case Unavailable refused -> count(Measure.UNAVAILABLE);
+      case TimedOut timedOut -> count(Measure.TIMEOUTS);
+      case FailedOver failover -> count(Measure.FAILOVERS);
+      case Speculated speculated -> count(Measure.SPECULATIONS);
+      case FallbackUsed fallback -> count(Measure.FALLBACKS);
+      default -> {}
+    }
+  }
+
+  private void countBackgroundWork(QuorumFact fact) {
+    switch (fact) {
+      case RowUpdated row when row.source() == Source.HINT -> count(Measure.HINT_REPAIRS);
+      case RowUpdated row when row.source() == Source.READ_REPAIR -> count(Measure.READ_REPAIRS);
+      case RowUpdated row when row.source() == Source.ANTI_ENTROPY ->
+          count(Measure.ANTI_ENTROPY_REPAIRS);
+      case HintStored stored -> count(Measure.HINTS);
+      case HintExpired expired -> count(Measure.HINTS_DROPPED);
+      case HintWindowExceeded skipped -> count(Measure.HINTS_DROPPED);
+      case TombstonePurged purged -> count(Measure.PURGED);
+      case ChunkSent chunk when chunk.source() != Source.HINT ->
+          amounts.merge(
+              chunk.source() == Source.ANTI_ENTROPY ? Measure.REPAIR_BYTES : Measure.BYTES_MOVED,
+              chunk.bytes(),
+              Long::sum);
+      default -> {}
+    }
+  }
+
+  /** Keeps the last value of each short interval. */
+  private void sampleHints(long time) {
+    Panel.Point last = pendingHints.getLast();
+    if (auditor.pendingHints() != (int) last.y()) {
+      long interval = Math.max(1, durationNanos / CHART_POINTS);
+      if (pendingHints.size() > 1 && (long) last.x() / interval == time / interval) {
+        pendingHints.removeLast();
+      }
+      pendingHints.add(new Panel.Point((double) time, auditor.pendingHints()));
+    }
+  }
+
+  private void count(Measure measure) {
+    amounts.merge(measure, 1L, Long::sum);
+  }
+
+  private double amount(Measure measure) {
+    return amounts.getOrDefault(measure, 0L).doubleValue();
+  }
+
+  @Override
+  public Measurements measure(long end) {
+    finish();
+    List<Panel> panels =
+        pendingHints.size() == 1
+            ? List.of()
+            : List.of(
+                new Panel.TimeSeries(
+                    "Undelivered hints",
+                    MetricUnit.COUNT,
+                    List.of(new Panel.Line("all servers", List.copyOf(pendingHints)))));
+    return new Measurements(
+            Stream.of(Measure.values()).map(measure -> value(measure, end)).toList(),
+            panels,
+            notes())
+        .withInapplicable(
+            Stream.of(Measure.values())
+                .filter(measure -> !applies(measure))
+                .map(Measure::figure)
+                .toList())
+        .withProblems(problems());
+  }
+
+  private List<Problem> problems() {
+    return Stream.of(
+            problemIfAny(Measure.LOST_WRITES, "acknowledged write", "lost"),
+            problemIfAny(Measure.LOST_UPDATES, "acknowledged append", "lost")
+                .map(problem ->
+                    problem.withEquivalentChecks("figure." + Measure.LOST_UPDATE_SHARE.key)),
+            problemIfAny(Measure.RESURRECTED, "delete", "undone"))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<Problem> problemIfAny(Measure measure, String noun, String fate) {
+    return measure.figure().problemIfAny(amounts.getOrDefault(measure, 0L), noun, fate);
+  }
+
+  private List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    movements.note().ifPresent(notes::add);
+    if (amounts.containsKey(Measure.FAILOVERS)) {
+      notes.add(
+          "A client waits up to three times clientHeartbeat ("
+              + Durations.format(config.clientHeartbeat())
+              + ") for a silent coordinator before it fails over.");
+    }
+    notes.addAll(new ConfiguredQuorumGuarantees(config).notes());
+    return notes;
+  }
+
+  /** Returns whether the run used the feature that a figure is about. */
+  private boolean applies(Measure measure) {
+    return switch (measure) {
+      case LOST_WRITES, DIVERGENT, UNAVAILABLE, TIMEOUTS -> true;
+      case LOST_UPDATES, LOST_UPDATE_SHARE -> appends > 0;
+      case MAX_SIBLINGS, SIBLING_READS -> config.usesVectorClocks();
+      case FALLBACKS -> config.isSloppy();
+      case HINTS -> config.server().hintedHandoffEnabled();
+      case HINT_REPAIRS -> amounts.containsKey(Measure.HINTS);
+      case READ_REPAIRS ->
+          config.isDynamo() ? config.dynamo().asyncReadRepair() : config.hasBlockingReadRepair();
+      case ANTI_ENTROPY_REPAIRS, REPAIR_BYTES -> config.repairInterval().isPresent();
+      case RESURRECTED -> amounts.containsKey(Measure.PURGED);
+      case MOVE_TIME -> movements.hasMoved();
+      case BYTES_MOVED -> movements.hasMoved() || amounts.containsKey(measure);
+      case FAILOVERS, SPECULATIONS, HINTS_DROPPED, PURGED -> amounts.containsKey(measure);
+    };
+  }
+
+  private MetricValue value(Measure measure, long end) {
+    Metric figure = measure.figure();
+    return switch (measure) {
+      case LOST_UPDATES, LOST_UPDATE_SHARE ->
+          measure == Measure.LOST_UPDATES && appends > 0
+              ? figure.exactly(amount(measure))
+              : figure.ratio(
+                  (long) amount(Measure.LOST_UPDATES), appends, "no append was acknowledged");
+      case MOVE_TIME -> movements.longest(figure, end);
+      default -> figure.exactly(amount(measure));
+    };
+  }
+}

@@ -1,0 +1,75 @@
+package dev.faultline.protocols.sharded.config;
+
+import static dev.faultline.simulation.InactiveSetting.unless;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultRule;
+import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.Share;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the settings that have no effect in a run. */
+public final class UnusedSettingsFinder {
+  private static final String ORDERED = "partitioning: range or column-group";
+  private static final String GROUPED = "partitioning: column-group";
+
+  private UnusedSettingsFinder() {}
+
+  public static List<InactiveSetting> of(ShardedConfig config, RunSettings run) {
+    boolean ordered = config.partitioning().isOrdered();
+    boolean grouped = config.partitioning() == Partitioning.COLUMN_GROUP;
+    List<Stream<InactiveSetting>> found = new ArrayList<>();
+    found.add(unless(ordered, ORDERED, "ranges", "splitSize", "mergeSize"));
+    found.add(unless(!ordered || config.ranges().isEmpty(), "no explicit ranges", "shards"));
+    found.add(unless(grouped, GROUPED, "columnGroups"));
+    found.add(unless(config.replicas() > 1, "replicas: 2 or more", "hedging"));
+    found.add(unless(config.work().isPresent(), "work", "workers"));
+    found.add(
+        unless(
+            mayMove(config, run),
+            "a scheduled move, splits, merges, or a fault that adds or removes a server",
+            "moves"));
+    found.add(unless(generates(run, "scan"), "scan in workload.mix", "table.scanLength"));
+    found.add(
+        unless(generates(run, "multi-get"), "multi-get in workload.mix", "table.multiGetKeys"));
+    if (run.operations().isEmpty()) {
+      boolean queries =
+          generates(run, "scan")
+              || generates(run, "multi-get")
+              || (grouped && generates(run, "get-row"));
+      found.add(unless(queries, "queries over several shards in workload.mix", "partialAfter"));
+      found.add(
+          unless(
+              queries || generates(run, "get") || generates(run, "get-row"),
+              "reads in workload.mix",
+              "hedging"));
+    }
+    for (int i = 0; i < config.schedule().size(); i++) {
+      found.add(unless(ordered, ORDERED, "schedule[" + i + "].split"));
+      found.add(unless(grouped, GROUPED, "schedule[" + i + "].column"));
+    }
+    return found.stream().flatMap(each -> each).toList();
+  }
+
+  private static boolean generates(RunSettings run, String kind) {
+    return run.workload()
+        .filter(load -> !load.mix().getOrDefault(kind, Share.NONE).isNone())
+        .isPresent();
+  }
+
+  private static boolean mayMove(ShardedConfig config, RunSettings run) {
+    boolean resizes =
+        config.partitioning().isOrdered()
+            && (config.splitSize().isPresent() || config.mergeSize().isPresent());
+    return resizes
+        || !config.schedule().isEmpty()
+        || Stream.concat(
+                run.actions().stream().map(FaultAction::effect),
+                run.rules().stream().map(FaultRule::effect))
+            .anyMatch(Effect.Order.class::isInstance);
+  }
+}

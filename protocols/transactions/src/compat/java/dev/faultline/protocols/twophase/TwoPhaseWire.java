@@ -1,0 +1,7 @@
+package dev.faultline.protocols.twophase;
+
+/**
+ * @deprecated Use {@link TwoPhaseClientCodec}.
+ */
+@Deprecated
+public final class TwoPhaseWire extends TwoPhaseClientCodec {}

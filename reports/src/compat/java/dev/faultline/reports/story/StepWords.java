@@ -1,0 +1,9 @@
+package dev.faultline.reports.story;
+
+/**
+ * @deprecated Use {@link NodeEventDescriber}.
+ */
+@Deprecated
+public final class StepWords extends NodeEventDescriber {
+  private StepWords() {}
+}

@@ -1,0 +1,88 @@
+package dev.faultline.reports;
+
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.work.ServerLoad;
+import java.awt.Graphics2D;
+import java.awt.geom.Rectangle2D;
+import java.util.ArrayList;
+import java.util.List;
+import org.jfree.chart.plot.XYPlot;
+
+/** Charts queue length, utilisation and request rate over time, per group and per server. */
+final class ServerLoadChart {
+  private static final int MAX_ROWS = 100;
+
+  /** The maximum heights of a row and of a map, in pixels. */
+  private static final int ROW_HEIGHT = 22;
+
+  private static final int MAP_HEIGHT = 200;
+
+  private final RunResult result;
+  private final ChartLayout layout;
+  private final List<ChartLayout.Panel> panels = new ArrayList<>();
+
+  /** Creates the chart for a run, whose servers must have workers. */
+  ServerLoadChart(RunResult result, String scenario, NodeNames names) {
+    TimeScale scale = TimeScale.until(result.measured());
+    this.result = result;
+    this.layout =
+        new ChartLayout(
+            result, scenario, finding(result), RunAnnotations.ofGroups(result, scale, names));
+    List<HeatGrid> grids = HeatGrid.worthShowing(result, MAX_ROWS);
+    int leastMap =
+        (layout.minHeight() - layout.heightOfStack(List.of())) / grids.size() - HeatMap.KEY_HEIGHT;
+    for (HeatGrid grid : grids) {
+      HeatMap map = new HeatMap(grid, HeatScale.of(List.of(grid)));
+      int rows = grid.rows().size();
+      int height =
+          rows * Math.max(Math.ceilDiv(leastMap, rows), Math.min(ROW_HEIGHT, MAP_HEIGHT / rows));
+      XYPlot heading =
+          PlotOverlayAnnotation.plot(1, List.of(), (g2, area) -> drawHeading(map, g2, area));
+      panels.add(new ChartLayout.Panel(heading, HeatMap.KEY_HEIGHT + 2));
+      panels.add(new ChartLayout.Panel(map.plot(height, scale.end()), height));
+    }
+  }
+
+  SizedChart chart() {
+    return layout.stack(numbers(), panels);
+  }
+
+  private static String finding(RunResult result) {
+    if (result.endedInWarmUp()) {
+      return ChartLayout.UNMEASURED;
+    }
+    ServerLoad all = ServerLoad.together("", result.readings().servers());
+    return "servers are "
+        + LoadMeasure.UTILISATION.print(all.utilisation())
+        + " busy, "
+        + (all.longestQueue() == 0
+            ? "no request waits"
+            : "the longest queue is " + NumberFormats.count(all.longestQueue()));
+  }
+
+  private static void drawHeading(HeatMap map, Graphics2D g2, Rectangle2D area) {
+    g2.setFont(ChartStyle.SUBTITLE_FONT);
+    g2.setPaint(ChartStyle.BLACK);
+    g2.drawString(map.caption(), (float) area.getX(), (float) area.getMaxY() - 3);
+    map.drawKey(g2, area.getMaxX() - HeatMap.KEY_WIDTH, area.getMaxY() - HeatMap.KEY_HEIGHT);
+  }
+
+  private String numbers() {
+    if (result.endedInWarmUp()) {
+      return ChartLayout.UNMEASURED;
+    }
+    List<ServerLoad> servers = result.readings().servers();
+    ServerLoad all = ServerLoad.together("", servers);
+    return String.join(
+        ChartStyle.DOT,
+        NumberFormats.count(servers.size(), "server"),
+        "utilisation " + LoadMeasure.UTILISATION.print(all.utilisation()),
+        "mean queue " + LoadMeasure.QUEUE.print(all.meanQueue()),
+        "longest " + NumberFormats.count(all.longestQueue()),
+        "values of "
+            + NumberFormats.scaledDuration(result.readings().period().window())
+            + " windows");
+  }
+}

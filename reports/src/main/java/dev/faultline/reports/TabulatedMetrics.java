@@ -1,0 +1,58 @@
+package dev.faultline.reports;
+
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricAlias;
+import dev.faultline.figures.MetricAlias.Listing;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.Table;
+import dev.faultline.values.NumberFormats;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The values of sections that the tables of comparisons and sweeps list, by their aliases. */
+public final class TabulatedMetrics {
+  private TabulatedMetrics() {}
+
+  /** Returns the metrics that a run measured: the main ones, and the others unless always 0. */
+  public static List<Metric> of(List<Measurements> runs) {
+    List<MetricValue> values = runs.stream().flatMap(run -> run.aliasedValues().stream()).toList();
+    List<Metric> listed =
+        values.stream()
+            .filter(TabulatedMetrics::isListed)
+            .map(MetricValue::metric)
+            .distinct()
+            .toList();
+    return values.stream().map(MetricValue::metric).filter(listed::contains).distinct().toList();
+  }
+
+  private static boolean isListed(MetricValue value) {
+    Listing listing = value.metric().alias().map(MetricAlias::listing).orElse(Listing.NEVER);
+    return value.isMeasured()
+        && (listing == Listing.ALWAYS
+            || listing == Listing.ONLY_IN_SWEEPS
+            || (listing == Listing.UNLESS_ZERO && value.knownAmount().orElseThrow() > 0));
+  }
+
+  /**
+   * Returns the highest value of these runs as a cell; it is a lower bound unless all are exact.
+   */
+  public static String highest(Metric metric, List<Measurements> runs) {
+    MetricSpreadOverSeeds spread = MetricSpreadOverSeeds.of(metric, runs);
+    Optional<Double> highest =
+        spread.seeds().stream()
+            .flatMap(value -> value.knownAmount().stream())
+            .max(Comparator.naturalOrder());
+    return highest
+        .map(amount -> (spread.isExact() ? "" : ">= ") + format(amount, metric.unit()))
+        .orElse(Table.NONE);
+  }
+
+  private static String format(double amount, MetricUnit unit) {
+    return unit == MetricUnit.NANOSECONDS && amount > 0
+        ? NumberFormats.scaledDuration((long) amount)
+        : unit.format(amount);
+  }
+}

@@ -1,0 +1,150 @@
+package dev.faultline.reports.page;
+
+import dev.faultline.reports.anomaly.HistoryCheckView;
+import dev.faultline.reports.anomaly.HistoryReportView;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The page's data model; {@code reports/page/src/data.ts} documents each field. Times are virtual
+ * microseconds, nodes are indexes into {@code nodes}, and events are numbered as in traces.
+ */
+public record ReportPageData(int format, String program, String title) {
+  static final int FORMAT = 1;
+
+  public static long micros(long nanos) {
+    return nanos / 1_000;
+  }
+
+  record History(int format, String program, String title, HistoryCheckView history) {}
+
+  record Run(
+      String label,
+      String scenario,
+      String seed,
+      String verdict,
+      String expected,
+      Optional<Problems> problems,
+      String check,
+      String headline,
+      String replay,
+      String opening,
+      StoryData story,
+      Optional<HistoryReportView> anomalies,
+      String reason,
+      String stack,
+      List<String> notes,
+      Figures figures,
+      List<Node> nodes,
+      List<Fault> faults,
+      List<Leader> leaders,
+      List<Level> levels,
+      WindowedMetricsData load,
+      Map<String, Record> families,
+      Optional<MeasurementsData> measurements,
+      Optional<String> nodeLogs,
+      List<Check> checks,
+      List<List<Object>> coverage,
+      long measured,
+      long end,
+      long events,
+      List<String> names,
+      Packed steps,
+      Packed lost,
+      Packed operations,
+      String details) {}
+
+  record Problems(String headline, List<String> details, String instruction, String yaml) {}
+
+  record Figures(
+      long due,
+      long succeeded,
+      Optional<Integer> outages,
+      long longestOutage,
+      long median,
+      long p99,
+      long slowest,
+      long messages,
+      long mean,
+      long warmUp,
+      long twice,
+      long writesLost,
+      long refused,
+      Optional<StaleReads> staleness) {}
+
+  record StaleReads(long reads, long stale, long unmeasured, long p50, long p99, long max) {}
+
+  record Node(String name, String kind, String note) {}
+
+  record StoryData(
+      List<Step> steps,
+      List<Long> events,
+      List<Integer> lanes,
+      String subject,
+      List<String> values,
+      List<Mark> marks,
+      String contradiction,
+      List<Bar> bars,
+      List<Gap> gaps) {}
+
+  record Step(String text, List<Long> events, long time, boolean culprit) {}
+
+  record Mark(long event, int node, String label, int value, boolean culprit, String words) {}
+
+  record Bar(
+      int node, long from, long to, String text, String result, String state, boolean culprit) {}
+
+  record Gap(long from, long to, String text) {}
+
+  record Fault(
+      String kind,
+      String label,
+      List<Integer> nodes,
+      List<List<Integer>> sides,
+      long from,
+      long to,
+      List<Long> exits,
+      long event,
+      boolean inStory,
+      List<String> effects,
+      String skipped,
+      List<Impact> impact) {}
+
+  record Impact(
+      long served,
+      long lost,
+      long outage,
+      Time detect,
+      Time recover,
+      long twice,
+      long writesLost,
+      boolean overlaps) {}
+
+  record Time(String kind, long after) {}
+
+  record Leader(int node, long term, long from, long to) {}
+
+  record Level(String name, List<List<Long>> changes) {}
+
+  record Check(String name, String verdict, long evaluations, String why, String reason) {}
+
+  /** The page's tables of texts and node states, each stored as columns of equal length. */
+  record Details(
+      Facts facts,
+      Contents contents,
+      States states,
+      Held held,
+      Operations operations,
+      String scenario) {}
+
+  record Facts(List<Long> event, List<Integer> node, List<Integer> type, List<String> words) {}
+
+  record Contents(List<Long> event, List<String> text) {}
+
+  record States(List<Long> event, List<Integer> node, List<Integer> field, List<String> value) {}
+
+  record Held(List<Long> event, List<Long> time, List<String> why) {}
+
+  record Operations(List<Integer> place, List<String> text, List<String> result) {}
+}

@@ -1,0 +1,373 @@
+package dev.faultline.reports.page;
+
+import static dev.faultline.reports.page.ReportPageData.micros;
+
+import dev.faultline.check.CheckResult;
+import dev.faultline.check.Violation;
+import dev.faultline.consistency.Staleness;
+import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.LeaderSpan;
+import dev.faultline.history.LevelCurve;
+import dev.faultline.history.OperationClass;
+import dev.faultline.history.Symptoms;
+import dev.faultline.metrics.Availability;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.Latency;
+import dev.faultline.metrics.TimeTo;
+import dev.faultline.recording.Recording;
+import dev.faultline.reports.anomaly.HistoryReportView;
+import dev.faultline.reports.problems.UngatedProblem;
+import dev.faultline.reports.problems.UngatedProblems;
+import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.CrashDataLossDescriber;
+import dev.faultline.reports.story.FaultStartEventFinder;
+import dev.faultline.reports.story.NodeLogExcerpt;
+import dev.faultline.reports.story.PartitionSideFinder;
+import dev.faultline.reports.story.RestartTimeFinder;
+import dev.faultline.reports.story.Story;
+import dev.faultline.simulation.PluginLoader;
+import dev.faultline.simulation.RunResult;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+final class RunPageDataBuilder {
+  private final PageRun run;
+  private final Account account;
+  private final Recording recording;
+  private final RunResult result;
+  private final Story story;
+  private final NodeIndex nodes;
+  private final StringTable names = new StringTable();
+
+  /** The end time of the recording; the run may have continued after its first violation. */
+  private final long recorded;
+
+  private RunPageDataBuilder(PageRun run) {
+    this.run = run;
+    this.account = run.account();
+    this.recording = account.recording();
+    this.result = account.result();
+    this.story = run.story().named(run.names());
+    this.nodes = new NodeIndex(run);
+    this.recorded = outlastsRecording() ? recording.timeOf(recording.events()) : result.end();
+  }
+
+  static ReportPageData.Run of(PageRun run, int share) {
+    return new RunPageDataBuilder(run).data(share);
+  }
+
+  private boolean outlastsRecording() {
+    return recording.events() < result.events();
+  }
+
+  private ReportPageData.Run data(int share) {
+    PageEventSelector selection = new PageEventSelector(recording, story, result.faults(), share);
+    EventTables tables = new EventTables(recording, nodes, names);
+    Packed steps = tables.steps(selection);
+    Packed lost = tables.lost();
+    Packed operations = tables.operations(result.history(), result.readings().ledger());
+    String details =
+        Packed.deflatedJson(
+            new EventDetailTables(account, selection, nodes, names).details(run.scenarioText()));
+    return new ReportPageData.Run(
+        run.label(),
+        run.scenario(),
+        Long.toString(result.seed()),
+        word(result.verdict()),
+        run.expected(),
+        Optional.of(run.problems())
+            .filter(found -> !found.isEmpty())
+            .map(RunPageDataBuilder::problems),
+        account.violation().map(Violation::check).orElse(""),
+        story.headline(),
+        run.replay(),
+        word(story.opening()),
+        storyData(),
+        account.violation().flatMap(HistoryReportView::of),
+        story.reason(),
+        story.stack(),
+        notes(selection),
+        figures(),
+        nodes.nodes(),
+        faults(),
+        leaders().stream().map(this::leader).toList(),
+        result.levels().stream().map(RunPageDataBuilder::level).toList(),
+        WindowedMetricsData.of(result, run.limits()),
+        familyData(share),
+        MeasurementsData.ifAny(result.measurements()),
+        NodeLogsData.deflated(recording.logs(), nodes, NodeLogExcerpt.end(story), share),
+        result.checks().stream().map(this::check).toList(),
+        coverage(),
+        micros(result.measured()),
+        micros(result.end()),
+        result.events(),
+        names.names(),
+        steps,
+        lost,
+        operations,
+        details);
+  }
+
+  private static ReportPageData.Problems problems(UngatedProblems found) {
+    return new ReportPageData.Problems(
+        found.headline(),
+        found.all().stream()
+            .filter(each -> each.cause().isPresent())
+            .map(UngatedProblem::sentence)
+            .toList(),
+        found.instruction(),
+        String.join("\n", found.yaml()));
+  }
+
+  private Map<String, Record> familyData(int share) {
+    Map<String, Record> data = new TreeMap<>();
+    PluginLoader.providers(FamilyPageData.class)
+        .forEach(family -> data.putAll(family.of(run, share)));
+    return data;
+  }
+
+  private List<LeaderSpan> leaders() {
+    return recording.skippedFacts() == 0
+        ? LeadershipIntervalFinder.of(recording, recorded)
+        : result.leaders();
+  }
+
+  private ReportPageData.Leader leader(LeaderSpan span) {
+    return new ReportPageData.Leader(
+        nodes.of(span.node()), span.term(), micros(span.from()), micros(span.to()));
+  }
+
+  private List<String> notes(PageEventSelector selection) {
+    String further =
+        "The run went on after its first violation, at event "
+            + recording.events()
+            + ". Later events are not shown.";
+    List<String> notes = new ArrayList<>(outlastsRecording() ? List.of(further) : List.of());
+    notes.addAll(selection.notes());
+    if (!result.hasHistory()) {
+      notes.add("Operations were only counted; with history: full the page has each of them.");
+    }
+    return notes;
+  }
+
+  private static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+
+  private ReportPageData.Figures figures() {
+    Availability availability = result.availability();
+    Optional<Latency> latency = result.latency();
+    Symptoms symptoms = result.readings().symptoms();
+    return new ReportPageData.Figures(
+        availability.due(),
+        availability.succeeded(),
+        result.traffic().disruptions().measuresOutages()
+            ? Optional.of(availability.outages().size())
+            : Optional.empty(),
+        availability.outages().stream()
+            .mapToLong(outage -> micros(outage.to() - outage.from()))
+            .max()
+            .orElse(0),
+        latency.map(known -> micros(known.p50())).orElse(0L),
+        latency.map(known -> micros(known.p99())).orElse(0L),
+        latency.map(known -> micros(known.max())).orElse(0L),
+        result.messages(),
+        result.readings().isAboutLoad() ? micros(result.traffic().latencies().mean()) : 0,
+        micros(result.readings().period().from()),
+        symptoms.executedTwice().map(Symptoms.Counts::total).orElse(0L),
+        symptoms.writesLost().map(Symptoms.Counts::total).orElse(0L),
+        result.traffic().measured().counts().of(OperationClass.REFUSED),
+        result.measurements().details(Staleness.class).map(RunPageDataBuilder::staleReads));
+  }
+
+  private static ReportPageData.StaleReads staleReads(Staleness staleness) {
+    Staleness.Quantiles age = staleness.ageNanos();
+    return new ReportPageData.StaleReads(
+        staleness.reads(),
+        staleness.staleReads(),
+        staleness.unmeasuredReads(),
+        micros(age.p50()),
+        micros(age.p99()),
+        micros(age.max()));
+  }
+
+  private ReportPageData.StoryData storyData() {
+    Story.Picture picture = story.picture();
+    return new ReportPageData.StoryData(
+        story.steps().stream()
+            .map(step ->
+                new ReportPageData.Step(
+                    step.text(), step.events(), micros(step.time()), step.culprit()))
+            .toList(),
+        List.copyOf(picture.events()),
+        nodes.of(picture.nodes()),
+        picture.subject(),
+        picture.values(),
+        picture.marks().stream().map(this::mark).toList(),
+        picture.contradiction(),
+        picture.operations().stream().map(this::bar).toList(),
+        picture.gaps().stream()
+            .map(gap -> new ReportPageData.Gap(micros(gap.from()), micros(gap.to()), gap.text()))
+            .toList());
+  }
+
+  private ReportPageData.Mark mark(Story.Mark mark) {
+    return new ReportPageData.Mark(
+        mark.event(),
+        nodes.of(mark.node()),
+        mark.value(),
+        story.picture().values().indexOf(mark.value()),
+        mark.culprit(),
+        run.names().in(mark.words()));
+  }
+
+  private ReportPageData.Bar bar(Story.Bar bar) {
+    return new ReportPageData.Bar(
+        nodes.of(bar.operation().client()),
+        micros(bar.operation().invoked()),
+        micros(bar.operation().completed()),
+        account.barText(bar.operation()),
+        EventDetailTables.result(bar.operation()),
+        HistoryReportView.outcome(bar.operation()),
+        bar.culprit());
+  }
+
+  private List<ReportPageData.Fault> faults() {
+    Map<FaultSpan, List<ReportPageData.Impact>> impacts = new HashMap<>();
+    result.impacts().forEach(impact -> impacts.put(impact.fault(), List.of(impact(impact))));
+    return result.faults().stream()
+        .map(fault -> fault(fault, impacts.getOrDefault(fault, List.of())))
+        .toList();
+  }
+
+  private static ReportPageData.Impact impact(FaultImpact impact) {
+    return new ReportPageData.Impact(
+        impact.served(),
+        impact.lost(),
+        micros(impact.outageNanos()),
+        time(impact.detect()),
+        time(impact.sharesDip() ? TimeTo.UNTOLD : impact.recover()),
+        impact.executedTwice().orElse(0L),
+        impact.writesLost().orElse(0L),
+        impact.overlaps());
+  }
+
+  private static ReportPageData.Time time(TimeTo time) {
+    return new ReportPageData.Time(time.kind().word(), micros(time.nanos()));
+  }
+
+  private ReportPageData.Fault fault(FaultSpan fault, List<ReportPageData.Impact> impact) {
+    return new ReportPageData.Fault(
+        fault.kind(),
+        run.names().in(fault.label()),
+        nodes.of(fault.nodes()),
+        PartitionSideFinder.of(account, fault).stream().map(nodes::of).toList(),
+        micros(fault.from()),
+        micros(end(fault)),
+        exits(fault),
+        FaultStartEventFinder.of(recording, fault),
+        story.picture().faults().contains(fault),
+        effects(fault),
+        fault.skipped(),
+        impact);
+  }
+
+  /** Returns when each node of a {@code stop} fault exited; it keeps working until then. */
+  private List<Long> exits(FaultSpan fault) {
+    if (fault.effectKind() != EffectKind.STOP) {
+      return List.of();
+    }
+    List<Recording.Stop> stops = RestartTimeFinder.before(recording, fault);
+    // A node that has not exited by the end of the recording is not known to be down.
+    long unknown = fault.to() > recorded ? fault.to() : fault.from();
+    return fault.nodes().stream()
+        .map(node -> stops.stream().filter(stop -> stop.node().equals(node)).findFirst())
+        .map(stop -> micros(stop.map(Recording.Stop::time).orElse(unknown)))
+        .toList();
+  }
+
+  /** Returns when the page shows a fault as over: for stopped servers, when they restarted. */
+  private long end(FaultSpan fault) {
+    // A service never starts under its own name, and a pod may be replaced instead of restarted.
+    long withoutRestart = account.hasPods() ? fault.to() : Math.max(fault.to(), result.end());
+    return RestartTimeFinder.areNeededAfter(fault) && fault.to() <= recorded
+        ? RestartTimeFinder.after(recording, fault).orElse(withoutRestart)
+        : fault.to();
+  }
+
+  private List<String> effects(FaultSpan fault) {
+    Stream<String> losses =
+        RestartTimeFinder.before(recording, fault).stream()
+            .filter(stop -> stop.unhandled() + stop.writes() > 0)
+            .map(this::words);
+    return Stream.concat(whyIdle(fault), losses).map(run.names()::in).toList();
+  }
+
+  /** Returns why a fault that was not skipped had no effect; the page shows skipped ones itself. */
+  private Stream<String> whyIdle(FaultSpan fault) {
+    return account.result().idleFaults().stream()
+        .filter(idle -> fault.skipped().isEmpty() && idle.id().equals(FaultRule.idOf(fault.id())))
+        .map(idle -> "never acted: " + idle.why());
+  }
+
+  private String words(Recording.Stop stop) {
+    return stop.node()
+        + " lost "
+        + Stream.of(
+                CrashDataLossDescriber.writes(recording, stop.writes()),
+                CrashDataLossDescriber.messages(stop.unhandled()))
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(" and "));
+  }
+
+  private static ReportPageData.Level level(LevelCurve curve) {
+    return new ReportPageData.Level(
+        curve.name(),
+        curve.changes().stream()
+            .map(change -> List.of(micros(change.time()), change.value()))
+            .toList());
+  }
+
+  private ReportPageData.Check check(CheckResult check) {
+    return new ReportPageData.Check(
+        check.name(),
+        word(check.verdict()),
+        check.evaluations(),
+        run.names().in(why(check)),
+        account.reason(check.name()));
+  }
+
+  /** Returns the message of the check's first violation, or else the check's own explanation. */
+  private String why(CheckResult check) {
+    return result.violations().stream()
+        .filter(violation -> violation.check().equals(check.name()))
+        .map(Violation::message)
+        .findFirst()
+        .or(check::why)
+        .orElse("");
+  }
+
+  /** Returns the count of each fact type, the most frequent first. */
+  private List<List<Object>> coverage() {
+
+    Function<Map.Entry<String, Long>, List<Object>> pair =
+        entry -> List.of(entry.getKey(), entry.getValue());
+    return recording.factCounts().entrySet().stream()
+        .sorted(
+            Map.Entry.<String, Long>comparingByValue()
+                .reversed()
+                .thenComparing(Map.Entry.comparingByKey()))
+        .map(pair)
+        .toList();
+  }
+}

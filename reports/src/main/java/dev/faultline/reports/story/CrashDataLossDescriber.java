@@ -1,0 +1,32 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.recording.Recording;
+
+/** Describes what a stopped server lost, as a phrase that follows the word "lost" or "losing". */
+public class CrashDataLossDescriber {
+  CrashDataLossDescriber() {}
+
+  /** Returns {@code "3 writes that were not yet durable"}, or an empty string for 0. */
+  public static String writes(long count) {
+    return counted(count, "a write that was", " writes that were", " not yet durable");
+  }
+
+  /** Like {@link #writes(long)}, but for programs: {@code "3 file writes that were not synced"}. */
+  public static String writes(Recording recording, long count) {
+    return recording.hasPrograms()
+        ? counted(count, "a file write that was", " file writes that were", " not synced")
+        : writes(count);
+  }
+
+  /** Returns {@code "3 messages that waited for it"}, or an empty string for 0. */
+  public static String messages(long count) {
+    return counted(count, "a message", " messages", " that waited for it");
+  }
+
+  private static String counted(long count, String one, String several, String what) {
+    if (count == 0) {
+      return "";
+    }
+    return (count == 1 ? one : count + several) + what;
+  }
+}

@@ -1,0 +1,115 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.reports.story.ExplanationSentence.Priority;
+import dev.faultline.trace.TraceEntry.Reported;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Collects candidate sentences for a run's explanation, and keeps the most important ones. */
+public final class ExplanationSentenceSelector {
+  private final List<ExplanationSentence> sentences = new ArrayList<>();
+
+  public void fact(Reported fact, Priority priority) {
+    fact(fact, "", priority);
+  }
+
+  /** Adds a sentence for a fact that gives this value, such as a term, for what was violated. */
+  void fact(Reported fact, String value, Priority priority) {
+    List<Long> events = fact.event() > 0 ? List.of(fact.event()) : List.of();
+    Set<NodeId> who = new LinkedHashSet<>(List.of(fact.node()));
+    sentences.add(
+        new ExplanationSentence(fact.time(), events, who, fact.fact().inWords(), value, priority));
+  }
+
+  /** Adds a sentence that covers several events and is never merged with another. */
+  void add(long time, List<Long> events, String text, Priority priority) {
+    sentences.add(new ExplanationSentence(time, events, new LinkedHashSet<>(), text, "", priority));
+  }
+
+  /** Adds a complete sentence about one event (0 for none). */
+  public void add(long time, long event, String text, Priority priority) {
+    add(time, event, List.of(), text, priority);
+  }
+
+  /** Adds a sentence about one event (0 for none) that begins with the names of {@code who}. */
+  public void add(long time, long event, List<NodeId> who, String words, Priority priority) {
+    List<Long> events = event > 0 ? List.of(event) : List.of();
+    sentences.add(
+        new ExplanationSentence(time, events, new LinkedHashSet<>(who), words, "", priority));
+  }
+
+  int size() {
+    return sentences.size();
+  }
+
+  public List<Story.Step> steps() {
+    long causes = sentences.stream().filter(each -> each.priority() == Priority.CAUSE).count();
+    return steps((int) Math.min(Story.MOST_STEPS + causes, Story.MAX_DETAILED_STEPS));
+  }
+
+  public List<Story.Step> steps(int most) {
+    sentences.sort(
+        Comparator.comparingLong(ExplanationSentence::time)
+            .thenComparingLong(ExplanationSentence::firstEvent));
+    List<ExplanationSentence> included = merged(sentences);
+    if (included.size() > most) {
+      shortenSeries(included);
+    }
+    while (included.size() > most) {
+      included.remove(leastImportant(included));
+      included = merged(included);
+    }
+    return included.stream().map(ExplanationSentence::step).toList();
+  }
+
+  /** Keeps only the last of consecutive sentences that differ only in a number. */
+  private static void shortenSeries(List<ExplanationSentence> included) {
+    for (int i = included.size() - 1; i > 0; i--) {
+      if (included.get(i).continues(included.get(i - 1))) {
+        included.remove(i - 1);
+      }
+    }
+  }
+
+  /**
+   * Returns the sentence to drop next: the oldest one of the lowest priority. Among three or more
+   * sentences of priority {@code SUBJECT} or higher, the oldest is spared, because it introduces
+   * the violation's subject.
+   */
+  private static ExplanationSentence leastImportant(List<ExplanationSentence> included) {
+    Priority least =
+        included.stream()
+            .map(ExplanationSentence::priority)
+            .min(Comparator.naturalOrder())
+            .orElseThrow();
+    List<ExplanationSentence> candidates =
+        included.stream().filter(each -> each.priority() == least).toList();
+    boolean keepsFirst = least.compareTo(Priority.SUBJECT) >= 0 && candidates.size() > 2;
+    return candidates.get(keepsFirst ? 1 : 0);
+  }
+
+  private static boolean isFault(ExplanationSentence sentence) {
+    return sentence.priority() == Priority.FAULT || sentence.priority() == Priority.CAUSE;
+  }
+
+  /** Merges equal sentences of different nodes, even if a fault lies between them. */
+  private static List<ExplanationSentence> merged(List<ExplanationSentence> all) {
+    List<ExplanationSentence> result = new ArrayList<>();
+    for (ExplanationSentence each : all) {
+      int last = result.size() - 1;
+      while (last > 0 && isFault(result.get(last))) {
+        last--;
+      }
+      if (last >= 0 && result.get(last).canMergeWith(each)) {
+        result.set(last, result.get(last).with(each));
+      } else {
+        result.add(each);
+      }
+    }
+    return result;
+  }
+}

@@ -1,0 +1,122 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.fault.Cut;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultLabelDetails;
+import dev.faultline.fault.FaultLabels;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.fault.Lie;
+import dev.faultline.recording.Recording.Stop;
+import dev.faultline.values.Durations;
+import dev.faultline.values.Share;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/** Describes a fault in a plain sentence, omitting what follows {@code until} (nanoseconds). */
+record FaultDescriber(Account account, FaultSpan fault, long until) {
+
+  String text() {
+    String names = NodeListFormatter.joined(fault.nodes()) + domains();
+    String length = " for " + Durations.format(fault.to() - fault.from());
+    return switch (fault.effectKind()) {
+      case PARTITION -> partition(NodeListFormatter.joined(fault.nodes()));
+      case CRASH -> names + verb(" crashes", " crash") + lostWrites() + restart();
+      case KILL -> names + verb(" is killed", " are killed") + restart();
+      case STOP -> names + verb(" is asked to stop", " are asked to stop") + exit() + restart();
+      case WIPE ->
+          names + verb(" crashes and loses its disk", " crash and lose their disks") + restart();
+      case PAUSE -> names + verb(" pauses", " pause") + length;
+      case TRAITOR -> names + verb(" becomes a traitor", " become traitors") + lies();
+      case UPGRADE -> names + verb(" is upgraded", " are upgraded");
+      case ADD, REMOVE, REPLACE, MEMBERS, TRANSFER, ROLLOUT, DRAIN ->
+          "Admin command: " + fault.label();
+      case CLOG, NETWORK, DROP, DELAY, DUPLICATE, CORRUPT, SLOW, DISK, CLOCK, ERRORS, OTHER ->
+          "A fault: " + fault.label();
+    };
+  }
+
+  /** Names the zones or other domains that a fault of a system of services hits as a whole. */
+  private String domains() {
+    List<String> domains = fault.extent().domains();
+    return domains.isEmpty() || !account.hasPods() ? "" : " (" + String.join(" ", domains) + ")";
+  }
+
+  private String verb(String one, String many) {
+    return fault.nodes().size() == 1 ? one : many;
+  }
+
+  private String partition(String names) {
+    FaultLabelDetails extent = fault.extent();
+    String others = extent.connected().isEmpty() ? "all others" : "all other servers";
+    return switch (account.effect(fault).orElse(null)) {
+      case Effect.Partition(Cut.Isolate cut) ->
+          "The network cuts " + names + " off from " + others + extent.note();
+      case Effect.Partition(Cut.Split cut) ->
+          "The network cuts " + names + " off from the others" + extent.note();
+      case Effect.Partition(Cut.OneWay cut) -> "The network cuts " + FaultLabels.links(cut);
+      case Effect.Partition(Cut.Links cut) -> "The network cuts " + FaultLabels.links(cut);
+      case null, default -> "The network splits: " + fault.label();
+    };
+  }
+
+  private String lies() {
+    return account.effect(fault).orElse(null) instanceof Effect.Traitor traitor
+            && !traitor.lies().isEmpty()
+        ? traitor.lies().stream()
+            .map(FaultDescriber::lie)
+            .collect(Collectors.joining("; ", verb(" and sends ", " and send "), ""))
+        : "";
+  }
+
+  private static String lie(Lie lie) {
+    return (lie.send().equals(Lie.NOTHING) ? "no" : "'" + lie.send() + "'")
+        + " "
+        + lie.message().map(type -> type + " ").orElse("")
+        + "messages"
+        + (lie.to().isEmpty() ? "" : " to " + NodeListFormatter.joined(lie.to()))
+        + (lie.after().isZero() ? "" : ", " + Durations.format(lie.after()) + " late")
+        + (lie.share().equals(Share.ALL) ? "" : ", " + lie.share() + " of the time");
+  }
+
+  private String lostWrites() {
+    long lost =
+        RestartTimeFinder.before(account.recording(), fault).stream().mapToLong(Stop::writes).sum();
+    return lost == 0 ? "" : ", losing " + CrashDataLossDescriber.writes(account.recording(), lost);
+  }
+
+  /** Describes when the last node exited, unless it exited immediately. */
+  private String exit() {
+    long last =
+        RestartTimeFinder.before(account.recording(), fault).stream()
+            .mapToLong(Stop::time)
+            .max()
+            .orElse(fault.from());
+    if (last == fault.from() || last > until) {
+      return "";
+    }
+    long grace =
+        account.effect(fault).orElse(null) instanceof Effect.Stop stop ? stop.grace().toNanos() : 0;
+    // A node is killed when its grace period ends; an exit at that instant looks the same.
+    boolean killed = last == fault.to() || last - fault.from() == grace;
+    return (restart().isEmpty() ? ", and " : ", ")
+        + (killed
+            ? verb("is killed after ", "are killed after ")
+            : verb("exits after ", "exit after "))
+        + Durations.format(rounded(last - fault.from()));
+  }
+
+  private String restart() {
+    OptionalLong start = RestartTimeFinder.after(account.recording(), fault);
+    if (start.isEmpty() || start.getAsLong() >= until) {
+      return "";
+    }
+    String length = Durations.format(rounded(start.getAsLong() - fault.from()));
+    return verb(", and starts again after ", ", and start again after ") + length;
+  }
+
+  /** Rounds down to whole milliseconds, unless the duration is shorter than one. */
+  private static long rounded(long nanos) {
+    return nanos < 1_000_000 ? nanos : nanos - nanos % 1_000_000;
+  }
+}

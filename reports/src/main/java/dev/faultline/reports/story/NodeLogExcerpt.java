@@ -1,0 +1,85 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.recording.NodeLog;
+import dev.faultline.recording.NodeLog.Line;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** The lines of one node's log that are relevant to an explanation. */
+public record NodeLogExcerpt(NodeId node, List<Entry> entries) {
+  private static final int MAX_NODES = 7;
+  private static final int LAST_LINES = 5;
+  private static final int LAST_WARNINGS = 3;
+  private static final int LAST_MARKS = 3;
+  private static final Pattern WARNING =
+      Pattern.compile("\\b(WARN|WARNING|ERROR|SEVERE|FATAL)\\b|(Exception|Error)(:|$)");
+  private static final Pattern FRAME_OR_BLANK = Pattern.compile("\\s*|\\s+(at |\\.\\.\\. \\d).*");
+  private static final Pattern NUMBER = Pattern.compile("\\d+");
+
+  /** A selected line, and the number of lines between the previous one and it. */
+  public record Entry(int skipped, Line line) {}
+
+  /** Returns the excerpts of the nodes in an explanation, servers first. */
+  public static List<NodeLogExcerpt> of(Account account, Story story) {
+    List<NodeId> drawn = story.picture().nodes();
+    // In an outage, the server that does nothing may be the one to look at.
+    boolean allServers = drawn.isEmpty() || story.opening() == Story.Opening.OUTAGE;
+    return account.recording().logs().stream()
+        .filter(log ->
+            drawn.contains(log.node()) || (allServers && account.system().contains(log.node())))
+        .sorted(Comparator.comparing(log -> !account.system().contains(log.node())))
+        .map(log -> of(log, end(story)))
+        .filter(excerpt -> excerpt.entries().size() > 1)
+        .limit(MAX_NODES)
+        .toList();
+  }
+
+  /** Selects the last lines, warnings and marks up to a time. */
+  static NodeLogExcerpt of(NodeLog log, long until) {
+    List<Line> lines = log.lines().stream().takeWhile(line -> line.time() <= until).toList();
+    SortedSet<Integer> chosen = new TreeSet<>();
+    chosen.addAll(last(lines, LAST_MARKS, Line::isMark));
+    chosen.addAll(last(lines, LAST_LINES, distinctMessages()));
+    Predicate<Line> isWarning = line -> WARNING.matcher(line.text()).find();
+    chosen.addAll(last(lines, LAST_WARNINGS, isWarning.and(distinctMessages())));
+    List<Entry> entries = new ArrayList<>();
+    int next = chosen.isEmpty() ? 0 : chosen.first();
+    for (int index : chosen) {
+      entries.add(new Entry(index - next, lines.get(index)));
+      next = index + 1;
+    }
+    return new NodeLogExcerpt(log.node(), entries);
+  }
+
+  /** Returns the virtual time of an explanation's last step; the run may have continued. */
+  public static long end(Story story) {
+    return story.steps().stream().mapToLong(Story.Step::time).max().orElse(Long.MAX_VALUE);
+  }
+
+  /** Accepts only one of the lines that differ in numbers, so a retry loop hides nothing else. */
+  private static Predicate<Line> distinctMessages() {
+    Set<String> seen = new HashSet<>();
+    return line ->
+        !line.isMark()
+            && !FRAME_OR_BLANK.matcher(line.text()).matches()
+            && seen.add(NUMBER.matcher(line.text()).replaceAll("0"));
+  }
+
+  private static List<Integer> last(List<Line> lines, int count, Predicate<Line> wanted) {
+    List<Integer> indexes = new ArrayList<>();
+    for (int i = lines.size() - 1; i >= 0 && indexes.size() < count; i--) {
+      if (wanted.test(lines.get(i))) {
+        indexes.add(i);
+      }
+    }
+    return indexes;
+  }
+}

@@ -1,0 +1,223 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.check.Violation;
+import dev.faultline.check.ViolationMessageTimeEditor;
+import dev.faultline.history.Operation;
+import dev.faultline.metrics.Availability;
+import dev.faultline.metrics.Availability.Outage;
+import dev.faultline.recording.Recording;
+import dev.faultline.reports.story.ExplanationSentence.Priority;
+import dev.faultline.reports.story.RepeatedEventFinder.Repetition;
+import dev.faultline.reports.story.Story.Bar;
+import dev.faultline.reports.story.Story.Gap;
+import dev.faultline.reports.story.Story.Picture;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.trace.EventKind;
+import dev.faultline.trace.Leadership;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Explains a run in which the system stalled or was slow. It shows the last successful operation,
+ * the faults, and what the servers kept repeating instead of making progress.
+ */
+final class StallExplainer {
+  static final String LIVENESS = "liveness";
+  static final String LATENCY = "latency.";
+  static final String AVAILABILITY = "availability";
+
+  private static final String STALL_REASON =
+      "A system that is safe but makes no progress is of no use to its clients.";
+
+  static final String LATENCY_REASON =
+      "For a client, a response that comes too late may be as bad as none.";
+
+  private static final int MAX_FACTS = 3;
+
+  /** How many causes are shown for the first occurrence of a repeated event. */
+  private static final int CAUSE_DEPTH = 4;
+
+  private final Account account;
+  private final Recording recording;
+  private final Violation violation;
+  private final Optional<Operation> slowest;
+  private final Gap gap;
+
+  StallExplainer(Account account, Violation violation) {
+    this.account = account;
+    this.recording = account.recording();
+    this.violation = violation;
+    this.slowest = violation.check().startsWith(LATENCY) ? slowest() : Optional.empty();
+    this.gap = slowest.map(StallExplainer::gap).orElseGet(this::withoutSuccess);
+  }
+
+  /**
+   * Returns whether a violation is about a stall: a failed liveness or latency check, or a failed
+   * availability check with an outage. It is meant for violations that cite no facts or operations.
+   */
+  static boolean appliesTo(Account account, Violation violation) {
+    return violation.check().equals(LIVENESS)
+        || violation.check().startsWith(LATENCY)
+        || (violation.check().equals(AVAILABILITY) && longestOutage(account).isPresent());
+  }
+
+  private static Optional<Outage> longestOutage(Account account) {
+    RunResult result = account.result();
+    Availability availability = result.availability();
+    // Without a fault no outage is recorded, even if nothing ever succeeds.
+    if (availability.outages().isEmpty()
+        && availability.due() > 0
+        && availability.succeeded() == 0) {
+      return Optional.of(new Outage(result.readings().period().from(), result.measured()));
+    }
+    return availability.outages().stream()
+        .max(Comparator.comparingLong(outage -> outage.to() - outage.from()));
+  }
+
+  /** Returns the slowest success, ignoring the warm-up and the recovery phase. */
+  private Optional<Operation> slowest() {
+    return account.result().history().stream()
+        .filter(operation -> operation.intended() >= account.result().readings().period().from())
+        .filter(operation -> operation.intended() < account.result().duration())
+        .filter(Operation::succeeded)
+        .max(Comparator.comparingLong(operation -> operation.completed() - operation.intended()));
+  }
+
+  private static Gap gap(Operation slow) {
+    String text = slow.client() + " waits for " + length(slow.intended(), slow.completed());
+    return new Gap(slow.intended(), slow.completed(), text);
+  }
+
+  /** Returns the period without a success: the longest for an availability check, else the last. */
+  private Gap withoutSuccess() {
+    long end = violation.time();
+    Optional<Outage> longest =
+        violation.check().equals(AVAILABILITY) ? longestOutage(account) : Optional.empty();
+    long from = longest.map(Outage::from).orElseGet(() -> stalledSince(end));
+    long to = longest.map(Outage::to).orElse(end);
+    return new Gap(from, to, "no success for " + length(from, to));
+  }
+
+  /**
+   * Returns when the stall began: the completion of the last successful operation or, if the run
+   * kept no operation history, the start of the fault phase's final outage.
+   */
+  private long stalledSince(long end) {
+    RunResult result = account.result();
+    return result.hasHistory()
+        ? lastSuccess(end).map(Operation::completed).orElse(0L)
+        : result.availability().outages().stream()
+            .filter(outage -> outage.to() >= result.measured())
+            .map(Outage::from)
+            .findFirst()
+            .orElse(result.measured());
+  }
+
+  private static String length(long from, long to) {
+    long nanos = to - from;
+    return Durations.format(nanos - nanos % 1_000_000);
+  }
+
+  private Optional<Operation> lastSuccess(long before) {
+    return account.result().history().stream()
+        .filter(Operation::succeeded)
+        .filter(operation -> operation.completed() <= before)
+        .max(Comparator.comparingLong(Operation::completed));
+  }
+
+  Story story() {
+    ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
+    SortedSet<Long> events = new TreeSet<>();
+    if (slowest.isEmpty()) {
+      lastSuccess(gap.from())
+          .ifPresent(operation -> describeLastSuccess(operation, builder, events));
+    }
+    RepeatedEventFinder repetitions = new RepeatedEventFinder(recording, gap);
+    repetitions.facts().stream()
+        .limit(MAX_FACTS)
+        .forEach(repetition -> describe(repetition, builder, events));
+    repetitions.messages(account.clients()).stream()
+        .limit(1)
+        .forEach(repetition -> describe(repetition, builder, events));
+    recording.facts().stream()
+        .filter(fact -> fact.fact() instanceof Leadership)
+        .filter(fact -> isInGap(fact.time()))
+        .limit(MAX_FACTS)
+        .forEach(fact -> builder.fact(fact, Priority.LEADER));
+    describeLosses(builder);
+    builder.add(gap.to(), 0, ending(), Priority.CULPRIT);
+    long from = gap.from() - (gap.to() - gap.from()) / 4;
+    Set<NodeId> all = account.servers();
+    all.addAll(account.clients());
+    RelevantFaultSelector relevant = new RelevantFaultSelector(account, all, from, 0, gap.to());
+    relevant.describe(builder);
+    events.removeIf(event -> recording.step(event).isEmpty());
+    return new Story(
+        Story.Opening.OUTAGE,
+        ViolationMessageTimeEditor.abbreviated(violation.message()),
+        slowest.isPresent() ? LATENCY_REASON : STALL_REASON,
+        "",
+        builder.steps(),
+        Picture.of(account, events, relevant.faults())
+            .with(
+                slowest.map(operation -> new Bar(operation, true)).stream().toList(),
+                List.of(gap)));
+  }
+
+  /** Reports message loss if most messages were lost, since that explains the stall. */
+  private void describeLosses(ExplanationSentenceSelector builder) {
+    long lost = recording.lost().stream().filter(message -> isInGap(message.time())).count();
+    long handled =
+        recording.steps().stream()
+            .filter(step -> step.kind() == EventKind.MESSAGE && isInGap(step.time()))
+            .count();
+    if (lost > handled) {
+      String words = "Of " + (lost + handled) + " messages " + lost + " reach nobody";
+      builder.add(gap.from(), 0, words, Priority.SUBJECT);
+    }
+  }
+
+  private boolean isInGap(long time) {
+    return time >= gap.from() && time <= gap.to();
+  }
+
+  private void describe(
+      Repetition repetition, ExplanationSentenceSelector builder, SortedSet<Long> events) {
+    events.add(repetition.first());
+    events.add(repetition.last());
+    SortedSet<Long> chain = CausalChainWalker.of(recording, repetition.first());
+    events.addAll(chain.reversed().stream().limit(CAUSE_DEPTH).toList());
+    builder.add(
+        repetition.since(),
+        repetition.first(),
+        List.of(repetition.node()),
+        repetition.sentence(),
+        Priority.SUBJECT);
+  }
+
+  private void describeLastSuccess(
+      Operation operation, ExplanationSentenceSelector builder, SortedSet<Long> events) {
+    long ends = recording.ending(operation.id());
+    events.addAll(
+        CausalChainWalker.of(recording, ends).tailSet(recording.beginning(operation.id())));
+    builder.add(
+        operation.completed(),
+        ends,
+        List.of(operation.client()),
+        account.words(operation) + ": the last success",
+        Priority.LEADER);
+  }
+
+  private String ending() {
+    String length = length(gap.from(), gap.to());
+    return slowest
+        .map(slow -> slow.client() + " " + account.words(slow) + ", after " + length)
+        .orElse("By now no client has got anything done for " + length);
+  }
+}

@@ -1,0 +1,31 @@
+package dev.faultline.reports.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.recording.Recording;
+import dev.faultline.reports.SampleRun;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class FaultDescriberTest {
+  private final Account account =
+      new Account(SampleRun.typical(), new Recording(), List.of(), List.of(), Optional.empty());
+
+  @Test
+  @DisplayName("an admin command of any kind is not described as a fault")
+  void adminCommands() {
+    for (String kind : List.of("add", "remove", "replace", "members", "transfer")) {
+      assertThat(sentence(kind)).isEqualTo("Admin command: " + kind + " n1");
+    }
+    assertThat(sentence("slow")).isEqualTo("A fault: slow n1");
+  }
+
+  private String sentence(String kind) {
+    FaultSpan fault = new FaultSpan("f", kind, kind + " n1", List.of(NodeId.of("n1")), 0, 1, "");
+    return new FaultDescriber(account, fault, 1).text();
+  }
+}

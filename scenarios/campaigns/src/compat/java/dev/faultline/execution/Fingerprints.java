@@ -1,0 +1,9 @@
+package dev.faultline.execution;
+
+/**
+ * @deprecated Use {@link FingerprintFormat}.
+ */
+@Deprecated
+public final class Fingerprints extends FingerprintFormat {
+  private Fingerprints() {}
+}

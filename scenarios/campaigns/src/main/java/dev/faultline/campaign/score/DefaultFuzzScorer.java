@@ -1,0 +1,165 @@
+package dev.faultline.campaign.score;
+
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.search.Search;
+import dev.faultline.campaign.search.Strategy;
+import dev.faultline.campaign.shrink.CpuTimeClock;
+import dev.faultline.execution.Progress;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Flaw;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/**
+ * Measures how quickly the default campaign finds each flaw. The default campaign is {@code fuzz}
+ * on a scenario in which everything is drawn at random. The correct protocol runs once per seed and
+ * reports which flaws would have changed the run. Each flaw is then run only under the seeds that
+ * it changes; under the others its run would be identical and pass.
+ */
+public class DefaultFuzzScorer {
+  /** The number of seeds that one task of the thread pool runs. */
+  private static final int BATCH_SIZE = 50;
+
+  /**
+   * The runs with the flaw per campaign, even if an earlier run finds it. There are fewer if the
+   * flaw changes fewer seeds.
+   */
+  private static final int MIN_AFFECTED_RUNS = 10;
+
+  private final DefaultPlan plan;
+  private final BiFunction<Scenario, Long, Scenario> swarm;
+  private final SeedRunner runner;
+  private final SingleThreadedCampaignRunner campaigns;
+  private final BooleanSupplier interruption;
+
+  /**
+   * Prepares the default campaigns of a plan.
+   *
+   * @param swarm generates the complete scenario for a seed from a base scenario
+   * @param interruption returns true when the caller wants to stop and take the partial result
+   */
+  public DefaultFuzzScorer(
+      DefaultPlan plan,
+      BiFunction<Scenario, Long, Scenario> swarm,
+      SeedRunner runner,
+      BooleanSupplier interruption) {
+    this.plan = plan;
+    this.swarm = swarm;
+    this.runner = runner;
+    this.campaigns = new SingleThreadedCampaignRunner(runner, interruption);
+    this.interruption = interruption;
+  }
+
+  /**
+   * Runs all campaigns. After an interruption the score includes the flaws whose campaigns all
+   * finished, and the results of the correct protocol so far.
+   *
+   * @param progress is notified after each task; tasks differ in length
+   */
+  public DefaultScore score(Progress progress) {
+    int batches = (plan.seeds() + BATCH_SIZE - 1) / BATCH_SIZE;
+    int tasks = plan.campaigns() * (batches + plan.flaws().size());
+    try (TaskPool workers = new TaskPool(plan.jobs(), tasks, progress, interruption)) {
+      List<FlawlessBaselineRuns> done = workers.all(batches());
+      List<Encounter> encounters =
+          done.size() < plan.campaigns() * batches
+              ? List.of()
+              : workers.all(encounters(baselines(done, batches)));
+      FlawlessBaselineRuns all = FlawlessBaselineRuns.merge(done);
+      return new DefaultScore(plan, tallies(encounters), all.counts(), all.alarms());
+    }
+  }
+
+  private List<Supplier<FlawlessBaselineRuns>> batches() {
+    LongFunction<Scenario> correct = seed -> draw(plan.ordinary().scenario(), seed);
+    List<Supplier<FlawlessBaselineRuns>> batches = new ArrayList<>();
+    for (int campaign = 0; campaign < plan.campaigns(); campaign++) {
+      for (int done = 0; done < plan.seeds(); done += BATCH_SIZE) {
+        long first = plan.firstSeed(campaign) + done;
+        int seeds = Math.min(BATCH_SIZE, plan.seeds() - done);
+        batches.add(() -> FlawlessBaselineRuns.of(plan.protocol(), correct, first, seeds));
+      }
+    }
+    return batches;
+  }
+
+  private Scenario draw(Scenario base, long seed) {
+    if (interruption.getAsBoolean()) {
+      throw new CancellationException();
+    }
+    return swarm.apply(base, seed);
+  }
+
+  /** Merges each {@code ofCampaign} consecutive batches into the result of one campaign. */
+  private List<FlawlessBaselineRuns> baselines(List<FlawlessBaselineRuns> batches, int ofCampaign) {
+    List<FlawlessBaselineRuns> baselines = new ArrayList<>();
+    for (int from = 0; from < batches.size(); from += ofCampaign) {
+      baselines.add(FlawlessBaselineRuns.merge(batches.subList(from, from + ofCampaign)));
+    }
+    return baselines;
+  }
+
+  private List<Supplier<Encounter>> encounters(List<FlawlessBaselineRuns> baselines) {
+    List<Supplier<Encounter>> encounters = new ArrayList<>();
+    for (Flaw flaw : plan.flaws()) {
+      for (int campaign = 0; campaign < plan.campaigns(); campaign++) {
+        long first = plan.firstSeed(campaign);
+        List<Long> differing = baselines.get(campaign).differing(flaw);
+        encounters.add(() -> encounter(flaw, first, differing));
+      }
+    }
+    return encounters;
+  }
+
+  private Encounter encounter(Flaw flaw, long first, List<Long> differing) {
+    if (differing.isEmpty()) {
+      return new Encounter(new Hunt(plan.seeds(), Optional.empty(), 0, 0), 0, 0, 0);
+    }
+    Scenario flawed = plan.with(flaw);
+    // The campaign's seed is an index into the list of affected seeds.
+    Strategy strategy =
+        Search.RANDOM.over(place -> swarm.apply(flawed, differing.get((int) place)));
+    Hunt hunt = campaigns.hunt(strategy, 0, differing.size());
+    int more = Math.max(0, Math.min(MIN_AFFECTED_RUNS, differing.size()) - hunt.seeds());
+    long failed = more > 0 ? campaigns.counts(strategy, hunt.seeds(), more).failed() : 0;
+    int seeds =
+        hunt.isCaught()
+            ? Math.toIntExact(differing.get(hunt.seeds() - 1) - first + 1)
+            : plan.seeds();
+    return new Encounter(
+        new Hunt(seeds, hunt.caught(), hunt.events(), hunt.wallNanos()),
+        differing.size(),
+        hunt.seeds() + more,
+        Math.toIntExact(failed) + (hunt.isCaught() ? 1 : 0),
+        hunt.isCaught() ? OptionalLong.of(cpuNanos(flawed, first, seeds)) : OptionalLong.empty());
+  }
+
+  /**
+   * Measures the CPU time of a campaign's first seeds. The search skipped the seeds that the flaw
+   * does not change, but a user's campaign runs them too.
+   */
+  private long cpuNanos(Scenario flawed, long first, int seeds) {
+    long began = CpuTimeClock.ofThread();
+    for (int i = 0; i < seeds; i++) {
+      runner.run(draw(flawed, first + i));
+    }
+    return CpuTimeClock.ofThread() - began;
+  }
+
+  /** Groups results by flaw. They must be in the order of the tasks of {@link #encounters}. */
+  private List<DefaultTally> tallies(List<Encounter> encounters) {
+    List<DefaultTally> tallies = new ArrayList<>();
+    for (Flaw flaw : plan.flaws().subList(0, encounters.size() / plan.campaigns())) {
+      int from = tallies.size() * plan.campaigns();
+      tallies.add(new DefaultTally(flaw, encounters.subList(from, from + plan.campaigns())));
+    }
+    return tallies;
+  }
+}

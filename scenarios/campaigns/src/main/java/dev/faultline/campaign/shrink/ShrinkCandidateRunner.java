@@ -1,0 +1,220 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.execution.Progress;
+import dev.faultline.execution.SimulationFactory;
+import dev.faultline.execution.SimulationListener;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Options;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.Simulation;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Runs the candidate scenarios that shrinking proposes, within a run limit and a CPU time limit. It
+ * accepts a candidate if it fails in the same way as the original.
+ */
+final class ShrinkCandidateRunner {
+  /**
+   * The maximum number of runs that are reserved for the last phase of shrinking, which tidies the
+   * scenario and lists its required steps. At most a quarter of all runs is reserved.
+   */
+  private static final long MAX_RESERVED_RUNS = 5_000;
+
+  /** The wall-clock time that the last phase of shrinking may take after an interruption. */
+  private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final Protocols protocols;
+  private final ShrinkTargetFailure failure;
+  private final Predicate<Scenario> permitted;
+  private final Predicate<Scenario> valid;
+  private final Effort effort;
+  private final Progress progress;
+  private final SimulationListener listener;
+  private final BooleanSupplier interruption;
+  private final LongSupplier clock;
+  private final long began;
+
+  /** The candidates rejected since the last accepted one, which are not rerun. Never iterated. */
+  private final Set<Scenario> rejected = new HashSet<>();
+
+  /** The run limit of the current phase of shrinking. */
+  private long limit;
+
+  /** The thread's CPU time, in nanoseconds, at which the current phase ends. */
+  private long deadline;
+
+  /** Whether each failing candidate is validated, and not only the result of a pass. */
+  private boolean strict;
+
+  private long runs;
+  private boolean outOfTime;
+  private boolean interrupted;
+  private long interruptedAt;
+
+  /**
+   * Creates a runner for the candidate scenarios of one failure.
+   *
+   * @param permitted which scenarios may be run: those within the fault budget
+   * @param valid which scenarios the loader accepts
+   * @param interruption returns true when the caller wants to stop and take the partial result
+   */
+  ShrinkCandidateRunner(
+      Protocols protocols,
+      ShrinkTargetFailure failure,
+      Predicate<Scenario> permitted,
+      Predicate<Scenario> valid,
+      Effort effort,
+      Progress progress,
+      SimulationListener listener,
+      BooleanSupplier interruption,
+      LongSupplier clock) {
+    this.clock = clock;
+    this.began = clock.getAsLong();
+    this.progress = progress;
+    this.listener = listener;
+    this.protocols = protocols;
+    this.failure = failure;
+    this.permitted = permitted;
+    this.valid = valid;
+    this.effort = effort;
+    this.interruption = interruption;
+    this.limit = effort.runs() - Math.min(effort.runs() / 4, MAX_RESERVED_RUNS);
+    this.deadline = began + effort.time().toNanos() / 4 * 3;
+  }
+
+  /**
+   * Runs a pass, and returns a result that the loader accepts. Validation costs as much as ten
+   * short runs and few candidates are invalid, so at first only the result is validated. If it is
+   * invalid, the pass is repeated with valid candidates only.
+   */
+  ScenarioWithResult apply(ShrinkPass pass, ScenarioWithResult sample) {
+    ScenarioWithResult result = pass.shrink(sample, this);
+    if (strict || result.scenario().equals(sample.scenario()) || isValid(result.scenario())) {
+      return result;
+    }
+    strict = true;
+    try {
+      return pass.shrink(sample, this);
+    } finally {
+      strict = false;
+    }
+  }
+
+  boolean isValid(Scenario candidate) {
+    return valid.test(candidate);
+  }
+
+  /**
+   * Runs a candidate scenario, and returns it with its result if it reproduces the failure. Returns
+   * empty if the candidate cannot be run, passes or fails differently, or if a limit of shrinking
+   * is reached.
+   */
+  Optional<ScenarioWithResult> attempt(Scenario candidate) {
+    if (isExhausted()
+        || rejected.contains(candidate)
+        || !isConsistent(candidate)
+        || !isPermitted(candidate)) {
+      return Optional.empty();
+    }
+    runs++;
+    progress.at(share());
+    Optional<ScenarioWithResult> failed =
+        simulation(candidate, Options.DEFAULT)
+            .map(Simulation::run)
+            .filter(result -> failure.isMetBy(result, candidate.system().nodes().size()))
+            .filter(result -> !strict || isValid(candidate))
+            .map(result -> new ScenarioWithResult(candidate, result));
+    if (failed.isPresent()) {
+      rejected.clear();
+    } else {
+      rejected.add(candidate);
+    }
+    return failed;
+  }
+
+  /** Saves the runs of candidates that passes often propose and that can never be valid. */
+  private static boolean isConsistent(Scenario scenario) {
+    long end = scenario.duration().toNanos();
+    return ScenarioEditor.times(scenario).stream().allMatch(time -> time < end)
+        && (scenario.workload().isPresent()
+            || scenario.checks().stream().allMatch(check -> check.consistencyModel().isEmpty()));
+  }
+
+  private boolean isPermitted(Scenario scenario) {
+    try {
+      return permitted.test(scenario);
+    } catch (IllegalArgumentException invalid) {
+      return false;
+    }
+  }
+
+  /** Creates the simulation of a scenario; empty if its settings contradict each other. */
+  private Optional<Simulation> simulation(Scenario scenario, Options options) {
+    try {
+      return Optional.of(new SimulationFactory(scenario, protocols, listener).start(options));
+    } catch (IllegalArgumentException invalid) {
+      return Optional.empty();
+    }
+  }
+
+  /** Runs a scenario with the given options, without counting it against the limits. */
+  RunResult run(Scenario scenario, Options options) {
+    return simulation(scenario, options).orElseThrow().run();
+  }
+
+  /** Returns the used share of the run limit or the CPU time limit, whichever is greater. */
+  private double share() {
+    double ofTime = (double) (clock.getAsLong() - began) / effort.time().toNanos();
+    return Math.min(1, Math.max(ofTime, (double) runs / limit));
+  }
+
+  /** Returns whether a limit is reached or the search was interrupted. */
+  boolean isExhausted() {
+    long now = clock.getAsLong();
+    if (!interrupted && interruption.getAsBoolean()) {
+      interrupted = true;
+      interruptedAt = System.nanoTime();
+      deadline = now;
+    }
+    if (interrupted && System.nanoTime() - interruptedAt > GRACE_NANOS) {
+      deadline = now;
+    }
+    outOfTime = outOfTime || now - deadline >= 0;
+    return outOfTime || runs >= limit;
+  }
+
+  /** Ends the search, and releases the runs and time that were reserved for the last phase. */
+  void finish() {
+    limit = effort.runs();
+    deadline = began + effort.time().toNanos();
+    outOfTime = false;
+  }
+
+  /** Returns which limit, if any, has ended the current phase of shrinking. */
+  Minimal.End end() {
+    if (!isExhausted()) {
+      return Minimal.End.SMALLEST;
+    }
+    return outOfTime ? Minimal.End.OUT_OF_TIME : Minimal.End.OUT_OF_RUNS;
+  }
+
+  /** Returns whether the failure is detected in the recovery phase. */
+  boolean needsRecovery() {
+    return failure.needsRecovery();
+  }
+
+  long runs() {
+    return runs;
+  }
+
+  Protocols protocols() {
+    return protocols;
+  }
+}

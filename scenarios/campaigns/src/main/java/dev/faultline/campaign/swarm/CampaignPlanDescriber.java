@@ -1,0 +1,170 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.check.LinearizabilityValidation;
+import dev.faultline.check.Validation;
+import dev.faultline.scenario.Check;
+import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/** Describes for users what a campaign keeps fixed, draws at random and checks. */
+public final class CampaignPlanDescriber {
+  private static final String AS_WRITTEN = "as written";
+
+  private CampaignPlanDescriber() {}
+
+  /** Describes {@code count} seeds from {@code first} as sentences by label, in display order. */
+  public static SequencedMap<String, String> of(
+      Scenario base, Protocols protocols, long first, long count) {
+    PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
+    SequencedMap<String, String> plan = new LinkedHashMap<>();
+    if (UnmodifiedSeedSelector.applies(base)) {
+      plan.put(AS_WRITTEN, asWritten(base, first, count));
+    }
+    double share = ExplicitScenarioFaults.of(pinned, protocols).share();
+    if (share > 0) {
+      plan.put("stated faults", describeStatedFaults(pinned, share));
+    }
+    List<String> kept = sections(pinned, true);
+    if (!kept.isEmpty()) {
+      plan.put("kept", String.join(", ", kept));
+    }
+    plan.put("drawn", describeDrawn(pinned, protocols));
+    plan.put("judged", describeChecks(pinned, protocols, first, count));
+    return plan;
+  }
+
+  /** Removes from a description the counts that hold only for consecutive seeds. */
+  public static void omitCounts(SequencedMap<String, String> plan, Scenario base) {
+    plan.replace(
+        AS_WRITTEN, "every " + UnmodifiedSeedSelector.ONE_IN + "th seed runs " + ownParts(base));
+  }
+
+  private static String ownParts(Scenario base) {
+    return base.faults().isEmpty()
+        ? "the scenario's own workload, without faults"
+        : "the scenario's own faults and workload";
+  }
+
+  private static String asWritten(Scenario base, long first, long count) {
+    long next = UnmodifiedSeedSelector.next(first);
+    long left = count - (next - first);
+    if (left <= 0) {
+      return "none of these seeds; seed " + next + " would run " + ownParts(base);
+    }
+    long seeds = (left - 1) / UnmodifiedSeedSelector.ONE_IN + 1;
+    return (seeds == 1
+            ? "seed " + next + " runs"
+            : seeds
+                + " seeds, every "
+                + UnmodifiedSeedSelector.ONE_IN
+                + "th from "
+                + next
+                + ", run")
+        + " "
+        + ownParts(base);
+  }
+
+  private static String describeStatedFaults(PinnedScenarioSections pinned, double share) {
+    return "one seed in "
+        + Math.round(1 / share)
+        + " has the scenario's faults at other times"
+        + (pinned.isVaried(Kept.SYSTEM) ? "" : ", in its own system");
+  }
+
+  private static List<String> sections(PinnedScenarioSections pinned, boolean kept) {
+    return Arrays.stream(Kept.values())
+        .filter(section -> section != Kept.CHECKS && pinned.includes(section) == kept)
+        .map(section -> section.name().toLowerCase(Locale.ROOT))
+        .toList();
+  }
+
+  private static String describeDrawn(PinnedScenarioSections pinned, Protocols protocols) {
+    Scenario base = pinned.base();
+    boolean drawsFaults = pinned.fuzz().faults().map(kinds -> !kinds.isEmpty()).orElse(true);
+    List<String> parts = new ArrayList<>(sections(pinned, false));
+    parts.remove("faults");
+    if (!pinned.isVaried(Kept.SYSTEM)) {
+      pinned
+          .generator()
+          .flatMap(FamilyGenerator::variedSettings)
+          .ifPresent(settings -> Collections.replaceAll(parts, "system", settings));
+    }
+    if (parts.contains("workload") && !pinned.keepsOperationMix()) {
+      parts.set(parts.indexOf("workload"), "workload" + operations(base, protocols));
+    }
+    if (drawsFaults) {
+      parts.add(pinned.includes(Kept.FAULTS) ? "further faults" : "faults");
+    }
+    if (!pinned.duration()) {
+      parts.add("duration");
+    }
+    if (parts.isEmpty()) {
+      return "only the seed";
+    }
+    return String.join(", ", parts)
+        + (UnmodifiedSeedSelector.applies(base)
+            ? " of the other seeds; fuzz.keep names what every seed keeps"
+            : "");
+  }
+
+  private static String operations(Scenario base, Protocols protocols) {
+    return protocols
+        .service(base)
+        .filter(service -> base.fuzz().flatMap(FuzzSection::mix).isEmpty())
+        .map(service -> " (" + String.join(", ", WorkloadGenerator.kinds(service, base)) + ")")
+        .orElse("");
+  }
+
+  private static String describeChecks(
+      PinnedScenarioSections pinned, Protocols protocols, long first, long count) {
+    Scenario base = pinned.base();
+    Swarm swarm = new Swarm(protocols);
+    // The checks can depend on a drawn mode.
+    List<List<String>> bySeed =
+        LongStream.range(0, Math.min(count, UnmodifiedSeedSelector.ONE_IN))
+            .map(offset -> first + offset)
+            .mapToObj(seed ->
+                UnmodifiedSeedSelector.includes(base, seed)
+                    ? UnmodifiedSeedSelector.of(base, seed, false)
+                    : swarm.draw(base, seed))
+            .map(scenario -> scenario.checks().stream().map(check -> name(check, base)).toList())
+            .toList();
+    String names =
+        bySeed.reversed().stream()
+            .flatMap(List::stream)
+            .distinct()
+            .map(name ->
+                bySeed.stream().allMatch(each -> each.contains(name))
+                    ? name
+                    : name + " (some seeds)")
+            .collect(Collectors.joining(", "));
+    List<String> limits = base.thresholds().stream().map(Validation::name).distinct().toList();
+    return pinned.includes(Kept.CHECKS) || limits.isEmpty()
+        ? names
+        : names
+            + "; not "
+            + String.join(", ", limits)
+            + ": sweep --seeds checks limits under many seeds";
+  }
+
+  private static String name(Check check, Scenario base) {
+    return switch (check) {
+      case Check.Linearizable linearizable -> LinearizabilityValidation.NAME;
+      case Check.Consistency consistency -> consistency.model().key();
+      case Check.Rules all -> "the rules of " + base.system().protocol();
+      case Check.Rule rule -> rule.name();
+      case Check.Limit limit -> limit.threshold().name();
+    };
+  }
+}

@@ -1,0 +1,72 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.Possible;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioValidator;
+import dev.faultline.scenario.SystemSection;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
+import dev.faultline.values.RecordShape;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the values of {@code fuzz.config} that no seed would use. A seed skips a value that does
+ * not fit its other settings, so a value that never fits would be ignored silently.
+ *
+ * @param drawn returns the scenario of a seed
+ */
+record UnusableFuzzValueFinder(Scenario base, Protocols protocols, LongFunction<Scenario> drawn) {
+  private static final int SEEDS = 50;
+
+  /** Returns a sentence for each setting with such a value. */
+  Stream<String> find() {
+    Class<?> type = base.system().config().getClass();
+    RecordShape shape = RecordShape.of(type);
+    return IntStream.range(0, shape.size())
+        .mapToObj(shape::key)
+        .flatMap(this::statedPaths)
+        .filter(setting -> values(setting).anyMatch(value -> neverFits(setting, value)))
+        .map(setting ->
+            "fuzz.config."
+                + RenamedScenarioKeys.of(type).current(setting)
+                + " has a value that "
+                + base.system().protocol()
+                + " rejects, so no seed uses that value; 'run --set' says why");
+  }
+
+  /** Returns the keys of {@code fuzz.config} for a setting, or for those inside it. */
+  private Stream<String> statedPaths(String key) {
+    return base.fuzz().flatMap(FuzzSection::config).stream()
+        .flatMap(all -> all.keySet().stream())
+        .filter(path -> path.equals(key) || path.startsWith(key + "."));
+  }
+
+  /** Returns the listed values of a setting, or both ends of its range. */
+  private Stream<?> values(String key) {
+    return base.fuzz().flatMap(FuzzSection::config).map(all -> all.get(key)).stream()
+        .<List<?>>map(possible ->
+            switch (possible) {
+              case Possible.OneOf<?> listed -> listed.values();
+              case Possible.Between<?> range -> List.of(range.least(), range.most());
+            })
+        .flatMap(List::stream);
+  }
+
+  private boolean neverFits(String setting, Object value) {
+    return !fits(base.system(), setting, value)
+        && LongStream.rangeClosed(1, SEEDS)
+            .noneMatch(seed -> fits(drawn.apply(seed).system(), setting, value));
+  }
+
+  private boolean fits(SystemSection system, String setting, Object value) {
+    return ConfigEditor.with(system.config(), Map.of(setting, value))
+        .filter(config -> new ScenarioValidator(protocols).accepts(system.withConfig(config)))
+        .isPresent();
+  }
+}

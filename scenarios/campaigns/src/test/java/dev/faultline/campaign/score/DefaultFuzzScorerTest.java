@@ -1,0 +1,65 @@
+package dev.faultline.campaign.score;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.execution.Progress;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.Protocol;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.junit.jupiter.api.Test;
+
+class DefaultFuzzScorerTest {
+  private static final Protocols PROTOCOLS = Protocols.installed();
+  private static final long FIRST_SEED = 11;
+  private static final long FAILING_SEED = 14;
+
+  /** Its delayed responses reveal the flaw R13. */
+  private static final String REORDERING =
+      """
+      system: { protocol: raft, nodes: 3 }
+      workload: { service: kv, clients: 4, rate: 100/s }
+      faults:
+        - { every: 500ms, delay: { message: AppendAccepted, by: 100ms } }
+      """;
+
+  @Test
+  void theCpuTimeCoversEverySeedUpToTheFirstFailure() {
+    Protocol<?> raft = PROTOCOLS.require("raft");
+    List<Flaw> flaws = raft.flaws().stream().filter(flaw -> flaw.id().equals("R13")).toList();
+    Scenario base = new ScenarioLoader(PROTOCOLS).parse(REORDERING, "base", List.of());
+    DefaultPlan plan =
+        new DefaultPlan(raft, flaws, new Ordinary("base", base), 1, 6, FIRST_SEED, 1);
+    Set<Long> runWithFlaw = new ConcurrentSkipListSet<>();
+    SeedRunner runner =
+        new SeedRunner(PROTOCOLS)
+            .withListener((scenario, simulation) ->
+                scenario.system().flaw().ifPresent(flaw -> runWithFlaw.add(scenario.seed())));
+
+    DefaultScore score =
+        new DefaultFuzzScorer(plan, DefaultFuzzScorerTest::draw, runner, () -> false)
+            .score(Progress.NONE);
+
+    Encounter encounter = score.tallies().getFirst().encounters().getFirst();
+    assertThat(encounter.differing()).isOne();
+    assertThat(encounter.cpuNanos()).isPresent();
+    assertThat(runWithFlaw).containsExactly(FIRST_SEED, 12L, 13L, FAILING_SEED);
+  }
+
+  /** All seeds but one end before the first election, so the flaw does not change them. */
+  private static Scenario draw(Scenario base, long seed) {
+    return base.edited(draft -> {
+      draft.seed = seed;
+      draft.duration = Duration.ofMillis(seed == FAILING_SEED ? 3_000 : 10);
+      draft.faults = seed == FAILING_SEED ? base.faults() : List.of();
+      draft.recovery = Healing.NONE;
+    });
+  }
+}

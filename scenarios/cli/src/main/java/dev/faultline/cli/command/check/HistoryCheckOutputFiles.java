@@ -1,0 +1,185 @@
+package dev.faultline.cli.command.check;
+
+import dev.faultline.campaign.publish.JUnitXml;
+import dev.faultline.check.HistoryReport;
+import dev.faultline.cli.check.CompletedHistoryCheck;
+import dev.faultline.cli.check.HistoryCheckJson;
+import dev.faultline.cli.check.HistoryCheckOutcome;
+import dev.faultline.cli.check.HistorySource;
+import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.BrowserLauncher;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.terminal.HistoryCheckSummary;
+import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.reports.page.ReportPage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** The output files of {@code check}. It replaces no folder, because one may hold the history. */
+final class HistoryCheckOutputFiles {
+  @Option(
+      names = "--junit-xml",
+      paramLabel = "FILE",
+      description = "also writes a JUnit XML report, with a test for each history and model")
+  private @Nullable Path junitXml;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "writes to DIR/check/<history>/ (default: faultline-out)")
+  private Path out = Path.of("faultline-out");
+
+  @Option(names = "--no-files", description = "writes neither report.html nor result.json")
+  private boolean noFiles;
+
+  @Option(
+      names = "--open",
+      description = "opens report.html in the browser; of several, the first of the worst")
+  private boolean open;
+
+  /** Rejects contradictory options, and an output file that is a history. */
+  void validate(List<HistorySource> histories, CommandLine command) {
+    if (open && noFiles) {
+      throw new ParameterException(command, "--open shows a file, which --no-files forbids");
+    }
+    Set<Path> inputs =
+        histories.stream()
+            .map(history -> HistorySource.realPath(history.path()))
+            .collect(Collectors.toSet());
+    for (Path target : targets(histories)) {
+      if (Files.exists(target) && inputs.contains(HistorySource.realPath(target))) {
+        throw new ParameterException(command, "writing " + target + " would replace the history");
+      }
+    }
+  }
+
+  /** Removes earlier results, which would pass for those of a check that ends in bad input. */
+  void removeEarlierResults(List<HistorySource> histories) throws IOException {
+    for (Path target : targets(histories)) {
+      try {
+        // With swapped arguments, --junit-xml names the history.
+        if (!Files.isRegularFile(target) || (target.equals(junitXml) && !isXml(target))) {
+          continue;
+        }
+        if (Files.isSymbolicLink(target)) {
+          AtomicFileWriter.write(target, "");
+        } else {
+          Files.deleteIfExists(target);
+        }
+      } catch (IOException e) {
+        throw FileErrors.cannotWrite(target, e);
+      }
+    }
+  }
+
+  private static boolean isXml(Path file) throws IOException {
+    try (InputStream bytes = Files.newInputStream(file)) {
+      return bytes.read() == '<';
+    }
+  }
+
+  private List<Path> targets(List<HistorySource> histories) {
+    List<Path> targets = new ArrayList<>();
+    if (!noFiles) {
+      for (HistorySource history : histories) {
+        targets.add(folder(history).resolve(RunFolder.RESULT));
+        targets.add(page(history));
+      }
+    }
+    if (junitXml != null) {
+      targets.add(junitXml);
+    }
+    return targets;
+  }
+
+  private Path root() {
+    return out.resolve("check");
+  }
+
+  private Path folder(HistorySource history) {
+    return RunFolder.ofScenario(root(), history.name());
+  }
+
+  private Path page(HistorySource history) {
+    return folder(history).resolve(ReportPage.FILE);
+  }
+
+  /** Writes the result and the page of one history. */
+  void write(CompletedHistoryCheck check, String version) throws IOException {
+    if (!noFiles) {
+      replace(
+          folder(check.source()).resolve(RunFolder.RESULT), HistoryCheckJson.of(check, version));
+      replace(page(check.source()), ReportPage.of(check.view(), "Faultline " + version));
+    }
+  }
+
+  /** Writes one report, with a suite for each history. */
+  void writeJUnitXml(List<? extends HistoryCheckOutcome> outcomes) throws IOException {
+    if (junitXml != null) {
+      replace(
+          junitXml,
+          JUnitXml.ofSuites(outcomes.stream().map(HistoryCheckOutputFiles::suite).toList()));
+    }
+  }
+
+  /** Opens the page of a history if that was asked for, and returns the rows that list files. */
+  String present(HistorySource history, boolean oneOfSeveral, CliEnvironment environment)
+      throws IOException {
+    if (noFiles) {
+      return "";
+    }
+    if (open) {
+      BrowserLauncher.show(page(history), environment);
+    }
+    return new Rows(environment.ink())
+        .whole("report", page(history).toString())
+        .whole("files", (oneOfSeveral ? root() : folder(history)).toString())
+        .toString();
+  }
+
+  private static JUnitXml.Suite suite(HistoryCheckOutcome outcome) {
+    String name = outcome.source().path().toString();
+    return switch (outcome) {
+      case CompletedHistoryCheck check ->
+          new JUnitXml.Suite(
+              name,
+              check.reports().stream().map(report -> testCase(check, report)).toList(),
+              check.wallNanos());
+      case HistoryCheckOutcome.Unreadable bad ->
+          new JUnitXml.Suite(
+              name,
+              List.of(new JUnitXml.Case("input", bad.verdict(), bad.message(), bad.message())),
+              0);
+    };
+  }
+
+  private static JUnitXml.Case testCase(CompletedHistoryCheck check, HistoryReport report) {
+    String details = HistoryCheckSummary.of(check.viewOf(report), new Ink(false, true));
+    return new JUnitXml.Case(
+        report.model().key(),
+        report.verdict(),
+        CompletedHistoryCheck.cause(report),
+        details + "run again  " + check.command() + "\n");
+  }
+
+  private static void replace(Path file, String text) throws IOException {
+    try {
+      AtomicFileWriter.write(file, text);
+    } catch (IOException e) {
+      throw FileErrors.cannotWrite(file, e);
+    }
+  }
+}

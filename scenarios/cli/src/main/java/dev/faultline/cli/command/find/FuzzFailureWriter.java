@@ -1,0 +1,304 @@
+package dev.faultline.cli.command.find;
+
+import dev.faultline.campaign.FailureGroup;
+import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.ReplayCheck;
+import dev.faultline.campaign.fuzz.BudgetExcess;
+import dev.faultline.campaign.fuzz.FuzzFailure;
+import dev.faultline.campaign.fuzz.NondeterministicSeed;
+import dev.faultline.campaign.fuzz.RegressionFailure;
+import dev.faultline.campaign.publish.Finding;
+import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
+import dev.faultline.check.Violation;
+import dev.faultline.cli.fuzz.CampaignFolder;
+import dev.faultline.cli.fuzz.FuzzFailureFormatter;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.execution.Verification;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.values.NumberFormats;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+
+/**
+ * Converts a campaign's failures to findings for its report, and writes their files.
+ *
+ * @param check loads and runs a file before its command is printed
+ * @param rerun returns the command that reruns a seed
+ */
+record FuzzFailureWriter(
+    CliEnvironment environment,
+    ClassPathOption classPath,
+    Protocols protocols,
+    CampaignFolder folder,
+    ReplayCheck check,
+    LongFunction<String> rerun) {
+  private static final String NONDETERMINISM = "nondeterminism";
+  private static final Ink INK = new Ink(false, true);
+
+  /** Writes the recording of a group as soon as it is found, in case the campaign is killed. */
+  void writeEarly(FailureGroup group) throws IOException {
+    writeFiles(group, Optional.empty(), true);
+  }
+
+  /**
+   * Writes the files of a failure group, with its shrunk scenario if there is one, and runs them.
+   * The finding's command is the first that reproduces the failure: that of the shrunk scenario, of
+   * the recording, or of the seed.
+   */
+  Finding write(FailureGroup group, Optional<Minimal> minimal) throws IOException {
+    Finding finding = writeFiles(group, minimal, true);
+    String name = group.fileName();
+    Optional<String> ofMinimal =
+        minimal.flatMap(small -> check.problem(file(name, CampaignFolder.MINIMAL), small.result()));
+    Optional<String> ofRecording =
+        check.problem(file(name, CampaignFolder.FOUND), group.smallest().result());
+    if (ofMinimal.isEmpty() && ofRecording.isEmpty()) {
+      return finding;
+    }
+    ofMinimal.ifPresent(problem ->
+        environment.warn(name + ": the shrunk scenario is discarded, because it " + problem));
+    ofRecording.ifPresent(problem -> warnOfUnusable(name, CampaignFolder.FOUND, problem));
+    return writeFiles(group, minimal.filter(small -> ofMinimal.isEmpty()), ofRecording.isEmpty());
+  }
+
+  private void warnOfUnusable(String finding, String file, String problem) {
+    environment.warn(finding + ": no command for " + file + " is shown, because it " + problem);
+  }
+
+  private Finding writeFiles(FailureGroup group, Optional<Minimal> minimal, boolean replayable)
+      throws IOException {
+    String name = group.fileName();
+    Optional<Path> found = Optional.of(file(name, CampaignFolder.FOUND)).filter(file -> replayable);
+    String replay =
+        minimal
+            .map(small -> command("run", file(name, CampaignFolder.MINIMAL)))
+            .or(() -> found.map(file -> command("replay", file)))
+            .orElseGet(() -> rerun.apply(group.seeds().getFirst()));
+    Finding finding = finding(group, minimal, replay);
+    SeedRun run = group.smallest();
+    Scenario recording = run.scenario().recording(run.result(), environment.version());
+    Map<String, String> files = new TreeMap<>();
+    files.put(CampaignFolder.FOUND, yaml(recording));
+    files.put(CampaignFolder.TEXT, text(finding, minimal, found));
+    minimal.ifPresent(small ->
+        files.put(
+            CampaignFolder.MINIMAL,
+            MinimalScenarioFormatter.of(small, protocols, finding.replay(), finding.goOn())));
+    folder.write(name, files);
+    return finding;
+  }
+
+  /** Returns the finding for a failure group whose files may not have been written. */
+  Finding finding(FailureGroup group) {
+    Path found = file(group.fileName(), CampaignFolder.FOUND);
+    String replay =
+        Files.exists(found) ? command("replay", found) : rerun.apply(group.seeds().getFirst());
+    return finding(group, Optional.empty(), replay);
+  }
+
+  private Finding finding(FailureGroup group, Optional<Minimal> minimal, String replay) {
+    Violation violation =
+        minimal.map(Minimal::violation).orElseGet(() -> group.smallest().violation().orElseThrow());
+    String name = group.fileName();
+    Optional<BudgetExcess> excess = BudgetExcess.of(new FuzzFailure(group, minimal), protocols);
+    String mark = excess.isPresent() ? BudgetExcess.MARK : "";
+    return new Finding(
+        Finding.Kind.FAILURE,
+        violation.check(),
+        name,
+        violation.message() + mark,
+        FuzzFailureFormatter.of(violation) + excess.map(FuzzFailureFormatter::of).orElse(""),
+        group.seeds(),
+        group.count(),
+        minimal
+            .filter(small -> !small.keepsLoad())
+            .map(small -> OptionalInt.of(small.steps().size()))
+            .orElse(OptionalInt.empty()),
+        folder.of(name),
+        replay,
+        minimal
+            .filter(Minimal::isCutShort)
+            .map(small -> command("shrink", file(name, CampaignFolder.MINIMAL))),
+        violation.headline() + mark);
+  }
+
+  private String text(Finding finding, Optional<Minimal> minimal, Optional<Path> found) {
+    Rows rows = new Rows(INK);
+    rows.row(
+        NumberFormats.plural(finding.count(), "seed", "seeds"),
+        FuzzFailureFormatter.seeds(finding.seeds(), finding.count()));
+    rows.row("version", environment.version());
+    rows.whole("replay", finding.replay());
+    if (minimal.isPresent()) {
+      rows.row("shrunk", steps(minimal.get()));
+      rows.row("runs", NumberFormats.count(minimal.get().runs()));
+      finding.goOn().ifPresent(command -> rows.whole("shrink more", command));
+      found.ifPresent(file -> rows.whole("as found", command("replay", file)));
+    } else {
+      found.ifPresent(file -> rows.whole("shrink", command("shrink", file)));
+    }
+    return finding.details() + "\n" + rows;
+  }
+
+  private static String steps(Minimal minimal) {
+    String steps =
+        (minimal.keepsLoad()
+                ? NumberFormats.count(minimal.after().operations(), "operation")
+                : NumberFormats.count(minimal.steps().size(), "step"))
+            + " in the smallest scenario";
+    return minimal.isCutShort() ? steps + " so far; the search was cut short" : steps;
+  }
+
+  /** Writes the scenario of a run that hung. */
+  Finding write(Hang hang) throws IOException {
+    String name = "hang-seed-" + hang.scenario().seed();
+    String replay = loadingCommand(name, hang.scenario());
+    Finding finding =
+        new Finding(
+            Finding.Kind.HANG,
+            "hang",
+            name,
+            FuzzFailureFormatter.message(hang),
+            FuzzFailureFormatter.of(hang),
+            List.of(hang.scenario().seed()),
+            1,
+            OptionalInt.empty(),
+            folder.of(name),
+            replay);
+    Rows rows =
+        new Rows(INK).row("version", environment.version()).whole("replay", finding.replay());
+    writeScenario(name, hang.scenario(), finding.details() + "\n" + rows);
+    return finding;
+  }
+
+  /** Writes a scenario that ran differently when it was repeated. */
+  Finding write(NondeterministicSeed found) throws IOException {
+    String where = where(found.difference());
+    String verify = loadingCommand(NONDETERMINISM, found.scenario(), "--verify");
+    writeScenario(NONDETERMINISM, found.scenario(), where + "\n\nreplay  " + verify + "\n");
+    return new Finding(
+        Finding.Kind.NONDETERMINISM,
+        NONDETERMINISM,
+        NONDETERMINISM,
+        found.message(),
+        ("nondeterminism: " + found.message() + "\n" + where).indent(2),
+        List.of(found.scenario().seed()),
+        1,
+        OptionalInt.empty(),
+        folder.of(NONDETERMINISM),
+        verify);
+  }
+
+  private static String where(Verification.Finding finding) {
+    return switch (finding) {
+      case Verification.Finding.Different different ->
+          "first in event "
+              + different.event()
+              + " at "
+              + NumberFormats.moment(different.time())
+              + ": "
+              + different.what()
+              + "\n  here   "
+              + different.here()
+              + "\n  there  "
+              + different.there()
+              + "\n";
+      case Verification.Finding.Elusive(String where) ->
+          "not reproduced in an event-by-event comparison: " + where + "\n";
+      case Verification.Finding.Same same ->
+          "not reproduced in isolation: state survives from one run to the next, or is shared by"
+              + " threads\n";
+    };
+  }
+
+  /** Returns the finding for a regression corpus scenario that still fails. Writes nothing. */
+  Finding describe(RegressionFailure regression) {
+    return switch (regression) {
+      case RegressionFailure.Violated(Path file, Violation violation) ->
+          regression(
+              file,
+              regression.check(),
+              violation.message(),
+              violation.headline(),
+              FuzzFailureFormatter.of(violation));
+      case RegressionFailure.Hung(Path file, Hang hang) ->
+          regression(
+              file,
+              regression.check(),
+              hang.describe(),
+              hang.describe(),
+              FuzzFailureFormatter.of(hang));
+    };
+  }
+
+  private Finding regression(
+      Path file, String check, String message, String headline, String details) {
+    // A scenario inside a failure's folder takes the folder's name.
+    Path parent = file.getParent();
+    Path named = parent == null || parent.endsWith(CampaignFolder.GRAVEYARD) ? file : parent;
+    return new Finding(
+        Finding.Kind.GRAVEYARD,
+        check,
+        "graveyard/" + named.getFileName(),
+        message,
+        details,
+        List.of(),
+        0,
+        OptionalInt.empty(),
+        file,
+        command("run", file),
+        Optional.empty(),
+        headline);
+  }
+
+  /**
+   * Writes a scenario whose run cannot be repeated here, and returns the command that runs the
+   * file. If the file does not load, returns the command of its seed.
+   */
+  private String loadingCommand(String finding, Scenario scenario, String... options)
+      throws IOException {
+    folder.write(finding, Map.of(CampaignFolder.SCENARIO, yaml(scenario)));
+    Path file = file(finding, CampaignFolder.SCENARIO);
+    Optional<String> problem = check.loadProblem(file);
+    if (problem.isPresent()) {
+      warnOfUnusable(finding, CampaignFolder.SCENARIO, problem.get());
+      return rerun.apply(scenario.seed());
+    }
+    List<String> words =
+        Stream.concat(Stream.of("run", file.toString()), Stream.of(options)).toList();
+    return ShellCommand.of(environment.command(), classPath, words);
+  }
+
+  private void writeScenario(String finding, Scenario scenario, String text) throws IOException {
+    folder.write(
+        finding, Map.of(CampaignFolder.SCENARIO, yaml(scenario), CampaignFolder.TEXT, text));
+  }
+
+  private String yaml(Scenario scenario) {
+    return new ScenarioWriter(protocols).print(scenario, Optional.empty());
+  }
+
+  private Path file(String finding, String name) {
+    return folder.of(finding).resolve(name);
+  }
+
+  private String command(String command, Path file) {
+    return environment.commandLine(classPath, command, file);
+  }
+}

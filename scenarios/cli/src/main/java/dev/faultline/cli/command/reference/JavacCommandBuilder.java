@@ -1,0 +1,101 @@
+package dev.faultline.cli.command.reference;
+
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.simulation.Protocol;
+import java.io.File;
+import java.io.IOException;
+import java.net.JarURLConnection;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the {@code javac} command line for a user's protocol. */
+final class JavacCommandBuilder {
+  private static final String NAME = "javac";
+
+  private final Path ours;
+  private final Map<String, String> environment;
+
+  /** Takes the home of the running JDK and the environment variables, for {@code PATH}. */
+  JavacCommandBuilder(Path home, Map<String, String> environment) {
+    this.ours = home.resolve("bin").resolve(NAME);
+    this.environment = environment;
+  }
+
+  /** Returns a shell command that compiles a source file. */
+  String command(Path source, Path classes) throws IOException {
+    return String.join(
+        " ",
+        ShellCommand.quoted(program()),
+        "-cp",
+        ShellCommand.quoted(classPath()),
+        "-d",
+        ShellCommand.quoted(classes.toString()),
+        ShellCommand.quoted(source.toString()));
+  }
+
+  /**
+   * Returns plain {@code javac} if the PATH resolves it to this JVM's compiler, or else the full
+   * path, because an older compiler could not read our classes.
+   */
+  private String program() {
+    String path = environment.getOrDefault("PATH", "");
+    for (String folder : path.split(Pattern.quote(File.pathSeparator), -1)) {
+      try {
+        Path first = Path.of(folder).resolve(NAME);
+        if (Files.isExecutable(first)) {
+          return first.toRealPath().equals(ours.toRealPath()) ? NAME : ours.toString();
+        }
+      } catch (IOException | InvalidPathException e) {
+        // A folder that cannot be read holds no compiler.
+      }
+    }
+    return Files.exists(ours) ? ours.toString() : NAME;
+  }
+
+  /** Returns the class path that the template needs: core, the kit and their annotations. */
+  private static String classPath() throws IOException {
+    List<Path> entries = new ArrayList<>();
+    for (Class<?> type :
+        List.of(Protocol.class, DeclaredProtocol.class, API.class, Nullable.class)) {
+      entries.add(entryOf(type));
+    }
+    // In the distribution all jars share a folder. Elsewhere a wildcard could match source jars.
+    Path folder = entries.getFirst().getParent();
+    if (entries.stream()
+        .allMatch(jar -> Files.isRegularFile(jar) && Objects.equals(folder, jar.getParent()))) {
+      return folder + File.separator + "*";
+    }
+    return entries.stream()
+        .distinct()
+        .map(Path::toString)
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  /** Returns the jar or class folder of a type. */
+  private static Path entryOf(Class<?> type) throws IOException {
+    String name = type.getName().replace('.', '/') + ".class";
+    URL place = type.getResource("/" + name);
+    try {
+      // The code source may be stale: a class cache remembers where the jars used to be.
+      if (place != null && place.openConnection() instanceof JarURLConnection jar) {
+        return Path.of(jar.getJarFileURL().toURI());
+      }
+      return Path.of(new URI(String.valueOf(place).replace(name, "")));
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

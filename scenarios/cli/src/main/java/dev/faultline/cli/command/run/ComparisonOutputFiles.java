@@ -1,0 +1,124 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.cli.record.ComparisonFolder;
+import dev.faultline.cli.record.NodeLogFileWriter;
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.RunRecorder;
+import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.comparison.Side;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Execution;
+import dev.faultline.recording.NodeLog;
+import dev.faultline.reports.ChartThresholds;
+import dev.faultline.reports.Charts;
+import dev.faultline.reports.ReportException;
+import dev.faultline.reports.Subject;
+import dev.faultline.reports.page.PackedRun;
+import dev.faultline.reports.page.ReportPage;
+import dev.faultline.scenario.Protocols;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/**
+ * Writes and lists the files of a comparison. Errors here do not change a verdict.
+ *
+ * @param rows receives the list of files
+ */
+record ComparisonOutputFiles(
+    CliEnvironment environment, ClassPathOption classPath, Protocols protocols, Rows rows) {
+
+  /**
+   * Writes the files and returns an exit code.
+   *
+   * @param subject what is compared, for the title of the charts and the page
+   * @param folderNames what each run's folder is named after
+   * @param json the contents of {@code comparison.json}
+   */
+  int write(Path folder, String subject, List<Side> sides, List<String> folderNames, String json) {
+    String title =
+        sides.stream().anyMatch(Side::doesDifferentWork)
+            ? "Different work, not comparable: " + subject
+            : subject;
+    SequencedMap<Path, RunFolder.Contents> runs = new LinkedHashMap<>();
+    Map<Path, List<NodeLog>> logs = new LinkedHashMap<>();
+    List<PackedRun> pages = new ArrayList<>();
+    List<String> divergences = new ArrayList<>();
+    try (DelayedProgressBar bar = environment.startTask("recording")) {
+      for (int i = 0; i < sides.size(); i++) {
+        Side side = sides.get(i);
+        Path place = ComparisonFolder.ofRun(folder, i + 1, folderNames.get(i));
+        RunFolder.Contents contents = contents(side.run(), place, bar);
+        contents
+            .page()
+            .ifPresent(page -> pages.add(PackedRun.of(page.labelled(label(side)), sides.size())));
+        contents.nondeterminism().ifPresent(words -> divergences.add(side.name() + ": " + words));
+        logs.put(folder.relativize(place), contents.logs());
+        runs.put(place, contents.withoutPage());
+      }
+    }
+    divergences.forEach(words -> environment.complain("faultline: nondeterminism: " + words));
+    try {
+      ComparisonFolder.write(
+          folder,
+          json,
+          runs,
+          fresh -> {
+            for (var run : logs.entrySet()) {
+              NodeLogFileWriter.write(fresh.resolve(run.getKey()), run.getValue());
+            }
+            draw(title, sides, fresh);
+            if (!pages.isEmpty()) {
+              ReportPage.write(fresh.resolve(ReportPage.FILE), title, pages);
+            }
+          });
+    } catch (IOException e) {
+      environment.complain("faultline: cannot write " + folder + ": " + FileErrors.reason(e));
+      return ExitCode.INTERNAL_ERROR;
+    }
+    rows.whole("files", folder.toString());
+    return divergences.isEmpty() ? ExitCode.AS_EXPECTED : ExitCode.NONDETERMINISM;
+  }
+
+  private static String label(Side side) {
+    return side.doesDifferentWork() ? side.name() + " (different work)" : side.name();
+  }
+
+  private RunFolder.Contents contents(CompletedRun run, Path place, DelayedProgressBar bar) {
+
+    String replay = environment.commandLine(classPath, "replay", place);
+    Execution execution = new Execution(run.scenario(), protocols, run.keepGoing());
+    return RunRecorder.record(run, execution, false, environment.version(), replay, bar);
+  }
+
+  /** Draws the chart. A rendering failure is printed, but is not fatal. */
+  private void draw(String title, List<Side> sides, Path fresh) throws IOException {
+    try {
+      List<Subject> subjects =
+          sides.stream()
+              .map(side -> new Subject(side.name(), side.run().result(), side.differentWork()))
+              .toList();
+      CompletedRun first = sides.getFirst().run();
+      Charts.compare(
+          title,
+          subjects,
+          ChartThresholds.of(first.scenario().thresholds()),
+          Side.commonNames(sides),
+          fresh);
+    } catch (ReportException e) {
+      if (e.getCause() instanceof IOException full) {
+        throw full;
+      }
+      environment.complain("faultline: " + e.getMessage());
+    }
+  }
+}

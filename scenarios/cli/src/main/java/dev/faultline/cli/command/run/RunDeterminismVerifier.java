@@ -1,0 +1,92 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.cli.record.ResultJson;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.ScenarioOptions;
+import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.Verification;
+import dev.faultline.execution.Verification.Finding;
+import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Implements {@code run --verify}: reruns in a second JVM and reports any difference. */
+public final class RunDeterminismVerifier {
+  private final CliEnvironment environment;
+  private final Rows rows;
+
+  RunDeterminismVerifier(CliEnvironment environment, Rows rows) {
+    this.environment = environment;
+    this.rows = rows;
+  }
+
+  /** Returns a run's result as JSON, without wall-clock time, version and command. */
+  public static String comparable(CompletedRun run) {
+    CompletedRun timeless =
+        new CompletedRun(
+            run.scenario(),
+            run.result(),
+            run.checkpoints(),
+            run.keepGoing(),
+            0,
+            NodeNames.NONE,
+            run.guaranteeShortfall());
+    return ResultJson.of(timeless, "", "");
+  }
+
+  /** Reruns the scenario file, here and in a second JVM, and returns an exit code. */
+  int verify(Execution execution, Path scenario, ScenarioOptions options, boolean keepGoing) {
+    List<String> arguments =
+        options.arguments(
+            VerificationRerunCommand.NAME, scenario.toString(), options.seed(), keepGoing);
+    Verification verification =
+        new Verification(execution, arguments, RunDeterminismVerifier::comparable);
+    try (DelayedProgressBar bar = environment.startTask("verifying")) {
+      return report(verification.verify(bar));
+    } catch (IOException e) {
+      environment.complain("faultline: cannot verify: " + e.getMessage());
+      return ExitCode.INTERNAL_ERROR;
+    }
+  }
+
+  private int report(Finding finding) {
+    return switch (finding) {
+      case Finding.Same(long events) -> {
+        rows.row(
+            "verified",
+            "a second JVM with other hash codes, locale, time zone, collector and heap gave the same "
+                + NumberFormats.count(events, "event"));
+        yield ExitCode.AS_EXPECTED;
+      }
+      case Finding.Different different -> {
+        environment.complain(
+            "faultline: nondeterminism: the first event that differs in a second JVM is event "
+                + different.event()
+                + " at "
+                + NumberFormats.moment(different.time())
+                + ": "
+                + different.what());
+        rows.row(
+            "differs",
+            List.of(
+                "event " + different.event() + ": " + different.what(),
+                "here   " + different.here(),
+                "there  " + different.there()));
+        yield ExitCode.NONDETERMINISM;
+      }
+      case Finding.Elusive(String where) -> {
+        environment.complain(
+            "faultline: nondeterminism: a second JVM ran differently, but not when every event was"
+                + " compared: "
+                + where);
+        yield ExitCode.NONDETERMINISM;
+      }
+    };
+  }
+}

@@ -1,0 +1,98 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.cli.record.NodeLogFileWriter;
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.BrowserLauncher;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.MemoryReserve;
+import dev.faultline.reports.ChartThresholds;
+import dev.faultline.reports.Charts;
+import dev.faultline.reports.ReportException;
+import dev.faultline.reports.page.ReportPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Writes and lists the files of a run. Errors here do not change the verdict.
+ *
+ * @param rows receives the list of files
+ * @param openPage whether to open the report in the browser
+ */
+record RunOutputFiles(CliEnvironment environment, Rows rows, boolean openPage) {
+
+  /** Writes the files below the root output folder, and returns an exit code. */
+  int write(RunFolder.Contents contents, Path out) {
+    CompletedRun run = contents.run();
+    RunFolder folder = new RunFolder(out, run.scenario().name(), run.result().seed());
+    contents
+        .nondeterminism()
+        .ifPresent(words -> environment.complain("faultline: nondeterminism: " + words));
+    boolean diverged = contents.divergence().isPresent();
+    // Checked before the folder is moved into place, where another command may replace it.
+    AtomicBoolean pageWritten = new AtomicBoolean();
+    try {
+      folder.write(
+          contents,
+          place -> {
+            pageWritten.set(Files.exists(place.resolve(ReportPage.FILE)));
+            draw(run, place);
+          });
+    } catch (IOException e) {
+      environment.complain(
+          "faultline: cannot write " + folder.path() + ": " + FileErrors.reason(e));
+      return ExitCode.INTERNAL_ERROR;
+    }
+    Path page = folder.path().resolve(ReportPage.FILE);
+    boolean hasPage = pageWritten.get();
+    if (hasPage) {
+      rows.whole("report", page.toString());
+    } else if (!diverged) {
+      environment.complain(
+          "faultline: no "
+              + ReportPage.FILE
+              + ": out of memory; raise the limit with FAULTLINE_JAVA_OPTS=-Xmx4g");
+    }
+    if (!contents.logs().isEmpty()) {
+      rows.whole("logs", folder.path().resolve(NodeLogFileWriter.FOLDER).toString());
+    }
+    rows.whole("files", folder.path().toString());
+    contents.trace().ifPresent(kept -> rows.row("", RunFolder.TRACE + " has " + kept.about()));
+    if (!run.result().hasHistory()) {
+      rows.row(
+          "",
+          "no "
+              + RunFolder.HISTORY
+              + ": operations were only counted; --set history=full keeps them");
+    }
+    if (openPage && hasPage) {
+      BrowserLauncher.show(page, environment);
+    }
+    return diverged ? ExitCode.NONDETERMINISM : ExitCode.AS_EXPECTED;
+  }
+
+  /** Draws the charts. A rendering failure is printed, but is not fatal. */
+  private void draw(CompletedRun run, Path place) throws IOException {
+    if (MemoryReserve.isNeededAfter(run.result())) {
+      return;
+    }
+    try {
+      Charts.write(
+          run.result(),
+          run.scenario().name(),
+          ChartThresholds.of(run.scenario().thresholds()),
+          run.names(),
+          place);
+    } catch (ReportException e) {
+      if (e.getCause() instanceof IOException full) {
+        throw full;
+      }
+      environment.complain("faultline: " + e.getMessage());
+    }
+  }
+}

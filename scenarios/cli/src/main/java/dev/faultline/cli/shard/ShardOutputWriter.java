@@ -1,0 +1,77 @@
+package dev.faultline.cli.shard;
+
+import dev.faultline.campaign.SeedRangeResult;
+import dev.faultline.cli.record.FolderLock;
+import dev.faultline.cli.shard.ShardManifest.Problem;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.terminal.Rows;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The folder of a running shard. Each shard has its own, so all can share one file system. */
+public final class ShardOutputWriter implements AutoCloseable {
+  /** What a part says until its shard has ended, and so also after the shard was killed. */
+  public static final Problem UNFINISHED =
+      new Problem("it was interrupted or is still running", ExitCode.UNDECIDED);
+
+  private final Path parts;
+  private final Path folder;
+  private final ShardManifest.Plan plan;
+  private final WorkShard shard;
+  private final FolderLock lock;
+
+  /** Creates the shard's folder below {@code out} if necessary, and locks it. */
+  public ShardOutputWriter(Path out, ShardManifest.Plan plan, WorkShard shard) throws IOException {
+    this.parts = out.resolve("parts");
+    this.folder = parts.resolve(shard.index() + "-of-" + shard.count());
+    this.plan = plan;
+    this.shard = shard;
+    try {
+      this.lock = FolderLock.take(folder, "shard");
+    } catch (FileSystemException e) {
+      throw FileErrors.cannotWrite(folder, e);
+    }
+  }
+
+  public Path folder() {
+    return folder;
+  }
+
+  /** Replaces the part atomically with the results so far. */
+  public void checkpoint(List<SeedRangeResult> ranges) throws IOException {
+    ShardManifestFile.write(
+        folder, new ShardManifest(plan, shard, ranges, Optional.of(UNFINISHED)));
+  }
+
+  /** Writes the final part, prints where it is, and returns the shard's exit code. */
+  public int finish(
+      List<SeedRangeResult> ranges,
+      Optional<Problem> problem,
+      CliEnvironment environment,
+      ClassPathOption classPath)
+      throws IOException {
+    ShardManifestFile.write(folder, new ShardManifest(plan, shard, ranges, problem));
+    environment.print(
+        new Rows(environment.ink())
+            .whole("part", folder.toString())
+            .whole("verdict", environment.commandLine(classPath, "merge", parts))
+            .toString());
+    problem.ifPresent(each -> environment.complain(describe(shard, each)));
+    return problem.map(Problem::exitCode).orElse(ExitCode.AS_EXPECTED);
+  }
+
+  static String describe(WorkShard shard, Problem problem) {
+    return "faultline: shard " + shard + " ended early: " + problem.message();
+  }
+
+  @Override
+  public void close() throws IOException {
+    lock.close();
+  }
+}

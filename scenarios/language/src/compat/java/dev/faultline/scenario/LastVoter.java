@@ -1,0 +1,9 @@
+package dev.faultline.scenario;
+
+/**
+ * @deprecated Use {@link LastVoterRemovalPrecheck}.
+ */
+@Deprecated
+public final class LastVoter extends LastVoterRemovalPrecheck {
+  private LastVoter() {}
+}

@@ -1,0 +1,152 @@
+package dev.faultline.scenario.budget;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.Effect.Fate;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.scenario.PreparedRun;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.RunSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Decides whether a scenario stays within the protocol's fault budget, so that a safety violation
+ * is a bug.
+ *
+ * <p>Temporary unavailability is always allowed: any number of servers may be down, paused or
+ * partitioned. The budget limits how many stay down permanently, or stay wiped without an admin
+ * command that adds, replaces or removes them. Disks may always lose unsynced writes.
+ *
+ * <p>The budget decides whether traitors, wiped disks, damage to synced data, undetected corruption
+ * and clock errors are allowed. It also decides on late or lost messages, partitions and pauses,
+ * which most systems tolerate.
+ */
+public final class FaultBudgetCheck {
+  private final RunSettings settings;
+  private final Budgets budgets;
+  private final FaultBudget budget;
+  private final List<FaultBudgetScope> scopes;
+  private final List<FaultWindow> windows;
+
+  private FaultBudgetCheck(RunSettings settings, Budgets budgets) {
+    this.settings = settings;
+    this.budgets = budgets;
+    this.budget = budgets.whole();
+    this.scopes = FaultBudgetScope.of(budgets, settings.nodes(), settings.spares());
+    this.windows = FaultWindow.of(settings, budgets);
+  }
+
+  /** Returns whether the scenario is within the budget, so that a violation would be a bug. */
+  public static boolean permits(Scenario scenario, Protocols protocols) {
+    PreparedRun run = scenario.prepare(protocols);
+    return new FaultBudgetCheck(run.settings(), Budgets.of(run.deployment())).isWithinBudget()
+        && ByzantineBudgetCheck.warning(
+                run.settings(), scenario.system().protocol(), run.deployment())
+            .isEmpty();
+  }
+
+  /**
+   * Returns how the scenario exceeds the budget in ways that can explain a violation; empty if it
+   * does not. Stopped servers cannot, because the recovery phase restarts them.
+   */
+  public static List<String> excess(Scenario scenario, Protocols protocols) {
+    PreparedRun run = scenario.prepare(protocols);
+    String protocol = scenario.system().protocol();
+    Budgets budgets = Budgets.of(run.deployment());
+    List<String> excess = new ArrayList<>();
+    FaultBudgetCheck tolerance = new FaultBudgetCheck(run.settings(), budgets);
+    if (!tolerance.isSafe()) {
+      excess.addAll(FaultBudgetPrecheck.excuses(run.settings(), protocol, members -> budgets));
+      if (excess.isEmpty()) {
+        excess.add(tolerance.describeDataLoss(protocol));
+      }
+    }
+    ByzantineBudgetCheck.warning(run.settings(), protocol, run.deployment()).ifPresent(excess::add);
+    return excess;
+  }
+
+  /** Describes the excess of which {@link FaultBudgetPrecheck} does not warn. */
+  private String describeDataLoss(String protocol) {
+    return scopes.stream().anyMatch(scope -> wiped(scope) > scope.budget().wiped())
+        ? "the faults wipe or remove more servers in all than "
+            + protocol
+            + " tolerates at once, which matters only if a server is not replaced in time"
+        : "data can be corrupted without detection, which " + protocol + " does not tolerate";
+  }
+
+  private boolean isWithinBudget() {
+    return isSafe()
+        && scopes.stream().allMatch(scope -> permanentlyDown(scope) <= scope.budget().stopped());
+  }
+
+  private boolean isSafe() {
+    return scopes.stream().allMatch(this::keepsData)
+        && budget.clocks().allows(settings.clock().drift())
+        && none(this::driftsTooMuch)
+        && (settings.network().checksums() || nothingIsCorrupted())
+        && TimingAssumptionCheck.brokenAssumptions(settings, budgets, windows).isEmpty();
+  }
+
+  private boolean keepsData(FaultBudgetScope scope) {
+    return wiped(scope) <= scope.budget().wiped()
+        && (scope.budget().diskDamage() || syncedDataIsDurable(scope));
+  }
+
+  /**
+   * Returns how many servers of the scope can lose their data. Wipes are summed over the whole run,
+   * because an admin command may be slow to repair one. Removed members count too, because each
+   * leaves one replica fewer to survive a wipe.
+   */
+  private int wiped(FaultBudgetScope scope) {
+    MaxAffectedServers affected = new MaxAffectedServers(scope);
+    boolean wipes = windows.stream().anyMatch(FaultWindow::isWipe);
+    for (FaultWindow window : windows) {
+      if (window.isWipe() || (wipes && window.isRemoval())) {
+        affected.add(window.effect(), window.repeats());
+      }
+    }
+    return affected.total();
+  }
+
+  private int permanentlyDown(FaultBudgetScope scope) {
+    MaxAffectedServers affected = new MaxAffectedServers(scope);
+    for (FaultAction action : settings.actions()) {
+      if (action.effect().keepsDown() && action.lasts().isEmpty()) {
+        affected.add(budgets.resolveTarget(action.effect()), false);
+      }
+    }
+    for (FaultWindow window : windows) {
+      if (window.isWipe() && window.to() >= settings.duration().toNanos()) {
+        affected.add(window.effect(), window.repeats());
+      }
+    }
+    return affected.total();
+  }
+
+  private boolean driftsTooMuch(Effect effect) {
+    return effect instanceof Effect.ClockDrift changed && !budget.clocks().allows(changed.drift());
+  }
+
+  private boolean syncedDataIsDurable(FaultBudgetScope scope) {
+    return settings.disk().checksums() && none(scope::mayCorrupt);
+  }
+
+  private boolean nothingIsCorrupted() {
+    return settings.network().link().corrupt().isNone()
+        && settings.network().classes().stream()
+            .allMatch(link -> link.settings().corrupt().isNone())
+        && none(FaultBudgetCheck::corrupts);
+  }
+
+  private static boolean corrupts(Effect effect) {
+    return (effect instanceof Effect.Noise noise && noise.corrupt().isPresent())
+        || (effect instanceof Effect.MessageFault fault && fault.fate() instanceof Fate.Corrupt);
+  }
+
+  private boolean none(Predicate<Effect> unwanted) {
+    return windows.stream().map(FaultWindow::effect).noneMatch(unwanted);
+  }
+}

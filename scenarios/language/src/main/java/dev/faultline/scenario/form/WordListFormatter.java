@@ -1,0 +1,17 @@
+package dev.faultline.scenario.form;
+
+import java.util.Collection;
+import java.util.List;
+
+/** Formats lists of words for messages. */
+public class WordListFormatter {
+  WordListFormatter() {}
+
+  /** Joins alternatives: {@code "a"}, {@code "a or b"}, {@code "a, b or c"}. */
+  public static String either(Collection<String> words) {
+    List<String> all = List.copyOf(words);
+    return all.size() < 2
+        ? String.join("", all)
+        : String.join(", ", all.subList(0, all.size() - 1)) + " or " + all.getLast();
+  }
+}

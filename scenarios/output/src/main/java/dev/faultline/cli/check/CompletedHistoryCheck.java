@@ -1,0 +1,205 @@
+package dev.faultline.cli.check;
+
+import dev.faultline.check.ConsistencyModel;
+import dev.faultline.check.Finding;
+import dev.faultline.check.HistoryReport;
+import dev.faultline.check.Verdict;
+import dev.faultline.cli.record.ResultJson;
+import dev.faultline.figures.MetricReportSection;
+import dev.faultline.histories.HistoryFormat;
+import dev.faultline.histories.HistoryReader;
+import dev.faultline.histories.RecordedHistory;
+import dev.faultline.history.Operation;
+import dev.faultline.isolation.VersionOrderAssumption;
+import dev.faultline.metrics.StalenessReportSection;
+import dev.faultline.reports.anomaly.HistoryCheckView;
+import dev.faultline.reports.anomaly.HistoryReportView;
+import dev.faultline.reports.anomaly.HistoryReportView.Note;
+import dev.faultline.reports.anomaly.OperationLocator;
+import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A history file that has been read and checked.
+ *
+ * @param model the name of its data type
+ * @param input what reading it found
+ * @param reports one for each consistency model
+ * @param command the command that repeats the check
+ */
+public record CompletedHistoryCheck(
+    HistorySource source,
+    String model,
+    List<String> assumptions,
+    Input input,
+    List<HistoryReport> reports,
+    Optional<MetricReportSection> figures,
+    long wallNanos,
+    String command)
+    implements HistoryCheckOutcome {
+  /** The lines of an operation's invocation and completion. */
+  public record Lines(long first, long last) {}
+
+  /**
+   * What the results need of a history.
+   *
+   * @param outcomes the number of operations of each outcome
+   * @param lines those of the operations that the findings show, by id
+   */
+  public record Input(
+      HistoryFormat format,
+      boolean hasRealTimes,
+      Map<String, Long> outcomes,
+      Map<Long, Lines> lines,
+      Optional<String> scope,
+      List<String> warnings) {
+    static Input of(RecordedHistory history, List<HistoryReport> reports) {
+      Map<String, Long> outcomes = new LinkedHashMap<>();
+      Stream.of("ok", "failed", "unknown").forEach(outcome -> outcomes.put(outcome, 0L));
+      history
+          .operations()
+          .forEach(each -> outcomes.merge(HistoryReportView.outcome(each), 1L, Long::sum));
+      Map<Long, Lines> lines = new HashMap<>();
+      reports.stream()
+          .flatMap(report -> Stream.concat(report.findings().stream(), report.allowed().stream()))
+          .flatMap(finding -> finding.witnesses().stream())
+          .map(Finding.Witness::operation)
+          .forEach(each ->
+              lines.put(each.id(), new Lines(history.line(each), history.completionLine(each))));
+      return new Input(
+          history.format().orElseThrow(),
+          history.hasRealTimes(),
+          outcomes,
+          lines,
+          history.scope(),
+          history.warnings());
+    }
+
+    Lines linesOf(Operation witness) {
+      return Objects.requireNonNull(lines.get(witness.id()));
+    }
+  }
+
+  /**
+   * Reads and checks a history.
+   *
+   * @param select chooses the models to check from those that the history's data type has
+   */
+  public static CompletedHistoryCheck of(
+      HistorySource source,
+      HistoryReader reader,
+      String model,
+      List<VersionOrderAssumption> assumptions,
+      UnaryOperator<List<ConsistencyModel>> select,
+      String command) {
+    long start = System.nanoTime();
+    RecordedHistory history = reader.read(source.path());
+    List<HistoryReport> reports =
+        select.apply(history.models()).stream().map(history::check).toList();
+    return new CompletedHistoryCheck(
+        source,
+        model,
+        assumptions.stream().map(VersionOrderAssumption::key).toList(),
+        Input.of(history, reports),
+        reports,
+        staleness(history, reports),
+        System.nanoTime() - start,
+        command);
+  }
+
+  /** Measures staleness, unless the history is linearizable and so has none. */
+  private static Optional<MetricReportSection> staleness(
+      RecordedHistory history, List<HistoryReport> reports) {
+    boolean linearizable =
+        reports.stream()
+            .anyMatch(report ->
+                report.model().implies(ConsistencyModel.LINEARIZABLE)
+                    && report.verdict() == Verdict.PASS);
+    return linearizable
+        ? Optional.empty()
+        : history
+            .staleness()
+            .filter(each -> each.reads() > 0)
+            .map(each -> StalenessReportSection.of(each, history.hasRealTimes()));
+  }
+
+  /** Returns the worst verdict of the reports. */
+  @Override
+  public Verdict verdict() {
+    return HistoryCheckOutcome.worst(reports.stream().map(HistoryReport::verdict).toList());
+  }
+
+  public String file() {
+    return source.path().toString();
+  }
+
+  /** Returns why a report is no pass: its reason, or the titles of its findings. */
+  public static String cause(HistoryReport report) {
+    return report
+        .reason()
+        .orElseGet(
+            () -> report.findings().stream().map(Finding::title).collect(Collectors.joining(", ")));
+  }
+
+  /** Returns the warnings of reading and of all checks. */
+  public List<String> warnings() {
+    Stream<String> ofChecks = reports.stream().flatMap(report -> report.warnings().stream());
+    return Stream.concat(input.warnings().stream(), ofChecks).distinct().toList();
+  }
+
+  public HistoryCheckView view() {
+    List<HistoryReportView> views = reports.stream().map(this::view).toList();
+    return new HistoryCheckView(file(), ResultJson.word(verdict()), command, views, notes());
+  }
+
+  /** Returns the view of the check as if it had only this report. */
+  public HistoryCheckView viewOf(HistoryReport report) {
+    return new HistoryCheckView(
+        file(), ResultJson.word(report.verdict()), command, List.of(view(report)), notes());
+  }
+
+  private HistoryReportView view(HistoryReport report) {
+    return HistoryReportView.of(report, new OperationLocator(this::process, this::lines));
+  }
+
+  private String process(Operation operation) {
+    return input.format() == HistoryFormat.FAULTLINE
+        ? operation.client().name()
+        : "process " + operation.process();
+  }
+
+  private String lines(Operation operation) {
+    Lines lines = input.linesOf(operation);
+    return lines.last > lines.first
+        ? "lines " + lines.first + ", " + lines.last
+        : "line " + lines.first;
+  }
+
+  private List<Note> notes() {
+    List<Note> notes = new ArrayList<>();
+    notes.add(new Note("read as", model + " · " + input.format().key()));
+    input.scope().ifPresent(scope -> notes.add(new Note("checked", scope)));
+    String counts =
+        input.outcomes().entrySet().stream()
+            .map(each -> NumberFormats.count(each.getValue()) + " " + each.getKey())
+            .collect(Collectors.joining(" · "));
+    notes.add(new Note("operations", counts));
+    figures.stream()
+        .flatMap(section -> section.rows().stream())
+        .forEach(row -> notes.add(new Note(row.name(), String.join(" · ", row.items()))));
+    if (!assumptions.isEmpty()) {
+      notes.add(new Note("assumed", String.join(", ", assumptions)));
+    }
+    input.warnings().forEach(warning -> notes.add(Note.warning(warning)));
+    return notes;
+  }
+}

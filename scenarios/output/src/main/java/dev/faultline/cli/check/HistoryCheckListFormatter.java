@@ -1,0 +1,110 @@
+package dev.faultline.cli.check;
+
+import dev.faultline.check.HistoryReport;
+import dev.faultline.check.Verdict;
+import dev.faultline.cli.record.ResultJson;
+import dev.faultline.cli.terminal.HistoryCheckSummary;
+import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.Rows;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Formats the results of several histories for the terminal: a line for each, and a total. */
+public final class HistoryCheckListFormatter {
+  private static final String BAD_INPUT = "BAD INPUT";
+  private static final int VERDICT_WIDTH = "PASS with warnings".length();
+  private static final int MAX_WARNINGS = 10;
+
+  private final Ink ink;
+  private final int pathWidth;
+
+  public HistoryCheckListFormatter(List<HistorySource> sources, Ink ink) {
+    this.ink = ink;
+    pathWidth = sources.stream().mapToInt(each -> each.path().toString().length()).max().orElse(0);
+  }
+
+  public String line(HistoryCheckOutcome outcome) {
+    String path = outcome.source().path().toString();
+    String start =
+        verdict(outcome, ink)
+            + " ".repeat(VERDICT_WIDTH + 2 - verdict(outcome, Ink.PLAIN).length())
+            + path;
+    String end =
+        outcome instanceof CompletedHistoryCheck check
+            ? " ".repeat(pathWidth + 2 - path.length()) + models(check)
+            : "";
+    return new Rows(ink).line(0, start + end).toString();
+  }
+
+  private static String verdict(HistoryCheckOutcome outcome, Ink ink) {
+    return outcome instanceof CompletedHistoryCheck check
+        ? HistoryCheckSummary.verdict(
+            ResultJson.word(check.verdict()), !check.warnings().isEmpty(), ink)
+        : ink.bad(BAD_INPUT);
+  }
+
+  /** Names the models that have the history's verdict, each with its cause. */
+  private static String models(CompletedHistoryCheck check) {
+    return check.reports().stream()
+        .filter(report -> report.verdict() == check.verdict())
+        .map(HistoryCheckListFormatter::model)
+        .collect(Collectors.joining(" · "));
+  }
+
+  private static String model(HistoryReport report) {
+    return report.model().key()
+        + (report.verdict() == Verdict.PASS ? "" : ": " + CompletedHistoryCheck.cause(report));
+  }
+
+  /** Returns the counts of the verdicts, the warnings, and how to see the worst in detail. */
+  public String total(List<HistoryCheckOutcome> outcomes, Optional<CompletedHistoryCheck> worst) {
+    List<CompletedHistoryCheck> checks = HistoryCheckOutcome.completed(outcomes);
+    List<String> counts = new ArrayList<>();
+    counts.add(count(checks, Verdict.PASS) + " passed");
+    counts.add(count(checks, Verdict.VIOLATION) + " violated");
+    counts.add(count(checks, Verdict.UNDECIDED) + " undecided");
+    if (checks.size() < outcomes.size()) {
+      counts.add((outcomes.size() - checks.size()) + " not readable");
+    }
+    Rows rows = new Rows(ink).gap().items("histories", counts);
+    checks.stream()
+        .flatMap(check -> check.input().scope().stream())
+        .distinct()
+        .forEach(scope -> rows.row("checked", scope));
+    warnings(checks).forEach(warning -> rows.row("warning", warning));
+    worst
+        .filter(check -> check.verdict() != Verdict.PASS)
+        .ifPresent(check -> rows.whole("explain", check.command()));
+    return rows.toString();
+  }
+
+  private static long count(List<CompletedHistoryCheck> checks, Verdict verdict) {
+    return checks.stream().filter(check -> check.verdict() == verdict).count();
+  }
+
+  /** Returns each warning once, with the first history that has it. */
+  private static List<String> warnings(List<CompletedHistoryCheck> checks) {
+    Map<String, List<String>> files = new LinkedHashMap<>();
+    for (CompletedHistoryCheck check : checks) {
+      for (String warning : check.warnings()) {
+        files.computeIfAbsent(warning, absent -> new ArrayList<>()).add(check.file());
+      }
+    }
+    int more = files.size() - MAX_WARNINGS;
+    return Stream.concat(
+            files.entrySet().stream()
+                .limit(MAX_WARNINGS)
+                .map(entry -> name(entry.getValue()) + ": " + entry.getKey()),
+            more > 0 ? Stream.of("and " + more + " more; --json lists all") : Stream.empty())
+        .toList();
+  }
+
+  private static String name(List<String> files) {
+    return files.getFirst() + (files.size() == 1 ? "" : " and " + (files.size() - 1) + " more");
+  }
+}

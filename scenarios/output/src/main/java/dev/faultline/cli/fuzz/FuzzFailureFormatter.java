@@ -1,0 +1,72 @@
+package dev.faultline.cli.fuzz;
+
+import dev.faultline.campaign.FailureGroup;
+import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.fuzz.BudgetExcess;
+import dev.faultline.check.Violation;
+import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.ViolationPrinter;
+import dev.faultline.values.NumberFormats;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Formats violations, hangs and seed lists as text. */
+public class FuzzFailureFormatter {
+  /** The name of the option that sets the hang timeout. */
+  public static final String HANG_AFTER = Hang.TIMEOUT_OPTION;
+
+  private static final Ink INK = new Ink(false, true);
+
+  FuzzFailureFormatter() {}
+
+  /** Formats a violation with its evidence, without a leading blank line. */
+  public static String of(Violation violation) {
+    Rows rows = new Rows(INK);
+    new ViolationPrinter(rows, List.of(violation)).write();
+    return rows.toString().substring(1);
+  }
+
+  /**
+   * Formats the row that tells a failure beyond the fault budget from a bug, after a blank line.
+   */
+  public static String of(BudgetExcess excess) {
+    return "\n" + new Rows(INK).row("budget", excess.describe());
+  }
+
+  /** Formats a hang with its stack trace. */
+  public static String of(Hang hang) {
+    return of(hang, HANG_AFTER);
+  }
+
+  /** Formats a hang with its stack trace; {@code limit} names the hang timeout's setting. */
+  public static String of(Hang hang, String limit) {
+    Rows rows = new Rows(INK);
+    rows.line(2, message(hang, limit)).gap();
+    hang.stack().lines().forEach(frame -> rows.line(4, frame));
+    return rows.toString();
+  }
+
+  /** Describes a hang in one sentence. */
+  public static String message(Hang hang) {
+    return message(hang, HANG_AFTER);
+  }
+
+  /** Describes a hang in one sentence; {@code limit} names the hang timeout's setting. */
+  public static String message(Hang hang, String limit) {
+    return hang.describe(limit);
+  }
+
+  /** Lists the first seeds of a group and counts the rest. */
+  public static String seeds(FailureGroup group) {
+    return seeds(group.seeds(), group.count());
+  }
+
+  /** Lists the given seeds and counts the rest. */
+  public static String seeds(List<Long> first, long count) {
+    String shown =
+        first.stream().map(seed -> Long.toString(seed)).collect(Collectors.joining(", "));
+    long more = count - first.size();
+    return shown + (more > 0 ? " and " + NumberFormats.count(more) + " more" : "");
+  }
+}

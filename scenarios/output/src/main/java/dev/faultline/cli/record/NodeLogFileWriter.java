@@ -1,0 +1,56 @@
+package dev.faultline.cli.record;
+
+import dev.faultline.recording.NodeLog;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** Writes the log of each node to {@code logs/NODE.log}, with virtual timestamps. */
+public final class NodeLogFileWriter {
+  public static final String FOLDER = "logs";
+
+  private NodeLogFileWriter() {}
+
+  /** Writes logs into the folder of a run; without logs, nothing is created. */
+  public static void write(Path run, List<NodeLog> logs) throws IOException {
+    for (NodeLog log : logs) {
+      Path folder = Files.createDirectories(run.resolve(FOLDER));
+      Path file = folder.resolve(log.node() + ".log");
+      // Unlike Files.newBufferedWriter, this replaces half of a surrogate pair instead of failing.
+      try (Writer out =
+          new BufferedWriter(
+              new OutputStreamWriter(Files.newOutputStream(file), StandardCharsets.UTF_8))) {
+        if (log.dropped() > 0) {
+          out.write(omission(log) + "\n");
+        }
+        for (NodeLog.Line line : log.lines()) {
+          // With the node's name in each line, `sort -s -n` merges the files.
+          out.write(
+              String.format(
+                  Locale.ROOT,
+                  "%11.6f %s %s",
+                  TimeUnit.NANOSECONDS.toMicros(line.time()) / 1e6,
+                  line.node(),
+                  line.signed()));
+          out.write('\n');
+        }
+      }
+    }
+  }
+
+  private static String omission(NodeLog log) {
+    return String.format(
+        Locale.ROOT,
+        "* earlier lines omitted: %,d; a log keeps its last %,d lines and %,d characters",
+        log.dropped(),
+        NodeLog.MAX_LINES,
+        NodeLog.MAX_CHARACTERS);
+  }
+}

@@ -1,0 +1,90 @@
+package dev.faultline.cli.record;
+
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.RunRecording;
+import dev.faultline.recording.Recording;
+import dev.faultline.reports.ChartThresholds;
+import dev.faultline.reports.page.PackedRun;
+import dev.faultline.reports.page.PageRun;
+import dev.faultline.reports.page.ReportPage;
+import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.ExplanationBuilder;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.PreparedRun;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Assembles the data that {@code report.html} shows for a run. */
+public class ReportPageDataAssembler {
+  ReportPageDataAssembler() {}
+
+  /** Returns the page of a recorded run, with Faultline's version and the replay command. */
+  public static PageRun of(RunRecording recorded, String version, String replay) {
+    CompletedRun run = recorded.run();
+    Scenario scenario = run.scenario();
+    Protocols protocols = recorded.protocols();
+    Account account = recorded.account();
+    return new PageRun(
+        scenario.name(),
+        "Faultline " + version,
+        scenario.name(),
+        expected(run),
+        replay,
+        LongListTruncator.abbreviated(
+            new ScenarioWriter(protocols).print(scenario, Optional.empty())),
+        account,
+        ExplanationBuilder.of(account),
+        ChartThresholds.of(scenario.thresholds()),
+        run.names(),
+        tiers(recorded.prepared().deployment().groups()),
+        run.uncheckedProblems());
+  }
+
+  /** Returns the page of a run, preparing its scenario again. */
+  public static PageRun of(
+      CompletedRun run, Recording recording, Protocols protocols, String version, String replay) {
+    PreparedRun prepared = run.scenario().prepare(protocols);
+    return of(new RunRecording(run, recording, prepared, protocols), version, replay);
+  }
+
+  /** Maps each server to the first group that contains it; empty if there is only one group. */
+  private static Map<NodeId, String> tiers(Map<String, List<NodeId>> groups) {
+    Map<NodeId, String> tiers = new HashMap<>();
+    if (groups.size() > 1) {
+      groups.forEach((name, servers) -> servers.forEach(server -> tiers.putIfAbsent(server, name)));
+    }
+    return tiers;
+  }
+
+  /**
+   * @deprecated Use {@link RunRecording#account}.
+   */
+  @Deprecated
+  public static Account account(
+      Scenario scenario, Protocols protocols, RunResult result, Recording recording) {
+    CompletedRun run = new CompletedRun(scenario, result, List.of(), false, 0);
+    return new RunRecording(run, recording, scenario.prepare(protocols), protocols).account();
+  }
+
+  private static String expected(CompletedRun run) {
+    if (run.scenario().expect() instanceof Expectation.Pass) {
+      return "";
+    }
+    return run.asExpected() ? "as expected" : "not as expected";
+  }
+
+  /** Writes the page of one run into a folder. */
+  public static void write(Path folder, PageRun run) throws IOException {
+    ReportPage.write(
+        folder.resolve(ReportPage.FILE), run.scenario(), List.of(PackedRun.of(run, 1)));
+  }
+}

@@ -1,0 +1,63 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.network.Placement;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.form.Roster;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.workload.WorkloadSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Lists the nodes of each region, zone or rack that the faults of a run name. */
+final class FailureDomainPrinter {
+  private static final int SHOWN = 6;
+
+  private FailureDomainPrinter() {}
+
+  static List<String> of(CompletedRun run) {
+    Set<String> domains =
+        run.result().faults().stream()
+            .flatMap(fault -> fault.extent().domains().stream())
+            .collect(Collectors.toSet());
+    List<Placement.Site> named =
+        sites(run.scenario()).stream().filter(site -> domains.contains(site.name())).toList();
+    List<String> lines = new ArrayList<>();
+    named.stream().limit(SHOWN).map(FailureDomainPrinter::line).forEach(lines::add);
+    if (named.size() > SHOWN) {
+      lines.add("and " + NumberFormats.count(named.size() - SHOWN) + " more");
+    }
+    return lines;
+  }
+
+  private static List<Placement.Site> sites(Scenario scenario) {
+    int clients = scenario.workload().map(WorkloadSettings::clients).orElse(0);
+    return new Placement(
+            scenario.network().geography().domains(),
+            scenario.system().servers(),
+            Roster.numbered("c", clients))
+        .sites();
+  }
+
+  private static String line(Placement.Site site) {
+    return site.name()
+        + ": "
+        + Roster.tiers(site.nodes()).stream()
+            .map(FailureDomainPrinter::names)
+            .collect(Collectors.joining(" · "));
+  }
+
+  private static String names(List<NodeId> tier) {
+    return tier.size() <= SHOWN
+        ? tier.stream().map(NodeId::name).collect(Collectors.joining(" "))
+        : tier.get(0)
+            + " "
+            + tier.get(1)
+            + " and "
+            + NumberFormats.count(tier.size() - 2)
+            + " more";
+  }
+}

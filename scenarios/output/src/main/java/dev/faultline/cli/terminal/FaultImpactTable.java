@@ -1,0 +1,107 @@
+package dev.faultline.cli.terminal;
+
+import static dev.faultline.cli.terminal.MetricTable.GAP;
+import static dev.faultline.cli.terminal.MetricTable.NONE;
+
+import dev.faultline.figures.MetricReportSection;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.UnexplainedLoss;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The table of fault impact, with one row per fault, or only the worst if there are many. */
+public final class FaultImpactTable {
+  private static final int SHOWN = 10;
+
+  private FaultImpactTable() {}
+
+  /** Adds the table, unless no fault has operations or a time to show. */
+  static void write(Rows rows, RunResult result, NodeNames nodes, Ink ink) {
+    var report = result.impactReport();
+    List<FaultImpact> impacts = report.faults();
+    boolean measuresOutages = result.traffic().disruptions().measuresOutages();
+    if (impacts.stream()
+        .allMatch(impact ->
+            impact.share().isEmpty()
+                && impact.recover().equals(TimeTo.UNTOLD)
+                && (measuresOutages || impact.detect().measured().isEmpty()))) {
+      return;
+    }
+    List<FaultImpact> shown = worst(impacts);
+    String lost = result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS);
+    table(shown, lost).write(rows, ink, "impact", impact -> nodes.in(name(impact)));
+    List<String> notes = new ArrayList<>();
+    if (shown.size() < impacts.size()) {
+      notes.add("the worst " + SHOWN + " of " + NumberFormats.count(impacts.size()));
+    }
+    if (shown.stream().anyMatch(FaultImpact::overlaps)) {
+      notes.add("* shares figures with a fault that it overlaps");
+    }
+    if (shown.stream().anyMatch(FaultImpact::sharesDip)) {
+      notes.add("shared: it has no dip of its own; any dip is timed in the other fault's row");
+    }
+    List<UnexplainedLoss> unexplained = report.unexplained();
+    if (!unexplained.isEmpty()) {
+      notes.add(
+          NumberFormats.count(unexplained.stream().mapToLong(UnexplainedLoss::lost).sum())
+              + " more "
+              + lost
+              + " from "
+              + NumberFormats.since(unexplained.getFirst().from())
+              + " on, attributed to no fault");
+    }
+    if (!notes.isEmpty()) {
+      rows.items("", notes);
+    }
+  }
+
+  private static List<FaultImpact> worst(List<FaultImpact> impacts) {
+    List<FaultImpact> worst =
+        impacts.stream()
+            .sorted(
+                Comparator.comparing((FaultImpact impact) -> impact.writesLost().orElse(0L))
+                    .thenComparingLong(FaultImpact::lost)
+                    .thenComparingLong(impact -> impact.recover().nanos())
+                    .reversed())
+            .limit(SHOWN)
+            .toList();
+    return impacts.stream().filter(worst::contains).toList();
+  }
+
+  private static MetricTable<FaultImpact> table(List<FaultImpact> shown, String lost) {
+    return new MetricTable<>(shown)
+        .column(
+            "served",
+            impact ->
+                impact
+                    .share()
+                    .map(fraction -> NumberFormats.percent(fraction, Rounding.DOWN))
+                    .orElse(NONE))
+        .column(
+            "outage",
+            impact ->
+                impact.outages().isEmpty() ? NONE : NumberFormats.duration(impact.outageNanos()))
+        .column("detect", impact -> impact.detect().inWords(NumberFormats::duration))
+        .column(
+            "recover",
+            impact ->
+                impact.sharesDip() ? "shared" : impact.recover().inWords(NumberFormats::duration))
+        .column(lost, impact -> NumberFormats.count(impact.lost()))
+        .column("twice", impact -> impact.executedTwice().map(NumberFormats::count).orElse(NONE))
+        .column(
+            "writes lost", impact -> impact.writesLost().map(NumberFormats::count).orElse(NONE));
+  }
+
+  public static String name(FaultImpact impact) {
+    return Rows.pad(
+            (impact.overlaps() ? "* " : GAP) + NumberFormats.since(impact.fault().from()),
+            Rows.NAME)
+        + impact.fault().title();
+  }
+}

@@ -1,0 +1,71 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.fault.IdleFault;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Prints the faults that were injected, and those that had no effect. */
+record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names) {
+  private static final int SHOWN = 10;
+
+  /** Adds the rows, with only the last faults if there are many. */
+  void write() {
+    List<FaultSpan> faults = result.faults().stream().filter(fault -> !isIdle(fault)).toList();
+    if (faults.isEmpty()) {
+      rows.row("faults", "none");
+    } else {
+      injected(faults);
+    }
+    if (!result.idleFaults().isEmpty()) {
+      idle(result.idleFaults());
+    }
+  }
+
+  private boolean isIdle(FaultSpan fault) {
+    return result.idleFaults().stream().anyMatch(idle -> idle.covers(fault));
+  }
+
+  private void idle(List<IdleFault> faults) {
+    List<String> lines = new ArrayList<>();
+    faults.stream()
+        .limit(SHOWN)
+        .forEach(fault -> lines.add(names.in(fault.label() + ": " + fault.why())));
+    if (faults.size() > SHOWN) {
+      lines.add("and " + NumberFormats.count(faults.size() - SHOWN) + " more");
+    }
+    rows.row("never acted", lines);
+  }
+
+  private void injected(List<FaultSpan> faults) {
+    int left = Math.max(0, faults.size() - SHOWN);
+    List<String> lines = new ArrayList<>();
+    if (left > 0) {
+      lines.add(NumberFormats.count(left, "earlier one") + ", then");
+    }
+    List<FaultSpan> shown = faults.subList(left, faults.size());
+    int width = shown.stream().mapToInt(fault -> when(fault).length()).max().orElse(0) + 2;
+    shown.forEach(fault -> lines.add(Rows.pad(when(fault), width) + names.in(what(fault))));
+    rows.row("faults", lines);
+  }
+
+  /**
+   * Formats a fault's time range, which has no end if the run stopped first, or if an admin command
+   * such as a rollout was still in progress at the end of the fault phase.
+   */
+  private String when(FaultSpan fault) {
+    if (!fault.skipped().isEmpty()) {
+      return "at " + NumberFormats.since(fault.from());
+    }
+    return fault.to() > result.end() || (fault.isOrder() && fault.to() >= result.duration())
+        ? "from " + NumberFormats.since(fault.from())
+        : NumberFormats.stretch(fault.from(), fault.to());
+  }
+
+  private static String what(FaultSpan fault) {
+    return fault.skipped().isEmpty() ? fault.title() : fault.label() + ": " + fault.skipped();
+  }
+}

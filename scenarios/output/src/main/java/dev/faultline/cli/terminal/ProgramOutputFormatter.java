@@ -1,0 +1,54 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.recording.OutputSanitizer;
+import dev.faultline.reports.story.NodeLogExcerpt;
+import dev.faultline.values.NumberFormats;
+import java.util.List;
+
+/** Formats the stacks and logs of programs. Lines are not wrapped, so they can be searched for. */
+public final class ProgramOutputFormatter {
+  private static final int MAX_LINE_LENGTH = 240;
+
+  private ProgramOutputFormatter() {}
+
+  /** Adds all frames, with an empty line before each thread or cause. */
+  static void stacks(Rows rows, int indent, String stacks) {
+    boolean followsFrame = true;
+    for (String line : stacks.lines().toList()) {
+      boolean isFrame = line.startsWith(" ");
+      if (followsFrame && !isFrame) {
+        rows.gap();
+      }
+      rows.line(indent, OutputSanitizer.of(line));
+      followsFrame = isFrame;
+    }
+  }
+
+  /** Returns a paragraph for each node. */
+  public static String logs(List<NodeLogExcerpt> excerpts, Ink ink) {
+    Rows rows = new Rows(ink);
+    int width =
+        excerpts.stream()
+            .flatMap(excerpt -> excerpt.entries().stream())
+            .mapToInt(entry -> NumberFormats.moment(entry.line().time()).length())
+            .max()
+            .orElse(0);
+    for (NodeLogExcerpt excerpt : excerpts) {
+      rows.gap().line(2, ink.strong("From the log of " + excerpt.node()));
+      for (NodeLogExcerpt.Entry entry : excerpt.entries()) {
+        if (entry.skipped() > 0) {
+          rows.line(5 + width, ink.faint("… " + NumberFormats.count(entry.skipped(), "line")));
+        }
+        String moment = NumberFormats.moment(entry.line().time());
+        rows.line(
+            4 + width - moment.length(),
+            ink.faint(moment) + " " + shortened(entry.line().signed()));
+      }
+    }
+    return rows.toString();
+  }
+
+  private static String shortened(String line) {
+    return line.length() <= MAX_LINE_LENGTH ? line : line.substring(0, MAX_LINE_LENGTH) + "…";
+  }
+}

@@ -1,0 +1,68 @@
+package dev.faultline.cli.terminal;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import me.tongfei.progressbar.ProgressBarConsumer;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
+
+/**
+ * Draws a progress bar on stderr. Unlike the progress-bar library's own consumer, it does not
+ * intercept Ctrl-C.
+ */
+final class ProgressBarRenderer implements ProgressBarConsumer {
+  private static final int UNKNOWN_WIDTH = 80;
+  private static final String ERASE_TO_LINE_END = "\u001b[K";
+
+  private final PrintStream out;
+  private final Terminal terminal;
+
+  private ProgressBarRenderer(PrintStream out, Terminal terminal) {
+    this.out = out;
+    this.terminal = terminal;
+  }
+
+  static ProgressBarRenderer ofProcess() {
+    try {
+      Terminal terminal =
+          TerminalBuilder.builder()
+              .system(true)
+              .systemOutput(TerminalBuilder.SystemOutput.SysErr)
+              .dumb(true)
+              .nativeSignals(false)
+              .build();
+      return new ProgressBarRenderer(System.err, terminal);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public int getMaxRenderedLength() {
+    int width = terminal.getWidth();
+    return width > 0 ? width : UNKNOWN_WIDTH;
+  }
+
+  @Override
+  public void accept(String line) {
+    out.print("\r" + line + ERASE_TO_LINE_END);
+    out.flush();
+  }
+
+  @Override
+  public void clear() {
+    accept("");
+    out.print("\r");
+    out.flush();
+  }
+
+  @Override
+  public void close() {
+    try {
+      terminal.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,314 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.check.CheckResult;
+import dev.faultline.check.CheckerBackedInvariant;
+import dev.faultline.check.ConsistencyModel;
+import dev.faultline.check.Verdict;
+import dev.faultline.cli.record.ResultJson;
+import dev.faultline.cli.terminal.FamilySummary.Position;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.FingerprintFormat;
+import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.LostWritesMetricCollector;
+import dev.faultline.figures.MetricReportSection;
+import dev.faultline.history.ClassCounts;
+import dev.faultline.history.Symptoms;
+import dev.faultline.history.Tally;
+import dev.faultline.metrics.Availability;
+import dev.faultline.metrics.Latency;
+import dev.faultline.metrics.LatencyThreshold;
+import dev.faultline.metrics.WindowedThreshold;
+import dev.faultline.reports.WorstSloGateMeasurement;
+import dev.faultline.reports.problems.UngatedProblems;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.simulation.PluginLoader;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
+import dev.faultline.values.Semantics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Formats the terminal summary of a run, the most important parts first. */
+public final class RunSummaryFormatter {
+  private static final int SHOWN_OUTAGES = 4;
+  private static final int SIGNIFICANT_DEVIATIONS = 4;
+
+  private final Ink ink;
+  private final CompletedRun run;
+  private final RunResult result;
+  private final UngatedProblems problems;
+  private final Rows rows;
+
+  private RunSummaryFormatter(Ink ink, CompletedRun run) {
+    this.ink = ink;
+    this.run = run;
+    this.result = run.result();
+    this.problems = run.uncheckedProblems();
+    this.rows = new Rows(ink);
+  }
+
+  public static String of(CompletedRun run, Ink ink) {
+    RunSummaryFormatter summary = new RunSummaryFormatter(ink, run);
+    summary.write();
+    return summary.rows.toString();
+  }
+
+  private void write() {
+    new RunSummaryHeader(run, problems, ink).write(rows);
+    if (!(run.scenario().expect() instanceof Expectation.Pass)) {
+      rows.row("expected", ResultJson.words(run.scenario().expect()));
+    }
+    new ViolationPrinter(rows, result.violations()).write();
+    rows.gap();
+    UngatedProblemPrinter.write(rows, problems);
+    familyRows(Position.AFTER_PROBLEMS);
+    undecided();
+    run.timeoutWarning().ifPresent(words -> rows.row("warning", words));
+    familyRows(Position.BEFORE_OPERATIONS);
+    operations();
+    if (!result.endedInWarmUp()) {
+      rows.row("servers", ServerLoadFormatter.of(result.readings()));
+    }
+    MetricsPrinter.sections(rows, result.measurements(), MetricReportSection.Position.SERVERS, ink);
+    MetricsPrinter.sections(rows, result.measurements(), MetricReportSection.Position.SYSTEM, ink);
+    MetricsPrinter.write(rows, result.measurements(), ink);
+    checks();
+    if (result.readings().idleBandwidth()) {
+      rows.row(
+          "bandwidth",
+          "had no effect: no message with a size crossed a link with a bandwidth limit");
+    }
+    if (run.scenario().semantics() != Semantics.CURRENT) {
+      rows.row(
+          "semantics",
+          run.scenario().semantics().number()
+              + ", as in an earlier version; --set semantics="
+              + Semantics.CURRENT.number()
+              + " has the current behaviour");
+    }
+    rows.row("places", FailureDomainPrinter.of(run));
+    new InjectedFaultPrinter(rows, result, run.names()).write();
+    familyRows(Position.AFTER_FAULTS);
+    FaultImpactTable.write(rows, result, run.names(), ink);
+    familyRows(Position.AFTER_IMPACT);
+    rows.row("fingerprint", FingerprintFormat.text(result.fingerprint()));
+  }
+
+  private void familyRows(Position position) {
+    for (FamilySummary family : PluginLoader.providers(FamilySummary.class)) {
+      family.write(position, rows, run, ink);
+    }
+  }
+
+  private void undecided() {
+    if (result.verdict() == Verdict.UNDECIDED) {
+      List<String> why = new ArrayList<>(result.undecided());
+      for (CheckResult check : result.checks()) {
+        if (check.verdict() == Verdict.UNDECIDED) {
+          why.add(check.name() + check.why().map(text -> ": " + text).orElse(""));
+        }
+      }
+      rows.row("undecided", why);
+    }
+  }
+
+  private void operations() {
+    ClassCounts counts = result.traffic().classes();
+    if (counts.total() == 0) {
+      rows.row("operations", "none");
+      return;
+    }
+    rows.items("operations", OperationCountPrinter.classes(counts));
+    if (counts.hasBusinessOutcomes()) {
+      rows.items("outcomes", OperationCountPrinter.businessOutcomes(counts));
+    }
+    ResponseCountFormatter.of(result.traffic().answers())
+        .ifPresent(answers -> rows.row("answers", answers));
+    Symptoms symptoms = result.readings().symptoms();
+    total("duplicates", symptoms.executedTwice(), "request", " executed twice");
+    Optional<String> write = result.readings().figures().flatMap(LazyMeasurements::writeNoun);
+    total(
+        "data loss",
+        symptoms.writesLost(),
+        write.orElse(LostWritesMetricCollector.ACKNOWLEDGED_WRITE),
+        " lost");
+    ClientLoadWarnings.saturation(run)
+        .ifPresentOrElse(
+            words -> rows.row("saturated", words),
+            () ->
+                ClientLoadWarnings.warning(result).ifPresent(words -> rows.row("clients", words)));
+    ClientLoadWarnings.closedLoop(result).ifPresent(words -> rows.row("clients", words));
+    SessionPoolFormatter.of(result).ifPresent(words -> rows.row("sessions", words));
+    WarmUpFormatter.of(result).ifPresent(words -> rows.row("warm-up", words));
+    result
+        .latency()
+        .ifPresent(latency -> rows.row("latency", mean() + latency(latency) + ofSuccesses()));
+    if (!result.endedInWarmUp()) {
+      rows.row("availability", availability(result.availability()));
+      kinds(result.traffic().byKind());
+    }
+    MetricsPrinter.sections(
+        rows, result.measurements(), MetricReportSection.Position.OPERATIONS, ink);
+  }
+
+  /**
+   * Returns "successes only" for the latency row if the run has a latency gate and unanswered
+   * operations. The gate counts those too, so its figure can be far above the row's.
+   */
+  private String ofSuccesses() {
+    boolean hasGate =
+        run.scenario().thresholds().stream()
+            .anyMatch(check -> WindowedThreshold.unscoped(check) instanceof LatencyThreshold);
+    boolean hidesLosses =
+        PluginLoader.providers(FamilySummary.class).stream()
+            .anyMatch(family -> family.latencyHidesLosses(run));
+    return hidesLosses || (hasGate && result.traffic().measured().unanswered().count() > 0)
+        ? " · successes only"
+        : "";
+  }
+
+  /** Adds availability by operation kind, if any kind differs significantly from the total. */
+  private void kinds(SortedMap<String, Tally.Served> kinds) {
+    double share = result.availability().share();
+    if (kinds.values().stream()
+        .anyMatch(kind ->
+            Math.abs(kind.share() - share)
+                > SIGNIFICANT_DEVIATIONS * Math.sqrt(share * (1 - share) / kind.due()))) {
+      rows.items(
+          "",
+          kinds.entrySet().stream()
+              .map(kind ->
+                  kind.getKey()
+                      + " "
+                      + NumberFormats.percent(kind.getValue().share(), Rounding.DOWN))
+              .toList());
+    }
+  }
+
+  private void total(String name, Optional<Symptoms.Counts> counts, String thing, String fate) {
+    counts
+        .map(Symptoms.Counts::total)
+        .filter(total -> total > 0)
+        .ifPresent(total -> rows.row(name, NumberFormats.count(total, thing) + fate));
+  }
+
+  private String mean() {
+    return result.readings().isAboutLoad()
+        ? "mean " + NumberFormats.duration(result.traffic().latencies().mean()) + " · "
+        : "";
+  }
+
+  private static String latency(Latency latency) {
+    return "p50 "
+        + NumberFormats.duration(latency.p50())
+        + " · p90 "
+        + NumberFormats.duration(latency.p90())
+        + " · p99 "
+        + NumberFormats.duration(latency.p99())
+        + " · max "
+        + NumberFormats.duration(latency.max());
+  }
+
+  private String availability(Availability availability) {
+    List<Availability.Outage> outages = availability.outages();
+    if (availability.due() == 0) {
+      return "no operations were measured";
+    }
+    String share = NumberFormats.percent(availability.share(), Rounding.DOWN);
+    if (!result.traffic().disruptions().measuresOutages()) {
+      return share + " · outages are not measured for long operations";
+    }
+    if (outages.isEmpty()) {
+      return share + " · no outage";
+    }
+    String shown =
+        outages.stream()
+            .limit(SHOWN_OUTAGES)
+            .map(outage -> NumberFormats.stretch(outage.from(), outage.to()))
+            .collect(Collectors.joining(", "));
+    int more = outages.size() - SHOWN_OUTAGES;
+    return share
+        + NumberFormats.plural(outages.size(), " · outage ", " · outages ")
+        + shown
+        + (more > 0 ? " and " + NumberFormats.count(more) + " more" : "");
+  }
+
+  /** Lists each violated or undecided check by name, and counts the passed ones by name prefix. */
+  private void checks() {
+    Map<String, Integer> held = new TreeMap<>();
+    Map<String, Integer> waived = new TreeMap<>();
+    Set<String> waivers = new TreeSet<>();
+    List<String> lines = new ArrayList<>();
+    for (CheckResult check : result.checks()) {
+      switch (check.verdict()) {
+        case PASS -> {
+          Optional<String> waiver =
+              check.why().filter(why -> why.startsWith(CheckerBackedInvariant.WAIVED));
+          waiver.ifPresent(waivers::add);
+          (waiver.isPresent() ? waived : held).merge(group(check.name()), 1, Integer::sum);
+        }
+        case VIOLATION -> lines.add("broken     " + check.name());
+        case UNDECIDED -> lines.add("undecided  " + check.name());
+      }
+    }
+    if (!held.isEmpty()) {
+      lines.add("held       " + counted(held));
+    }
+    result.checks().forEach(check -> lines.addAll(remarks(check)));
+    if (!waived.isEmpty()) {
+      lines.add("in part    " + counted(waived));
+      waivers.forEach(waiver -> lines.add("  " + waiver));
+    }
+    if (lines.isEmpty()) {
+      lines.add("none");
+    }
+    rows.row("checks", lines);
+    rows.sentences("note", GateCaveatFormatter.of(run));
+    run.guaranteeShortfall().ifPresent(words -> rows.row("guarantees", words));
+    rows.row(
+        "worst span",
+        WorstSloGateMeasurement.of(result).stream().map(RunSummaryFormatter::worstSpan).toList());
+  }
+
+  /** Returns the allowed anomalies and the warnings of a consistency model that held. */
+  private static List<String> remarks(CheckResult check) {
+    if (check.verdict() != Verdict.PASS || ConsistencyModel.named(check.name()).isEmpty()) {
+      return List.of();
+    }
+    return check.why().stream()
+        .flatMap(why -> Rows.wrap(check.name() + ": " + why, Rows.VALUE_WIDTH - 2).stream())
+        .map("  "::concat)
+        .toList();
+  }
+
+  private static String counted(Map<String, Integer> groups) {
+    return groups.entrySet().stream()
+        .map(entry -> entry.getKey() + times(entry.getValue()))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String worstSpan(WorstSloGateMeasurement figure) {
+    return figure.key()
+        + ": "
+        + figure.value()
+        + " in "
+        + NumberFormats.stretch(figure.span().from(), figure.span().to());
+  }
+
+  private static String group(String check) {
+    int slash = check.indexOf('/');
+    return slash < 0 ? check : check.substring(0, slash);
+  }
+
+  private static String times(int count) {
+    return count == 1 ? "" : " (" + count + ")";
+  }
+}

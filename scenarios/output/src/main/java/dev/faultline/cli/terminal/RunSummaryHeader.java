@@ -1,0 +1,76 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.check.Verdict;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.reports.problems.UngatedProblems;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
+import java.util.List;
+
+/** Prints the first lines of a run's summary: the verdict, what it does not cover, and the run. */
+record RunSummaryHeader(CompletedRun run, UngatedProblems problems, Ink ink) {
+  private static final String GAP = "  ";
+  private static final String WIDE_GAP = "   ";
+
+  /** Stands in for the wall time, so that the line breaks do not depend on the machine. */
+  private static final String USUAL_WALL_TIME = "12.3 ms";
+
+  void write(Rows rows) {
+    String word = word();
+    String verdict = ComparisonTable.coloured(run, problems, word, ink) + GAP;
+    if (problems.isEmpty()) {
+      identify(rows, verdict, word.length() + GAP.length());
+      return;
+    }
+    String conjunction = run.result().verdict() == Verdict.PASS ? "but " : "and ";
+    List<String> lines =
+        Rows.wrap(conjunction + problems.headline(), Rows.WIDTH - word.length() - GAP.length());
+    rows.line(0, verdict + ink.doubtful(lines.getFirst()));
+    lines.stream()
+        .skip(1)
+        .forEach(line -> rows.line(word.length() + GAP.length(), ink.doubtful(line)));
+    identify(rows, GAP, GAP.length());
+  }
+
+  /** Adds the name and the statistics after a prefix, on two lines if the name is long. */
+  private void identify(Rows rows, String prefix, int prefixWidth) {
+    String name = run.scenario().name();
+    String seed = GAP + "seed " + run.result().seed();
+    String statistics = statistics(NumberFormats.duration(run.wallNanos()));
+    int width = prefixWidth + (name + seed + WIDE_GAP + statistics(USUAL_WALL_TIME)).length();
+    String first = prefix + ink.strong(name) + seed;
+    if (width <= Rows.WIDTH) {
+      rows.line(0, first + WIDE_GAP + statistics);
+    } else {
+      rows.line(0, first).line(2, statistics);
+    }
+  }
+
+  private String word() {
+    String word = run.result().verdict().name();
+    if (run.scenario().expect() instanceof Expectation.Pass) {
+      return word;
+    }
+    return word + (run.asExpected() ? ", as expected" : ", not as expected");
+  }
+
+  private String statistics(String wallTime) {
+    RunResult result = run.result();
+    long planned = result.duration();
+    String length =
+        result.end() < planned
+            ? "stopped at "
+                + NumberFormats.moment(result.end())
+                + " of "
+                + NumberFormats.duration(planned)
+                + ","
+            : NumberFormats.duration(planned) + " simulated";
+    return length
+        + " in "
+        + wallTime
+        + RecoveryTimeFormatter.ifLong(planned, result.end() - planned, NumberFormats::duration)
+        + " · "
+        + NumberFormats.count(result.events(), "event");
+  }
+}

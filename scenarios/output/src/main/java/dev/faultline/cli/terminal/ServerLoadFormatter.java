@@ -1,0 +1,55 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.history.Readings;
+import dev.faultline.reports.LoadMeasure;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.work.ServerLoad;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Formats the server load: the total, each group, and the busiest server. */
+final class ServerLoadFormatter {
+  private static final int SHOWN_GROUPS = 4;
+
+  private ServerLoadFormatter() {}
+
+  /** Returns the lines about server load; none if no server has workers. */
+  static List<String> of(Readings readings) {
+    List<ServerLoad> servers = readings.servers();
+    List<ServerLoad> parts = readings.parts();
+    List<ServerLoad> shown = new ArrayList<>();
+    if (servers.size() > 1) {
+      shown.add(ServerLoad.together("all " + NumberFormats.count(servers.size()), servers));
+      parts.stream().limit(SHOWN_GROUPS).forEach(shown::add);
+    }
+    String rank = shown.isEmpty() ? "" : "busiest ";
+    readings
+        .busiest()
+        .ifPresent(server -> shown.add(ServerLoad.together(rank + server.name(), List.of(server))));
+    int width = shown.stream().mapToInt(load -> load.name().length()).max().orElse(0);
+    List<String> lines = new ArrayList<>();
+    shown.forEach(load -> lines.add(Rows.pad(load.name(), width + 2) + words(load)));
+    if (parts.size() > SHOWN_GROUPS) {
+      lines.add("and " + NumberFormats.count(parts.size() - SHOWN_GROUPS, "more group"));
+    }
+    return lines;
+  }
+
+  private static String words(ServerLoad load) {
+    ServerLoad.Requests requests = load.requests();
+    return LoadMeasure.UTILISATION.print(load.utilisation())
+        + " busy · queue "
+        + LoadMeasure.QUEUE.print(load.meanQueue())
+        + ", max "
+        + NumberFormats.count(load.longestQueue())
+        + " · "
+        + NumberFormats.count(requests.arrived(), "request")
+        + ifAny(requests.shed(), "shed")
+        + ifAny(requests.cancelled(), "cancelled")
+        + ifAny(requests.lost(), "lost");
+  }
+
+  private static String ifAny(long count, String what) {
+    return count == 0 ? "" : ", " + NumberFormats.count(count) + " " + what;
+  }
+}

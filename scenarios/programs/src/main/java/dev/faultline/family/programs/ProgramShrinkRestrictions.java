@@ -1,0 +1,20 @@
+package dev.faultline.family.programs;
+
+import dev.faultline.campaign.shrink.FamilyShrinker;
+import dev.faultline.program.config.ProgramConfig;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+
+/** Each run of a program takes seconds, and TCP loses no single message. */
+public final class ProgramShrinkRestrictions implements FamilyShrinker {
+
+  @Override
+  public boolean appliesTo(Scenario scenario, Protocols protocols) {
+    return scenario.system().config() instanceof ProgramConfig;
+  }
+
+  @Override
+  public boolean isCoarse() {
+    return true;
+  }
+}

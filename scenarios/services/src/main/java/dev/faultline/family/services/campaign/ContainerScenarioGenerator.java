@@ -1,0 +1,150 @@
+package dev.faultline.family.services.campaign;
+
+import dev.faultline.campaign.swarm.DefaultFuzzRanges;
+import dev.faultline.campaign.swarm.ExplicitFuzzSettings;
+import dev.faultline.campaign.swarm.FaultParameterGenerator;
+import dev.faultline.campaign.swarm.PinnedScenarioSections;
+import dev.faultline.campaign.swarm.ScenarioGenerator;
+import dev.faultline.campaign.swarm.SimulatedEnvironmentGenerator;
+import dev.faultline.campaign.swarm.SystemConfigGenerator;
+import dev.faultline.campaign.swarm.ValueRangeSampler;
+import dev.faultline.campaign.swarm.WorkloadGenerator;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.AvailableChecks;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.NetworkSection;
+import dev.faultline.scenario.Possible;
+import dev.faultline.scenario.Possible.Between;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioDraft;
+import dev.faultline.service.Service;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.Orchestration;
+import dev.faultline.values.Capacity;
+import dev.faultline.values.Rate;
+import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Generates the scenario of one seed for a system that runs containers. The user's architecture is
+ * the subject of the test, and only the user knows which load and network it is sized for. So the
+ * faults and the duration are drawn, and of the rest only what the {@code fuzz} section states.
+ */
+record ContainerScenarioGenerator(
+    Protocols protocols, boolean beyondBudget, PinnedScenarioSections pinned, SeededRandom random) {
+
+  /** Long enough for probes, host failure detection and autoscalers to react. */
+  private static final Possible<Duration> DURATION =
+      new Between<>(Duration.ofMinutes(1), Duration.ofMinutes(6));
+
+  /** The time scale of requests, which is shorter than that of the control plane. */
+  private static final DefaultFuzzRanges USUAL = new DefaultFuzzRanges(1e9);
+
+  // The light load for a scenario that has no workload.
+  private static final Rate LIGHT_RATE = new Rate(5);
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(15);
+
+  Scenario scenario(long seed) {
+    return pinned
+        .base()
+        .edited(draft -> {
+          draft.seed = seed;
+          draft.recorded = Optional.empty();
+          draft.fuzz = Optional.empty();
+          draft.expect = new Expectation.Pass();
+          fill(draft, pinned.fuzz());
+        });
+  }
+
+  private void fill(ScenarioDraft draft, FuzzSection fuzz) {
+    Scenario base = pinned.base();
+    if (!pinned.duration()) {
+      draft.duration =
+          ValueRangeSampler.draw(fuzz.duration().orElse(DURATION), random.at("duration"));
+      draft.measure = Optional.empty();
+    }
+    if (!pinned.includes(Kept.SYSTEM)) {
+      draft.system =
+          new SystemConfigGenerator(protocols, fuzz)
+              .drawStated(base.system(), pinned.nodes(), random.at("system"));
+    }
+    Service service =
+        protocols.service(
+            base.workload()
+                .map(WorkloadSettings::service)
+                .orElseGet(
+                    () -> protocols.guarded(base.system().protocol()).services().getFirst()));
+    if (!pinned.includes(Kept.WORKLOAD)) {
+      draft.workload = Optional.of(workload(service, fuzz, draft.duration));
+      draft.operations = List.of();
+    }
+    SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, USUAL);
+    fillEnvironment(draft, world, fuzz);
+    Deployment<?> deployment = protocols.deploy(draft.system);
+    if (!pinned.includes(Kept.CHECKS)) {
+      draft.checks =
+          AvailableChecks.of(
+                  draft.system.protocol(), deployment, draft.workload.map(used -> service))
+              .usual();
+    }
+    draft.recovery = beyondBudget || base.recovery() == Healing.NONE ? Healing.NONE : Healing.ALL;
+    draft.faults = new ArrayList<>(pinned.includes(Kept.FAULTS) ? base.faults() : List.of());
+    ContainerFaultGenerator faults =
+        new ContainerFaultGenerator(
+            new FaultParameterGenerator(
+                ScenarioGenerator.scene(draft, deployment), world, USUAL, false),
+            Orchestration.of(deployment).orElseThrow());
+    draft.faults.addAll(
+        faults.draw(ScenarioGenerator.possibleKinds(fuzz, deployment, false), random.at("faults")));
+    if (beyondBudget) {
+      draft.faults.add(faults.permanentCrash(random.at("stops")));
+    }
+  }
+
+  private WorkloadSettings workload(Service service, FuzzSection fuzz, Duration duration) {
+    WorkloadSettings drawn =
+        new WorkloadGenerator(fuzz, USUAL)
+            .draw(service, pinned.base(), duration, random.at("workload"))
+            .withOpen(Capacity.UNLIMITED);
+    WorkloadSettings written =
+        pinned
+            .base()
+            .workload()
+            .orElseGet(() ->
+                new WorkloadSettings(
+                        service.name(),
+                        1,
+                        Optional.of(LIGHT_RATE),
+                        drawn.keys(),
+                        service.defaultMix(),
+                        LONG_TIMEOUT)
+                    .withOpen(Capacity.UNLIMITED));
+    WorkloadSettings mixed = ExplicitFuzzSettings.of(fuzz, Kept.WORKLOAD).copy(drawn, written);
+    return pinned.clients() ? mixed.withClients(written.clients()) : mixed;
+  }
+
+  private void fillEnvironment(
+      ScenarioDraft draft, SimulatedEnvironmentGenerator world, FuzzSection fuzz) {
+    if (!pinned.includes(Kept.NETWORK)) {
+      NetworkSection drawn =
+          world.network(draft.system.servers(), random.at("network")).withTopologyOf(draft.network);
+      draft.network = ExplicitFuzzSettings.of(fuzz, Kept.NETWORK).copy(drawn, draft.network);
+    }
+    if (!pinned.includes(Kept.DISK)) {
+      draft.disk =
+          ExplicitFuzzSettings.of(fuzz, Kept.DISK).copy(world.disk(random.at("disk")), draft.disk);
+    }
+    if (!pinned.includes(Kept.CLOCKS)) {
+      draft.clocks =
+          ExplicitFuzzSettings.of(fuzz, Kept.CLOCKS)
+              .copy(world.clocks(random.at("clocks")), draft.clocks);
+    }
+  }
+}

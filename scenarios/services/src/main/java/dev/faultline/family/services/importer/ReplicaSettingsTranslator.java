@@ -1,0 +1,185 @@
+package dev.faultline.family.services.importer;
+
+import dev.faultline.protocols.services.config.PodCount;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Translates what governs the number of pods: the strategy, the autoscaler and the budget. */
+final class ReplicaSettingsTranslator {
+
+  private static final int DEFAULT_CPU_UTILIZATION = 80;
+
+  private final KubernetesManifest workload;
+  private final ImportedServiceBuilder service;
+
+  ReplicaSettingsTranslator(KubernetesManifest workload, ImportedServiceBuilder service) {
+    this.workload = workload;
+    this.service = service;
+  }
+
+  void strategy() {
+    ManifestField spec = workload.spec();
+    spec.get("selector").use();
+    if (workload.kind().equals("StatefulSet")) {
+      service.guess("the StatefulSet runs as a Deployment that replaces one pod at a time");
+      service.set("strategy", "{ rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }");
+      // Looking into it lets the default partition pass unreported.
+      spec.get("updateStrategy", "rollingUpdate", "partition");
+      ManifestField type = spec.get("updateStrategy", "type");
+      if (type.text().equals("OnDelete")) {
+        type.ignore();
+      }
+    } else {
+      ManifestField bounds = spec.get("strategy", "rollingUpdate");
+      service.setUnlessEmpty(
+          "strategy",
+          new YamlFlowMapping()
+              .putIfPresent("type", spec.get("strategy", "type").oneOf("RollingUpdate", "Recreate"))
+              .put("rollingUpdate", podCounts(bounds, "maxSurge", "maxUnavailable")));
+    }
+    for (String key : List.of("minReadySeconds", "progressDeadlineSeconds")) {
+      // The API server writes the largest int for "no deadline".
+      if (spec.get(key).text().equals(Integer.toString(Integer.MAX_VALUE))) {
+        service.set(key, Integer.MAX_VALUE);
+      } else {
+        spec.get(key).integer().ifPresent(seconds -> service.set(key, seconds));
+      }
+    }
+  }
+
+  private static YamlFlowMapping podCounts(ManifestField parent, String... keys) {
+    YamlFlowMapping counts = new YamlFlowMapping();
+    for (String key : keys) {
+      counts.putIfPresent(key, parent.get(key).as(PodCount::parse));
+    }
+    return counts;
+  }
+
+  boolean isScaledBy(KubernetesManifest autoscaler) {
+    ManifestField target = autoscaler.spec().get("scaleTargetRef");
+    target.use();
+    return autoscaler.isIn(workload.namespace())
+        && target.get("kind").text().equals(workload.kind())
+        && target.get("name").text().equals(workload.name());
+  }
+
+  /** Adds an autoscaler, or says why it is ignored. */
+  void autoscaler(KubernetesManifest autoscaler) {
+    ManifestField spec = autoscaler.spec();
+    int min = spec.get("minReplicas").integer().orElse(1);
+    int max =
+        spec.get("maxReplicas")
+            .integer()
+            .filter(given -> given >= min)
+            .orElseThrow(() -> spec.get("maxReplicas").invalid("expected at least minReplicas"));
+    if (service.replicas == 0) {
+      service.ignored(autoscaler + ", which is inactive at 0 replicas");
+      spec.use();
+      return;
+    }
+    service.replicas = Math.clamp(service.replicas, min, max);
+    Optional<Integer> target = cpuTarget(spec);
+    if (target.isEmpty()) {
+      service.ignored(autoscaler + ", which has no target for CPU utilization");
+      spec.use();
+      return;
+    }
+    if (service.cpuRequest == 0
+        || !workload.containers().stream().allMatch(ReplicaSettingsTranslator::requestsCpu)) {
+      service.warning(
+          autoscaler.root().place(),
+          autoscaler
+              + " is left out: Kubernetes cannot compute a utilization unless every container requests CPU");
+      spec.use();
+      return;
+    }
+    service.maxReplicas = max;
+    YamlFlowMapping settings =
+        new YamlFlowMapping()
+            .put("minReplicas", Math.max(1, min))
+            .put("maxReplicas", max)
+            .put("cpuUtilization", target.get());
+    if (min == 0) {
+      spec.get("minReplicas").ignore();
+    }
+    ManifestField behavior = spec.get("behavior");
+    if (behavior.isPresent()) {
+      settings.put(
+          "behavior",
+          new YamlFlowMapping()
+              .put(
+                  "scaleUp",
+                  rules(
+                      behavior.get("scaleUp"), 0, "{ type: Pods, value: 4, periodSeconds: 15 }, "))
+              .put("scaleDown", rules(behavior.get("scaleDown"), 300, "")));
+    }
+    service.set("autoscaler", settings);
+    if (autoscaler.annotations().keySet().stream()
+        .anyMatch(key -> key.matches("autoscaling.alpha.kubernetes.io/(metrics|behavior)"))) {
+      service.ignored(autoscaler + ": the metrics and behavior in its annotations");
+    }
+  }
+
+  private static boolean requestsCpu(ManifestField container) {
+    return Stream.of("requests", "limits")
+        .anyMatch(bound -> container.get("resources", bound, "cpu").isPresent());
+  }
+
+  private static Optional<Integer> cpuTarget(ManifestField spec) {
+    List<ManifestField> metrics = spec.get("metrics").items();
+    if (metrics.isEmpty()) {
+      return Optional.of(
+          spec.get("targetCPUUtilizationPercentage").integer().orElse(DEFAULT_CPU_UTILIZATION));
+    }
+    Optional<Integer> target = Optional.empty();
+    for (ManifestField metric : metrics) {
+      ManifestField resource = metric.get("resource");
+      Optional<Integer> percent =
+          resource
+              .get("target", "averageUtilization")
+              .integer()
+              .or(() -> resource.get("targetAverageUtilization").integer());
+      if (target.isEmpty() && percent.isPresent() && resource.get("name").text().equals("cpu")) {
+        target = percent;
+        metric.use();
+      } else {
+        metric.ignore();
+      }
+    }
+    return target;
+  }
+
+  /** Writes the defaults too, because they differ between the two directions. */
+  private static YamlFlowMapping rules(
+      ManifestField rules, int defaultWindow, String defaultPodsPolicy) {
+    if (rules.get("selectPolicy").text().equals("Disabled")) {
+      return new YamlFlowMapping().put("selectPolicy", "Disabled");
+    }
+    List<YamlFlowMapping> policies =
+        rules.get("policies").items().stream()
+            .map(policy ->
+                new YamlFlowMapping()
+                    .putIfPresent("type", policy.get("type").oneOf("Pods", "Percent"))
+                    .putIfPresent("value", policy.get("value").integer())
+                    .putIfPresent("periodSeconds", policy.get("periodSeconds").integer()))
+            .toList();
+    return new YamlFlowMapping()
+        .put(
+            "stabilizationWindowSeconds",
+            rules.get("stabilizationWindowSeconds").integer().orElse(defaultWindow))
+        .putIfPresent("selectPolicy", rules.get("selectPolicy").oneOf("Max", "Min", "Disabled"))
+        .put(
+            "policies",
+            policies.isEmpty()
+                ? "[" + defaultPodsPolicy + "{ type: Percent, value: 100, periodSeconds: 15 }]"
+                : policies.toString());
+  }
+
+  /** Adds a disruption budget, and returns whether it sets a bound. */
+  boolean budget(KubernetesManifest budget) {
+    YamlFlowMapping bound = podCounts(budget.spec(), "minAvailable", "maxUnavailable");
+    service.setUnlessEmpty("disruptionBudget", bound);
+    return !bound.isEmpty();
+  }
+}

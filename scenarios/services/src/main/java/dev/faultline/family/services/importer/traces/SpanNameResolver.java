@@ -1,0 +1,100 @@
+package dev.faultline.family.services.importer.traces;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Derives the names of operations and peers. They are all the text that leaves a file of traces, so
+ * they omit the parts in which URLs and statements carry ids and credentials.
+ */
+final class SpanNameResolver {
+  private static final Pattern AUTHORITY = Pattern.compile("://[^/\\s]*+");
+  private static final Pattern WORD = Pattern.compile("[^/\\s]++");
+  private static final Pattern ID =
+      Pattern.compile(
+          "^[0-9]++$|[@%]|[0-9][^0-9]*+[0-9][^0-9]*+[0-9]|(?=[A-Za-z]*+[0-9])[A-Za-z0-9]{16}");
+
+  /**
+   * A host, alone or in a URL. With an {@code @} after the authority, it does not match: what looks
+   * like the host may then be a part of a password.
+   */
+  private static final Pattern HOST =
+      Pattern.compile(
+          "(?:[\\w+.:-]*://)?(?:[^/?#;=\\s]*@)?([\\w.-]{1,253}+)(?::[0-9]{1,5})?(?:[/?#;][^@]*+)?");
+
+  /** Text without the punctuation of URLs and connection strings. */
+  private static final Pattern PLAIN = Pattern.compile("[^:/@?#;=]++");
+
+  private static final int MAX_LENGTH = 200;
+
+  private SpanNameResolver() {}
+
+  /** Returns the operation without the ids that would make each request an endpoint of its own. */
+  static String operation(RecordedSpan span) {
+    String operation = withoutIds(span);
+    return span.kind() == RecordedSpan.Kind.CLIENT && operation.contains("/")
+        ? peerOperation(span)
+        : operation;
+  }
+
+  private static String withoutIds(RecordedSpan span) {
+    String name = span.name();
+    String operation =
+        span.attribute("http.route")
+            .map(route -> method(span).map(verb -> verb + " " + route).orElse(route))
+            .orElse(
+                name.startsWith(span.service() + "/")
+                    ? name.substring(span.service().length() + 1)
+                    : name);
+    int scheme = operation.indexOf("://");
+    int path = scheme < 0 ? -1 : operation.indexOf('/', scheme + 3);
+    if (path >= 0 && operation.indexOf('@', path) >= 0) {
+      // The path may be the rest of a password.
+      operation = operation.substring(0, scheme);
+    }
+    operation =
+        AUTHORITY.matcher(operation).replaceAll("/").replaceFirst("(?s)([?#;=\"]|\\B').*", "");
+    return WORD.matcher(operation.substring(0, Math.min(operation.length(), MAX_LENGTH)))
+        .replaceAll(word -> ID.matcher(word.group()).find() ? "id" : "$0");
+  }
+
+  /** Returns one word for a call to a peer without spans: the path of a webhook is its password. */
+  static String peerOperation(RecordedSpan call) {
+    String operation =
+        call.databaseSystem().isPresent()
+            ? call.attribute("db.operation.name", "db.operation").orElse("query")
+            : method(call).or(() -> call.attribute("rpc.method")).orElse(withoutIds(call));
+    String word = operation.replaceFirst("(?s)\\s.*", "");
+    return PLAIN.matcher(word).matches() ? word : "call";
+  }
+
+  /** Returns whom a client span calls; within the cluster, that is the name of a Service. */
+  static Optional<String> peer(RecordedSpan call) {
+    Optional<String> named = call.attribute("peer.service");
+    Optional<String> host =
+        named
+            .flatMap(SpanNameResolver::host)
+            .or(() ->
+                call.attribute("server.address", "net.peer.name").flatMap(SpanNameResolver::host));
+    Optional<String> database =
+        call.attribute("db.namespace", "db.name").filter(PLAIN.asMatchPredicate());
+    return named
+        .filter(PLAIN.asMatchPredicate())
+        .or(() -> host.flatMap(InClusterServiceName::of).map(InClusterServiceName::service))
+        .or(() ->
+            call.databaseSystem().map(system -> system + database.map("-"::concat).orElse("")))
+        .or(() -> host);
+  }
+
+  private static Optional<String> host(String address) {
+    return Optional.of(HOST.matcher(address))
+        .filter(Matcher::matches)
+        .map(url -> url.group(1))
+        .filter(name -> name.matches("(?!localhost$).*[A-Za-z].*"));
+  }
+
+  private static Optional<String> method(RecordedSpan span) {
+    return span.attribute("http.request.method", "http.method");
+  }
+}

@@ -1,0 +1,89 @@
+package dev.faultline.family.services.output;
+
+import dev.faultline.callgraph.ClusterEvent;
+import dev.faultline.callgraph.ClusterLog;
+import dev.faultline.callgraph.ClusterLog.Binding;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Prints what the orchestrator of a system of services did, and the pods that faults hit. */
+record KubernetesEventPrinter(Rows rows, ClusterLog log) {
+  private static final int SHOWN_EVENTS = 8;
+  private static final int SHOWN_FAULTS = 4;
+  private static final int SHOWN_PODS = 12;
+
+  private record Line(long time, String text) {}
+
+  /** Adds the rollouts and drains that did not complete. */
+  void incomplete() {
+    List<ClusterEvent> all = log.incomplete();
+    write(
+        "incomplete",
+        all.stream().limit(SHOWN_FAULTS).map(KubernetesEventPrinter::line),
+        all.size());
+  }
+
+  /** Adds the pods that were on the hosts of each fault when it began. */
+  void pods(RunResult result) {
+    List<Line> all =
+        result.faults().stream()
+            .flatMap(fault -> pods(fault, result.podsHit(fault)).stream())
+            .toList();
+    write("pods hit", all.stream().limit(SHOWN_FAULTS), all.size());
+  }
+
+  private static Optional<Line> pods(FaultSpan fault, List<Binding> pods) {
+    if (pods.isEmpty()) {
+      return Optional.empty();
+    }
+    String names =
+        pods.stream().limit(SHOWN_PODS).map(Binding::label).collect(Collectors.joining(", "));
+    String more =
+        pods.size() > SHOWN_PODS
+            ? " and " + NumberFormats.count(pods.size() - SHOWN_PODS) + " more"
+            : "";
+    return Optional.of(new Line(fault.from(), fault.title() + ": " + names + more));
+  }
+
+  void events() {
+    write(
+        "cluster",
+        log.keyEvents(SHOWN_EVENTS, Long.MAX_VALUE).stream().map(KubernetesEventPrinter::line),
+        log.events().size() - log.incomplete().size());
+  }
+
+  private static Line line(ClusterEvent event) {
+    String repeats =
+        ", "
+            + NumberFormats.count(event.count())
+            + " times until "
+            + NumberFormats.since(event.last());
+    return new Line(event.first(), event.text() + (event.count() > 1 ? repeats : ""));
+  }
+
+  private void write(String name, Stream<Line> selected, int total) {
+    List<Line> shown = selected.toList();
+    int width =
+        shown.stream().mapToInt(line -> NumberFormats.since(line.time()).length()).max().orElse(0)
+            + 2;
+    List<String> lines = new ArrayList<>();
+    for (Line line : shown) {
+      String prefix = NumberFormats.since(line.time());
+      for (String part : Rows.wrap(line.text(), Rows.VALUE_WIDTH - width)) {
+        lines.add(Rows.pad(prefix, width) + part);
+        prefix = "";
+      }
+    }
+    if (total > shown.size()) {
+      lines.add("--json has more");
+    }
+    rows.row(name, lines);
+  }
+}

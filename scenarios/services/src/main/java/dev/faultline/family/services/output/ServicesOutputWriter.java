@@ -1,0 +1,90 @@
+package dev.faultline.family.services.output;
+
+import dev.faultline.callgraph.Alert;
+import dev.faultline.callgraph.CallGraphFigures;
+import dev.faultline.callgraph.SampledTrace;
+import dev.faultline.cli.record.FamilyFiles;
+import dev.faultline.cli.record.JsonHelpers;
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.PagingReport.FaultPage;
+import dev.faultline.reports.page.JsonValues;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
+
+/** Writes the sampled traces, and the JSON members that relate pods and alerts to faults. */
+public final class ServicesOutputWriter implements FamilyFiles {
+  private static final String OTLP_TRACES = "traces.otlp.json";
+
+  /** The components are the members of the JSON object. */
+  private record PodHit(String fault, NodeId pod, NodeId host, boolean primary) {}
+
+  @Override
+  public void writeMembers(JsonGenerator json, RunResult result) {
+    Optional<CallGraphFigures> figures = result.readings().callGraph();
+    if (figures.isEmpty()) {
+      return;
+    }
+    json.writeName("podsHit");
+    JsonValues.value(json, podsHit(result));
+    figures
+        .get()
+        .alerts()
+        .ifPresent(alerts -> {
+          List<Alert> falsePages = result.paging().orElseThrow().falsePages();
+          JsonHelpers.objects(
+              json, "alerts", alerts, each -> alert(json, each, falsePages.contains(each)));
+        });
+  }
+
+  private static List<PodHit> podsHit(RunResult result) {
+    return result.faults().stream()
+        .flatMap(fault ->
+            result.podsHit(fault).stream()
+                .map(pod -> new PodHit(fault.id(), pod.pod(), pod.host(), pod.isPrimary())))
+        .toList();
+  }
+
+  private static void alert(JsonGenerator json, Alert alert, boolean isFalsePage) {
+    json.writeStringProperty("name", alert.name());
+    json.writeBooleanProperty("pages", alert.pages());
+    json.writeNumberProperty("fromMillis", JsonValues.millis(alert.from()));
+    json.writeNumberProperty("toMillis", JsonValues.millis(alert.to()));
+    json.writeBooleanProperty("falsePage", isFalsePage);
+  }
+
+  @Override
+  public Consumer<FaultImpact> faultMembers(JsonGenerator json, RunResult result) {
+    Map<FaultImpact, FaultPage> pages = new HashMap<>();
+    result
+        .paging()
+        .ifPresent(report -> report.faults().forEach(page -> pages.put(page.impact(), page)));
+    return impact -> Optional.ofNullable(pages.get(impact)).ifPresent(page -> page(json, page));
+  }
+
+  private static void page(JsonGenerator json, FaultPage fault) {
+    String outcome = fault.timeToPage().kind().word();
+    json.writeStringProperty("page", fault.wasAlreadyFiring() ? "already firing" : outcome);
+    JsonHelpers.millis(json, "pageMillis", fault.nanos());
+    json.writeName("pageAlert");
+    fault.page().ifPresentOrElse(alert -> json.writeString(alert.name()), json::writeNull);
+  }
+
+  @Override
+  public void writeFiles(Path folder, RunFolder.Contents contents) throws IOException {
+    RunResult result = contents.run().result();
+    List<SampledTrace> sampled =
+        result.readings().callGraph().map(CallGraphFigures::traces).orElse(List.of());
+    if (!sampled.isEmpty()) {
+      OtlpFile.write(folder.resolve(OTLP_TRACES), sampled, result.seed());
+    }
+  }
+}

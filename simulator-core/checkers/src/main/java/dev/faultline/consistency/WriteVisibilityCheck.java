@@ -1,0 +1,142 @@
+package dev.faultline.consistency;
+
+import static dev.faultline.check.ConsistencyModel.CAUSAL;
+import static dev.faultline.check.ConsistencyModel.MONOTONIC_WRITES;
+import static dev.faultline.check.ConsistencyModel.WRITES_FOLLOW_READS;
+
+import dev.faultline.check.ConsistencyModel;
+import dev.faultline.check.Finding;
+import dev.faultline.consistency.WriteVisibilityTracker.Scope;
+import dev.faultline.graph.StrongComponents;
+import dev.faultline.values.BinarySearch;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a session guarantee or causal convergence, given the sources of the reads.
+ *
+ * <p>A write that a read must reflect, and did not return, has to precede the write that it did
+ * return. The model holds if there always is such a write, and these constraints form no cycle. For
+ * causal convergence, these are the bad patterns of Bouajjani, Enea, Guerraoui and Hamza ("On
+ * Verifying Causal Consistency", POPL 2017); the session guarantees only require fewer writes.
+ */
+final class WriteVisibilityCheck {
+  private static final int EDGE_BYTES = 24;
+
+  private final ReadsFromRelation readsFrom;
+  private final WriteOrderGraph order;
+  private final WriteVisibilityTracker visibility;
+  private final WriteOrderViolationExplainer explanation;
+  private final ConsistencySearchBudget budget =
+      new ConsistencySearchBudget("tracking the dependencies of writes", Long.MAX_VALUE);
+
+  private WriteVisibilityCheck(WriteOrderGraph order, Scope scope) {
+    this.order = order;
+    readsFrom = order.readsFrom;
+    visibility = new WriteVisibilityTracker(readsFrom, order.model, scope, budget);
+    explanation = new WriteOrderViolationExplainer(order, scope);
+  }
+
+  /** Finds a violation. Explaining it takes longer, so that is done on demand. */
+  static Optional<Supplier<Finding>> find(
+      ReadsFromRelation readsFrom, ConsistencyModel model, ReplicaAssumptions assumptions) {
+    Scope scope = assumptions.scope(model);
+    Optional<Finding> invalid = InvalidReadFinder.find(readsFrom);
+    if (invalid.isPresent()) {
+      return Optional.of(invalid::orElseThrow);
+    }
+    WriteOrderGraph causal = new WriteOrderGraph(readsFrom, CAUSAL);
+    StrongComponents components = new StrongComponents(causal.graph);
+    if (components.hasCycle()) {
+      return Optional.of(new WriteOrderViolationExplainer(causal, scope)::firstCycle);
+    }
+    List<HistoryEvent> causalOrder = new ArrayList<>(readsFrom.history.events());
+    causalOrder.sort(Comparator.comparingInt(event -> -components.of(WriteOrderGraph.view(event))));
+    WriteOrderGraph order = model == CAUSAL ? causal : new WriteOrderGraph(readsFrom, model);
+    order.addVersionOrder(assumptions);
+    return new WriteVisibilityCheck(order, scope).visit(causalOrder);
+  }
+
+  private Optional<Supplier<Finding>> visit(List<HistoryEvent> causalOrder) {
+    for (HistoryEvent event : causalOrder) {
+      WriteVisibilityTracker.View view = visibility.enter(event);
+      for (ReadAccess read : readsFrom.history.readsOf(event)) {
+        WriteAccess missed = constrain(read, view);
+        if (missed != null) {
+          return Optional.of(() -> explanation.missedWrite(read, missed.event()));
+        }
+      }
+      visibility.leave(event, view);
+    }
+    return order.components(order.graph.edges()).hasCycle()
+        ? Optional.of(explanation::firstCycle)
+        : Optional.empty();
+  }
+
+  /** Adds the constraints of a read, or returns a required update that nothing can have hidden. */
+  private @Nullable WriteAccess constrain(ReadAccess read, WriteVisibilityTracker.View view) {
+    SourceWrites sources = readsFrom.of(read);
+    if (sources == null) {
+      return null;
+    }
+    KeyHistory key = read.key();
+    if (!sources.additions().isEmpty()
+        && !key.isSet()
+        && (order.model == MONOTONIC_WRITES || order.model == WRITES_FOLLOW_READS)) {
+      addReorderedAppend(read, sources);
+    }
+    BitSet hidden = key.offsets(view.required);
+    sources.all().forEach(update -> hidden.clear(key.offset(update)));
+    WriteAccess base = sources.base();
+    if (base == null) {
+      return hidden.isEmpty() ? null : key.updates.get(hidden.nextSetBit(0));
+    }
+    hidden.andNot(key.offsets(view.superseded));
+    hidden.andNot(key.offsets(visibility.dependenciesOf(base)));
+    addConflicts(read, hidden, base, view);
+    return null;
+  }
+
+  /** Orders hidden updates before the base; of consecutive ones of a session, only the last. */
+  private void addConflicts(
+      ReadAccess read, BitSet hidden, WriteAccess base, WriteVisibilityTracker.View view) {
+    int from = hidden.nextSetBit(0);
+    while (from >= 0) {
+      List<WriteAccess> run = read.key().updates.subList(from, hidden.nextClearBit(from));
+      WriteAccess first = run.getFirst();
+      int length =
+          BinarySearch.countWhile(
+              run, update -> update.event().session() == first.event().session());
+      order.order(run.get(length - 1).event(), base.event(), WriteOrderGraph.Kind.CONFLICT, read);
+      budget.allocate(EDGE_BYTES);
+      if (view.required.get(base.id())) {
+        view.superseded.set(first.id(), first.id() + length);
+      }
+      from = hidden.nextSetBit(from + length);
+    }
+  }
+
+  /** Closes a cycle if the value has a write before one that it depends on. */
+  private void addReorderedAppend(ReadAccess read, SourceWrites sources) {
+    KeyHistory key = read.key();
+    BitSet later = new BitSet();
+    for (WriteAccess update : sources.all().reversed()) {
+      BitSet reordered = key.offsets(visibility.dependenciesOf(update));
+      reordered.and(later);
+      if (!reordered.isEmpty()) {
+        order.order(
+            update.event(),
+            key.updates.get(reordered.nextSetBit(0)).event(),
+            WriteOrderGraph.Kind.APPENDS,
+            read);
+        return;
+      }
+      later.set(key.offset(update));
+    }
+  }
+}

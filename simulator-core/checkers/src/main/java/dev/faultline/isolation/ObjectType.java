@@ -1,7 +1,0 @@
-package dev.faultline.isolation;
-
-/** What the keys of a history hold. */
-enum ObjectType {
-  LIST,
-  REGISTER
-}

@@ -1,0 +1,12 @@
+package dev.faultline.service;
+
+import dev.faultline.check.FactObservingValidation;
+
+/**
+ * A {@link Service} whose state also changes without operations, so that its histories can be
+ * checked only together with the facts that its servers report.
+ */
+public interface FactAwareService {
+  /** Creates the check {@code linearizable} for one run. */
+  FactObservingValidation linearizability();
+}

@@ -1,0 +1,72 @@
+package dev.faultline.service;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.ServiceLoader;
+import org.apiguardian.api.API;
+
+public class ServiceRegistry {
+  private static final List<Service> ALL = visibleTo(ServiceRegistry.class.getClassLoader());
+
+  ServiceRegistry() {}
+
+  /** Returns the built-in services and those on Faultline's own class path. */
+  public static List<Service> all() {
+    return ALL;
+  }
+
+  /**
+   * Returns the built-in services, followed by those that a class loader provides.
+   *
+   * @throws java.util.ServiceConfigurationError if a declared service cannot be instantiated
+   */
+  public static List<Service> visibleTo(ClassLoader loader) {
+    List<Service> services =
+        new ArrayList<>(
+            List.of(new KvService(), new RegisterService(), new SingleDecreeConsensusService()));
+    ServiceLoader.load(Service.class, loader).stream()
+        .map(ServiceLoader.Provider::get)
+        .sorted(Comparator.comparing(Service::name))
+        .forEach(services::add);
+    return List.copyOf(services);
+  }
+
+  /**
+   * Returns the service with this name.
+   *
+   * @throws IllegalArgumentException when there is none; the message names those that exist
+   */
+  public static Service named(String name) {
+    return named(name, ALL);
+  }
+
+  /**
+   * Returns the service with this name, also searching the class loader of a system.
+   *
+   * @param system a class of the system
+   * @throws IllegalArgumentException when there is none; the message names those that exist
+   */
+  public static Service named(String name, Class<?> system) {
+    return named(name, system.getClassLoader());
+  }
+
+  /** Like {@link #named(String, Class)}, for the class loader itself. */
+  @API(status = API.Status.INTERNAL)
+  public static Service named(String name, ClassLoader loader) {
+    boolean known = ALL.stream().anyMatch(service -> service.name().equals(name));
+    return named(name, known ? ALL : visibleTo(loader));
+  }
+
+  private static Service named(String name, List<Service> services) {
+    return services.stream()
+        .filter(service -> service.name().equals(name))
+        .findFirst()
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "there is no service '"
+                    + name
+                    + "': expected "
+                    + OperationStringCodec.either(services.stream().map(Service::name).toList())));
+  }
+}

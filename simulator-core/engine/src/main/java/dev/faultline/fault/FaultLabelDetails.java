@@ -1,0 +1,20 @@
+package dev.faultline.fault;
+
+import dev.faultline.values.NodeId;
+import java.util.List;
+
+/**
+ * What the label of a {@link FaultSpan} says beyond the fault's kind and nodes.
+ *
+ * @param domains the regions, zones or racks that the label names in place of their nodes
+ * @param connected the servers that a partition cuts off from other servers but not from clients
+ * @param note the suffix of the label, such as {@code " (clients connected)"}; usually empty
+ */
+public record FaultLabelDetails(List<String> domains, List<NodeId> connected, String note) {
+  static final FaultLabelDetails NONE = new FaultLabelDetails(List.of(), List.of(), "");
+
+  public FaultLabelDetails {
+    domains = List.copyOf(domains);
+    connected = List.copyOf(connected);
+  }
+}

@@ -1,0 +1,89 @@
+package dev.faultline.fault;
+
+import dev.faultline.fault.Effects.Undo;
+import dev.faultline.node.Machine;
+import dev.faultline.node.NodeActivity;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Slows machines and disks, and explains a slowdown that delayed nothing. */
+record SlowdownFaultApplier(Effects effects, Cluster cluster) {
+
+  Undo slow(List<NodeId> nodes, double factor, long byNanos) {
+    List<NodeActivity> delayed = new ArrayList<>();
+    if (factor > 1) {
+      delayed.addAll(List.of(NodeActivity.WORK, NodeActivity.DISK_WAIT));
+    }
+    if (byNanos > 0) {
+      delayed.add(NodeActivity.QUEUED_HANDLER);
+    }
+    FaultedNodeActivityCounter counter = new FaultedNodeActivityCounter(delayed);
+    FaultedNodeActivityCounter lateWaits = lateWaits(nodes);
+    boolean isDown = cluster.machines(nodes).stream().noneMatch(Machine::isUp);
+    return effects
+        .each(
+            nodes,
+            counter,
+            machine -> machine.slow(factor, byNanos),
+            (machine, cause) -> machine.endSlow(factor, byNanos))
+        .idleIf(
+            () -> counter.isZero() && (factor == 1 || lateWaits.isZero()),
+            () -> isDown ? "the target was down" : whyNothingSlowed(nodes, factor, byNanos));
+  }
+
+  /** Returns a counter that is never stopped, because a slow sync can outlast its fault. */
+  private FaultedNodeActivityCounter lateWaits(List<NodeId> nodes) {
+    FaultedNodeActivityCounter counter =
+        new FaultedNodeActivityCounter(NodeActivity.DISK_WAIT_AFTER_SLOWDOWN);
+    cluster.machines(nodes).forEach(counter::add);
+    return counter;
+  }
+
+  private String whyNothingSlowed(List<NodeId> nodes, double factor, long byNanos) {
+    if (factor == 1 && byNanos == 0) {
+      return "it needs a factor above 1x, or by";
+    }
+    if (byNanos > 0 || cluster.machines(nodes).stream().anyMatch(Machine::takesTimeWhenSlowed)) {
+      return "the target had nothing to handle";
+    }
+    String cure = "nothing took time that factor could multiply; add by: 10ms";
+    if (nodes.stream().allMatch(cluster.containers()::covers)) {
+      return cure + ", or give its endpoints cpu or wait";
+    }
+    return nodes.stream().anyMatch(cluster::isServer) ? cure + ", or set system.serviceTime" : cure;
+  }
+
+  Undo slowDisk(List<NodeId> nodes, double factor) {
+    FaultedNodeActivityCounter waits = new FaultedNodeActivityCounter(NodeActivity.DISK_WAIT);
+    FaultedNodeActivityCounter lateWaits = lateWaits(nodes);
+    Supplier<Undo> slowed =
+        () ->
+            effects.each(
+                nodes,
+                waits,
+                machine -> machine.slowDisk(factor),
+                (machine, cause) -> machine.endSlowDisk(factor));
+    return effects
+        .disks()
+        .skippedUnless(
+            nodes,
+            machine -> machine.disk().syncsBegun() + machine.activity(NodeActivity.DISK_WAIT),
+            "no sync began",
+            slowed)
+        .idleIf(() -> factor == 1, () -> "it needs a factor above 1x")
+        .idleIf(
+            () -> waits.isZero() && lateWaits.isZero(),
+            () -> "nothing waited for a sync that takes time; see disk.sync")
+        .explainedBy(() -> factor == 1 ? Optional.empty() : backgroundSyncAdvice(nodes));
+  }
+
+  private Optional<String> backgroundSyncAdvice(List<NodeId> nodes) {
+    return cluster.machines(nodes).stream()
+        .flatMap(machine -> machine.disk().backgroundSyncSetting().stream())
+        .findFirst()
+        .map(setting -> "no request waits for a sync; set " + setting);
+  }
+}

@@ -1,0 +1,32 @@
+package dev.faultline.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.figures.MetricUnit;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MetricLimitTest {
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          COUNT,            1234567,  1234567,  1 234 567
+          RATIO,            1.256x,   1.256,    1.26
+          BYTES,            1MiB,     1048576,  1.05 MB
+          BYTES,            999.6 kB, 999600,   1 MB
+          NANOSECONDS,      1.5ms,    1500000,  1.5 ms
+          NANOSECONDS,      0,        0,        0 s
+          SHARE,            99.9996%, 0.999996, 99.9996 %
+          SHARE,            0.000004, 0.000004, 0.0004 %
+          SHARE,            100%,     1,        100 %
+          PER_SECOND,       30/m,     0.5,      0.5/s
+          PER_SECOND,       0/s,      0,        0/s
+          BYTES_PER_SECOND, 8Mbit/s,  1000000,  1 MB/s
+          """)
+  void eachUnitIsReadAndShownAsPeopleWriteIt(
+      MetricUnit unit, String written, double amount, String shown) {
+    assertThat(new MetricLimit(Threshold.Comparison.AT_MOST, written).in(unit)).isEqualTo(amount);
+    assertThat(unit.format(amount)).isEqualTo(shown);
+  }
+}
