@@ -82,6 +82,17 @@ class ReferencesTest {
         .isLessThanOrEqualTo(limit);
   }
 
+  @Test
+  void pagesOfTheManualThatAreNotGeneratedHaveAtMost4000Words() throws IOException {
+    assertThat(Page.all())
+        .filteredOn(page -> page.file().startsWith(Page.ROOT.resolve("docs")))
+        .filteredOn(page -> !page.text().contains("<!-- Generated "))
+        .filteredOn(page -> page.text().split("\\s+").length > 4000)
+        .extracting(Page::name)
+        .as("split these pages by topic")
+        .isEmpty();
+  }
+
   private static List<String> localLinks(Page page) {
     return page.prose().stream()
         .flatMap(line -> LINK.matcher(line).results())
