@@ -8,6 +8,7 @@ import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Panel.Point;
+import dev.faultline.protocols.BuiltInCollector;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.testkit.ProbeProtocol;
@@ -24,6 +25,9 @@ import java.util.stream.IntStream;
 
 /** The probe with a meter: each crash moves some data. */
 public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
+  /** Before the name of the broken method, makes the collector count as one of Faultline's. */
+  static final String BUILT_IN = "built-in-";
+
   private final ProbeProtocol probe = new ProbeProtocol();
 
   public record Config(
@@ -65,6 +69,9 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
       implements ProbeWrapper<M>, MetricCollector.Provider {
     @Override
     public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
+      if (broken.startsWith(BUILT_IN)) {
+        return List.of(new BuiltInCollector(new Broken(broken.substring(BUILT_IN.length()))));
+      }
       if (!broken.isEmpty()) {
         return broken.equals("metrics")
             ? List.of(new MoveMeter(size), new MoveMeter(size))

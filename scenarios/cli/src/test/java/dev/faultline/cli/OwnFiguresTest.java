@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -115,6 +116,33 @@ class OwnFiguresTest {
 
     assertThat(answer.code()).as(answer.toString()).isEqualTo(code);
     assertThat(answer.out().replaceAll("\\s+", " ")).contains(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"measure", "onOperation"})
+  void aBugInACollectorIsNamedWithoutAGateOnIt(String method) {
+    Shell.Answer answer =
+        run(
+            "run",
+            "--no-files",
+            "--set=system.config.broken=" + method,
+            "--set=checks=[linearizable]");
+
+    assertThat(answer.out().replaceAll("\\s+", " ")).contains("a bug in " + method);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "measure, linearizable",
+    "measure, {figure: {writes: '>= 0'}}",
+    "onOperation, linearizable"
+  })
+  void aBugInABuiltInCollectorIsAnInternalError(String method, String check) {
+    String broken = "--set=system.config.broken=" + FiguresProtocol.BUILT_IN + method;
+    Shell.Answer answer = run("run", "--no-files", broken, "--set=checks=[" + check + "]");
+
+    assertThat(answer.code()).as(answer.toString()).isEqualTo(70);
+    assertThat(answer.err()).contains("a bug in " + method);
   }
 
   @Test

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** All meters of a system as one. */
 public final class CompositeMetricCollector implements MetricCollector {
+  private static final String BUILT_IN_PROTOCOLS = "dev.faultline.protocols.";
+
   private final List<MetricCollector> meters;
 
   /** The first exception of {@link #onOperation} in each meter, by its index. */
@@ -55,6 +57,7 @@ public final class CompositeMetricCollector implements MetricCollector {
       try {
         meters.get(i).onOperation(scheduled, ended, succeeded);
       } catch (RuntimeException thrown) {
+        rethrowIfBuiltIn(meters.get(i), thrown);
         failures.putIfAbsent(i, describe(meters.get(i), "onOperation", thrown));
       }
     }
@@ -72,7 +75,8 @@ public final class CompositeMetricCollector implements MetricCollector {
   }
 
   /**
-   * The run has its verdict by now, so a collector that throws can only leave its gates undecided.
+   * The run has its verdict by now, so a user's collector that throws can only leave its gates
+   * undecided.
    */
   private Measurements measure(int index, long end) {
     MetricCollector meter = meters.get(index);
@@ -83,7 +87,15 @@ public final class CompositeMetricCollector implements MetricCollector {
     try {
       return Objects.requireNonNull(meter.measure(end), "it must not return null");
     } catch (RuntimeException thrown) {
+      rethrowIfBuiltIn(meter, thrown);
       return unmeasured(meter, describe(meter, "measure", thrown));
+    }
+  }
+
+  /** A bug in one of our own collectors is an internal error, whether or not a gate reads it. */
+  private static void rethrowIfBuiltIn(MetricCollector meter, RuntimeException thrown) {
+    if (meter.getClass().getName().startsWith(BUILT_IN_PROTOCOLS)) {
+      throw thrown;
     }
   }
 
