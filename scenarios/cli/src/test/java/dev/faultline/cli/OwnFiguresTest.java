@@ -275,6 +275,30 @@ class OwnFiguresTest {
         .contains("own.yaml:7:13", "raft measures no figures");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          kafka    | lag: '< 50'               | lag has another gate, as in { log: { lag: "< 50" } }
+          kafka    | lagg: '< 50'              | limit the figures of kafka with the gate log
+          services | p99: '< 5ms', of: db      | or { service: { name: "db", p99: "< 5ms" } }
+          services | p99: '< 5ms', of: api->db | { edge: { from: "api", to: "db", p99: "< 5ms" } } or
+          services | restarts: '<= 0'          | as in { service: { name: "api", restarts: "<= 0" } }
+          """)
+  void aFigureWithAnotherGateNamesIt(String protocol, String gate, String message) {
+    String services =
+        ", config: { services: { api: { endpoints: { get: { calls: [db] } } }, db: { endpoints: { get: { cpu: 1ms } } } } }";
+    String scenario =
+        "system: { protocol: %s%s }\nchecks: [{ figure: { %s } }]\n"
+            .formatted(protocol, protocol.equals("services") ? services : "", gate);
+    Shell shell = shell();
+    Shell.Answer answer = shell.probe("run", shell.write("aliased.yaml", scenario));
+
+    assertThat(answer.code()).isEqualTo(64);
+    assertThat(answer.err()).contains(message);
+  }
+
   @Test
   void aComparisonHasAColumnForEachRun() {
     assertThat(

@@ -14,6 +14,7 @@ import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.MetricCollectorLookup;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +85,9 @@ record MetricThresholdValidator(
     if (scenario.isStored() && !isMeasured) {
       return; // Shrinking may have removed what is measured, which leaves the gate undecided.
     }
+    if (metrics.stream().noneMatch(metric -> metric.key().equals(gate.key()))) {
+      refuseIfAliased(gate, metrics.isEmpty(), written);
+    }
     if (metrics.isEmpty()) {
       throw written.error(scenario.system().protocol() + " measures no figures of its own");
     }
@@ -101,6 +105,44 @@ record MetricThresholdValidator(
           .checked(() -> limit.in(unit));
     }
     requireSatisfiable(gate.limits(), unit, limits);
+  }
+
+  /**
+   * Refuses a figure that only another gate limits, or any figure if other gates limit them all.
+   */
+  private void refuseIfAliased(MetricThreshold gate, boolean areAllAliased, Value written) {
+    List<Metric> declared =
+        MetricCollectorLookup.declared(
+            system, scenario.extensions(), Optional.empty(), scenario.duration().toNanos());
+    List<String> gates = new ArrayList<>();
+    List<String> examples = new ArrayList<>();
+    for (GateAlias alias : GateAlias.installed()) {
+      List<Metric> own = declared.stream().filter(metric -> isLimitedBy(alias, metric)).toList();
+      if (!own.isEmpty()) {
+        gates.add(alias.key());
+      }
+      own.stream()
+          .filter(metric -> metric.key().equals(gate.key()))
+          .min(Comparator.comparing(metric -> !metric.subject().names().equals(gate.subject())))
+          .map(metric -> MetricThreshold.yaml(metric, gate.limits().getFirst().toString()))
+          .ifPresent(examples::add);
+    }
+    if (!examples.isEmpty()) {
+      throw written.error(
+          gate.key() + " has another gate, as in " + WordListFormatter.either(examples));
+    }
+    if (areAllAliased && !gates.isEmpty()) {
+      throw written.error(
+          "limit the figures of "
+              + scenario.system().protocol()
+              + " with the gate "
+              + WordListFormatter.either(gates));
+    }
+  }
+
+  private static boolean isLimitedBy(GateAlias alias, Metric metric) {
+    return metric.alias().map(MetricAlias::namespace).equals(Optional.of(alias.key()))
+        && alias.limits().stream().anyMatch(limit -> limit.key().equals(metric.key()));
   }
 
   /** Returns the one of the metrics with the gate's key that is about its subject. */
