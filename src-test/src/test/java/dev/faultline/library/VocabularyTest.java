@@ -151,6 +151,8 @@ class VocabularyTest {
   void aCommonTimeNeedsAUnitInEveryProtocol(String protocol) {
     assertThatThrownBy(() -> parse(system(protocol, "heartbeat: 2")))
         .hasMessageContaining("system.config.heartbeat: expected a duration with a unit");
+    assertThatThrownBy(() -> parse(system(protocol, "heartbeat: '2'")))
+        .hasMessageContaining("system.config.heartbeat: expected a duration with a unit");
   }
 
   @Test

@@ -85,8 +85,10 @@ final class KeyAliasResolver {
     }
   }
 
+  /** Includes a number in quotes, which the keys of Kafka and Hadoop accept. */
   private static boolean isNumber(Entry entry) {
-    return entry.value() instanceof Scalar scalar && scalar.kind() == Kind.NUMBER;
+    return entry.value() instanceof Scalar scalar
+        && (scalar.kind() == Kind.NUMBER || scalar.text().strip().matches("[0-9]*\\.?[0-9]+"));
   }
 
   /** Returns the paths of all other names of a setting, which a removal has to remove too. */
