@@ -75,13 +75,12 @@ public record SimulatedEnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges 
   }
 
   /**
-   * Enables TCP if needed and else sometimes, unless {@code fuzz} specifies ordering or
-   * duplication.
+   * Enables TCP if it is needed. Otherwise it does so sometimes, unless {@code fuzz} specifies
+   * ordering or duplication.
    */
   private Optional<TcpSettings> tcp(boolean isNeeded, SeededRandom random) {
-    if (fuzz.fifo().isPresent()
-        || fuzz.duplicate().isPresent()
-        || !(isNeeded || random.chance(TCP_PROBABILITY))) {
+    boolean isUnwanted = fuzz.fifo().isPresent() || fuzz.duplicate().isPresent();
+    if (!isNeeded && (isUnwanted || !random.chance(TCP_PROBABILITY))) {
       return Optional.empty();
     }
     return Optional.of(

@@ -40,6 +40,17 @@ class RequiredTcpTest {
         .doesNotContain(base.network());
   }
 
+  @Test
+  void aLimitOnDuplicatesDoesNotTurnTcpOff() {
+    Scenario withDuplicates =
+        new ScenarioLoader(PROTOCOLS)
+            .parse("system: { protocol: over-tcp }\nfuzz: { duplicate: 5% }", "base", List.of());
+
+    assertThat(new Swarm(PROTOCOLS).draw(withDuplicates, 1).network())
+        .matches(network -> network.tcp().isPresent())
+        .isNotEqualTo(withDuplicates.network());
+  }
+
   private record OverTcp<M>(Deployment<M> delegate)
       implements ForwardingDeployment<M>, RunRequirements {
     @Override
