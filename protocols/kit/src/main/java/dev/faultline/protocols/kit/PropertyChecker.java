@@ -28,7 +28,9 @@ public abstract class PropertyChecker {
 
   private long facts;
   private boolean hasFindings;
-  private boolean wasCheckedAtRest;
+
+  /** The number of facts at the latest check of the quiescent state; -1 before the first. */
+  private long factsAtRest = -1;
 
   /** Creates a checker whose {@link #check} receives the facts of these classes. */
   protected PropertyChecker(List<Class<? extends Fact>> observed) {
@@ -104,7 +106,7 @@ public abstract class PropertyChecker {
 
   /** Returns whether the run has had its final check of the quiescent state. */
   protected final boolean wasCheckedAtRest() {
-    return wasCheckedAtRest;
+    return factsAtRest >= 0;
   }
 
   final @Nullable Sighting currentFact() {
@@ -124,9 +126,10 @@ public abstract class PropertyChecker {
     }
   }
 
+  /** Checks the quiescent state, unless another property has done so since the last fact. */
   final void checkAtRestOnce() {
-    if (!wasCheckedAtRest) {
-      wasCheckedAtRest = true;
+    if (factsAtRest != facts) {
+      factsAtRest = facts;
       begin(null);
       checkAtRest();
     }

@@ -70,7 +70,7 @@ final class BalancedPlacementOracle {
                   + " in place of "
                   + replica
                   + " would spread it better over the "
-                  + Extent.values()[level].plural());
+                  + List.of(Extent.values()).get(level).plural());
         }
         if (balancesReplicas && level < 0 && isUneven(held, replica, candidate)) {
           return Optional.of(replica + " holds at least two shards more than " + candidate);

@@ -76,11 +76,17 @@ class StoreSummaryTest {
   }
 
   @Test
-  void aReplicationMapFromCqlIsAnsweredWithWhatToWrite() {
-    for (String map :
-        List.of("{'dc1': '3', 'class': 'NetworkTopologyStrategy'}", "{'replication_factor': 3}")) {
-      assertThatThrownBy(() -> calm("system.config.replication=" + map))
-          .hasMessageContainingAll("write replication: { dc1: 3", "write replication_factor: 3");
-    }
+  void aReplicationMapFromCqlIsReadIfItsNumbersAreNotQuoted() {
+    String set = "system.config.replication=";
+    assertThat(
+            StoreRun.load(
+                "calm", List.of(set + "{'class': 'SimpleStrategy', 'replication_factor': 2}")))
+        .isEqualTo(
+            StoreRun.load(
+                "calm",
+                List.of(
+                    "system.config.class=SimpleStrategy", "system.config.replication_factor=2")));
+    assertThatThrownBy(() -> calm(set + "{'dc1': '3', 'class': 'NetworkTopologyStrategy'}"))
+        .hasMessageContainingAll("replication.dc1", "leave the quotes out");
   }
 }
