@@ -28,7 +28,7 @@ export interface Note {
   text: string;
 }
 
-/** An example of an anomaly. The Java record `FindingView` documents the fields. */
+/** An example of an anomaly. The Java record `AnomalyView` documents the fields. */
 export interface FindingData {
   title: string;
   frequency: string;

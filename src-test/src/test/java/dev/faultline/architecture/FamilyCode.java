@@ -35,7 +35,7 @@ final class FamilyCode {
    * Matches a family's types in the platform's packages. Containers are part of the world model.
    */
   private static final Pattern NAMES =
-      Pattern.compile("(Kafka|CallGraph|Orchestrat|Paging|TimeToPage|FalsePages|CallCounter).*");
+      Pattern.compile("(Kafka|CallGraph|Orchestrat|Paging|TimeToPage|FalseAlert|CallEdge).*");
 
   /** Do not add to these: use a capability of the deployment, or a family's service interface. */
   static final Set<String> EXCEPTIONS =

@@ -71,7 +71,7 @@ class WatchedFutureTest {
 
     assertThat(hang.code()).isEqualTo(Hang.Code.OTHER);
     assertThat(hang.event()).isZero();
-    assertThat(hang.stack()).contains("ShiftTest.loop");
+    assertThat(hang.stack()).contains("WatchedFutureTest.loop");
   }
 
   @Test

@@ -203,6 +203,7 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
     collecting.flaws();
     boolean multiplexes = collecting.multiplexes();
     collecting.tiers();
+    collecting.tierAliases();
     collecting.defaults(Duration.ZERO);
     collecting.adaptDefaults(defaults(), Set.of());
     try {
