@@ -11,7 +11,7 @@ record ClusterSize(int zones, long hosts, long hostCpu, long hostGibibytes) {
   private static final int MAX_ZONES = 26;
   private static final long GIBIBYTE = 1L << 30;
 
-  static ClusterSize of(List<ImportedServiceBuilder> services) {
+  static ClusterSize of(List<ImportedServiceDraft> services) {
     ClusterSpec usual = ClusterSpec.DEFAULT;
     long largestCpu = services.stream().mapToLong(service -> service.cpuRequest).max().orElse(0);
     long largestMemory =
@@ -30,7 +30,7 @@ record ClusterSize(int zones, long hosts, long hostCpu, long hostGibibytes) {
     int zones = MIN_ZONES;
     double full = 0;
     int exclusive = 0;
-    for (ImportedServiceBuilder service : services) {
+    for (ImportedServiceDraft service : services) {
       // A host refuses a pod only if less than the largest request is left of one resource, so
       // this bounds the number of full hosts however the scheduler packs them.
       full +=

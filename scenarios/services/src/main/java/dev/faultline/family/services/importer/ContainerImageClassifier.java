@@ -23,7 +23,7 @@ final class ContainerImageClassifier {
 
   private ContainerImageClassifier() {}
 
-  static void guessRole(String image, ImportedServiceBuilder service) {
+  static void guessRole(String image, ImportedServiceDraft service) {
     String name = image.substring(image.lastIndexOf('/') + 1).replaceFirst("[:@].*", "");
     if (DATABASES.contains(name)) {
       service.database("the image is " + name);

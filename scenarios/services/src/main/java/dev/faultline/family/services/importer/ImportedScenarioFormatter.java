@@ -17,14 +17,14 @@ final class ImportedScenarioFormatter {
   private ImportedScenarioFormatter() {}
 
   static List<String> lines(
-      List<ImportedServiceBuilder> services, IngressTraffic traffic, List<String> remarks) {
+      List<ImportedServiceDraft> services, IngressTraffic traffic, List<String> remarks) {
     ClusterSize cluster = ClusterSize.of(services);
     List<String> lines = new ArrayList<>();
     lines.add("# Written by faultline import. Replace each guess before you trust a result.");
     lines.add(
-        ImportedServiceBuilder.comment(
+        ImportedServiceDraft.comment(
             "guess: threads, startup times, and the timeouts, retries and pools of calls are the defaults"));
-    remarks.forEach(remark -> lines.add(ImportedServiceBuilder.comment(remark)));
+    remarks.forEach(remark -> lines.add(ImportedServiceDraft.comment(remark)));
     lines.addAll(
         List.of(
             "name: imported",
@@ -59,7 +59,7 @@ final class ImportedScenarioFormatter {
     }
     traffic.edges().ifPresent(line -> lines.add("      " + line));
     lines.add("    services:");
-    for (ImportedServiceBuilder service : services) {
+    for (ImportedServiceDraft service : services) {
       lines.add(heading(service));
       service.lines.forEach(line -> lines.add("        " + line));
     }
@@ -81,7 +81,7 @@ final class ImportedScenarioFormatter {
     return lines;
   }
 
-  static String heading(ImportedServiceBuilder service) {
+  static String heading(ImportedServiceDraft service) {
     return "      " + service.name + ":";
   }
 

@@ -20,31 +20,31 @@ final class InferredCallWriter {
   private static final double MAX_UTILIZATION = 0.3;
 
   /** The number of calls that a request causes, for each finished service, callees first. */
-  private final Map<ImportedServiceBuilder, Integer> calls = new LinkedHashMap<>();
+  private final Map<ImportedServiceDraft, Integer> calls = new LinkedHashMap<>();
 
-  private final Set<ImportedServiceBuilder> visited = new LinkedHashSet<>();
+  private final Set<ImportedServiceDraft> visited = new LinkedHashSet<>();
 
   private InferredCallWriter() {}
 
-  static IngressTraffic write(List<ImportedServiceBuilder> services) {
+  static IngressTraffic write(List<ImportedServiceDraft> services) {
     InferredCallWriter graph = new InferredCallWriter();
-    List<ImportedServiceBuilder> running =
+    List<ImportedServiceDraft> running =
         services.stream().filter(service -> service.replicas > 0).toList();
     // A caller without a Service, such as a worker, is where the requests to its callees start.
-    List<ImportedServiceBuilder> connected =
+    List<ImportedServiceDraft> connected =
         running.stream()
             .filter(service -> !service.hostNames.isEmpty() || !service.callees.isEmpty())
             .toList();
-    List<ImportedServiceBuilder> candidates = connected.isEmpty() ? running : connected;
-    List<ImportedServiceBuilder> exposed =
+    List<ImportedServiceDraft> candidates = connected.isEmpty() ? running : connected;
+    List<ImportedServiceDraft> exposed =
         candidates.stream().filter(service -> service.isExposed).toList();
     // Starting at the entries makes the calls that point back towards them the ones to drop.
     Stream.of(exposed, uncalled(candidates), services).flatMap(List::stream).forEach(graph::visit);
-    List<ImportedServiceBuilder> entries = exposed.isEmpty() ? uncalled(candidates) : exposed;
+    List<ImportedServiceDraft> entries = exposed.isEmpty() ? uncalled(candidates) : exposed;
     if (entries.isEmpty()) {
       throw new InputException(services.getFirst().place, "every workload has 0 replicas");
     }
-    Map<ImportedServiceBuilder, Double> visits = graph.visits(entries);
+    Map<ImportedServiceDraft, Double> visits = graph.visits(entries);
     services.forEach(service -> endpoints(service, visits.containsKey(service)));
     Map<String, Double> routes = new LinkedHashMap<>();
     entries.forEach(entry -> routes.put(entry.name + "/default", 1.0));
@@ -58,21 +58,21 @@ final class InferredCallWriter {
         Optional.empty());
   }
 
-  private static List<ImportedServiceBuilder> uncalled(List<ImportedServiceBuilder> services) {
+  private static List<ImportedServiceDraft> uncalled(List<ImportedServiceDraft> services) {
     return services.stream()
         .filter(
             service -> services.stream().noneMatch(caller -> caller.callees.containsKey(service)))
         .toList();
   }
 
-  private void visit(ImportedServiceBuilder service) {
+  private void visit(ImportedServiceDraft service) {
     if (!visited.add(service)) {
       return;
     }
     int total = 0;
     List<String> cyclic = new ArrayList<>();
     List<String> excess = new ArrayList<>();
-    for (ImportedServiceBuilder callee : List.copyOf(service.callees.keySet())) {
+    for (ImportedServiceDraft callee : List.copyOf(service.callees.keySet())) {
       boolean isFirstCaller = !visited.contains(callee);
       visit(callee);
       Integer below = calls.get(callee);
@@ -97,7 +97,7 @@ final class InferredCallWriter {
   }
 
   /** Endpoints that no request reaches are comments, because a run would warn of them. */
-  private static void endpoints(ImportedServiceBuilder service, boolean isReached) {
+  private static void endpoints(ImportedServiceDraft service, boolean isReached) {
     List<String> lines =
         new ArrayList<>(
             List.of("endpoints:", "  default:", "    cpu: 1ms # guess: manifests give no times"));
@@ -109,7 +109,7 @@ final class InferredCallWriter {
             "      - "
                 + callee.name
                 + " "
-                + ImportedServiceBuilder.comment("guess: named in " + key)));
+                + ImportedServiceDraft.comment("guess: named in " + key)));
     if (!isReached) {
       service.lines.add("# No route leads here, so this service gets no requests.");
       lines.replaceAll("# "::concat);
@@ -118,10 +118,10 @@ final class InferredCallWriter {
   }
 
   /** Returns the mean number of calls that each service gets for one request. */
-  private Map<ImportedServiceBuilder, Double> visits(List<ImportedServiceBuilder> entries) {
-    Map<ImportedServiceBuilder, Double> visits = new LinkedHashMap<>();
+  private Map<ImportedServiceDraft, Double> visits(List<ImportedServiceDraft> entries) {
+    Map<ImportedServiceDraft, Double> visits = new LinkedHashMap<>();
     entries.forEach(entry -> visits.put(entry, 1.0 / entries.size()));
-    for (ImportedServiceBuilder service : List.copyOf(calls.keySet()).reversed()) {
+    for (ImportedServiceDraft service : List.copyOf(calls.keySet()).reversed()) {
       Double own = visits.get(service);
       if (own != null) {
         service.callees.keySet().forEach(callee -> visits.merge(callee, own, Double::sum));
@@ -131,10 +131,10 @@ final class InferredCallWriter {
   }
 
   /** Returns a rate that keeps every service well below its CPU, at 1 ms for each request. */
-  private static double rate(Map<ImportedServiceBuilder, Double> visits) {
+  private static double rate(Map<ImportedServiceDraft, Double> visits) {
     double rate = MAX_RATE;
-    for (Map.Entry<ImportedServiceBuilder, Double> own : visits.entrySet()) {
-      ImportedServiceBuilder service = own.getKey();
+    for (Map.Entry<ImportedServiceDraft, Double> own : visits.entrySet()) {
+      ImportedServiceDraft service = own.getKey();
       long millicores = service.cpuLimit > 0 ? service.cpuLimit : 1000;
       rate = Math.min(rate, MAX_UTILIZATION * millicores * service.replicas / own.getValue());
     }

@@ -41,8 +41,8 @@ final class KubernetesImport {
 
   private final List<KubernetesManifest> objects;
   private final Map<String, List<KubernetesManifest>> byKind;
-  private final Map<KubernetesManifest, ImportedServiceBuilder> workloads = new LinkedHashMap<>();
-  private final Map<KubernetesManifest, List<ImportedServiceBuilder>> backends =
+  private final Map<KubernetesManifest, ImportedServiceDraft> workloads = new LinkedHashMap<>();
+  private final Map<KubernetesManifest, List<ImportedServiceDraft>> backends =
       new LinkedHashMap<>();
   private final Set<KubernetesManifest> used = new LinkedHashSet<>();
 
@@ -56,7 +56,7 @@ final class KubernetesImport {
    *
    * @param guessesCalls whether the calls are taken from the manifests, for want of traces
    */
-  List<ImportedServiceBuilder> services(
+  List<ImportedServiceDraft> services(
       ServiceNameAllocator names, boolean guessesCalls, List<String> ignored) {
     for (KubernetesManifest workload : objects) {
       if (!workload.kind().matches("Deployment|StatefulSet")) {
@@ -110,8 +110,8 @@ final class KubernetesImport {
     return byKind.getOrDefault(kind, List.of());
   }
 
-  private ImportedServiceBuilder translate(KubernetesManifest workload, String name) {
-    ImportedServiceBuilder service = new ImportedServiceBuilder(name, workload.root().place());
+  private ImportedServiceDraft translate(KubernetesManifest workload, String name) {
+    ImportedServiceDraft service = new ImportedServiceDraft(name, workload.root().place());
     service.replicas = workload.spec().get("replicas").integer().orElse(1);
     new PodTemplateTranslator(workload, service).translate();
     ReplicaSettingsTranslator replicas = new ReplicaSettingsTranslator(workload, service);
@@ -140,7 +140,7 @@ final class KubernetesImport {
     service.maxReplicas = Math.max(service.maxReplicas, service.replicas);
     service.lines.addFirst("replicas: " + service.replicas);
     service.lines.addFirst(
-        ImportedServiceBuilder.comment(
+        ImportedServiceDraft.comment(
             (name.equals(workload.name()) ? "from " : "renamed from ") + workload));
     return service;
   }
@@ -171,7 +171,7 @@ final class KubernetesImport {
 
   private void connect(KubernetesManifest service) {
     Map<String, String> selector = service.spec().get("selector").texts();
-    List<ImportedServiceBuilder> selected = new ArrayList<>();
+    List<ImportedServiceDraft> selected = new ArrayList<>();
     workloads.forEach((workload, draft) -> {
       if (!selector.isEmpty()
           && draft.replicas > 0

@@ -22,9 +22,9 @@ final class PodTemplateTranslator {
   private static final String ZONE = "topology.kubernetes.io/zone";
 
   private final KubernetesManifest workload;
-  private final ImportedServiceBuilder service;
+  private final ImportedServiceDraft service;
 
-  PodTemplateTranslator(KubernetesManifest workload, ImportedServiceBuilder service) {
+  PodTemplateTranslator(KubernetesManifest workload, ImportedServiceDraft service) {
     this.workload = workload;
     this.service = service;
   }

@@ -9,7 +9,7 @@ final class QuantityUnitWarnings {
 
   private QuantityUnitWarnings() {}
 
-  static void warn(ManifestField container, ImportedServiceBuilder service) {
+  static void warn(ManifestField container, ImportedServiceDraft service) {
     for (String bound : List.of("requests", "limits")) {
       ManifestField amounts = container.get("resources", bound);
       String of = " of container " + container.get("name").text() + " means ";

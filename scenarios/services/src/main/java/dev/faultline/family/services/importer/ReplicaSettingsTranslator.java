@@ -11,9 +11,9 @@ final class ReplicaSettingsTranslator {
   private static final int DEFAULT_CPU_UTILIZATION = 80;
 
   private final KubernetesManifest workload;
-  private final ImportedServiceBuilder service;
+  private final ImportedServiceDraft service;
 
-  ReplicaSettingsTranslator(KubernetesManifest workload, ImportedServiceBuilder service) {
+  ReplicaSettingsTranslator(KubernetesManifest workload, ImportedServiceDraft service) {
     this.workload = workload;
     this.service = service;
   }

@@ -41,7 +41,7 @@ public final class ScenarioImporter {
     List<String> ignored = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
     ServiceNameAllocator names = new ServiceNameAllocator();
-    List<ImportedServiceBuilder> services =
+    List<ImportedServiceDraft> services =
         new ArrayList<>(
             new KubernetesImport(ManifestFiles.read(manifests, in, ignored, warnings))
                 .services(names, traces.isEmpty(), ignored));
@@ -83,12 +83,12 @@ public final class ScenarioImporter {
 
   /** Moves an error from the text, which the user has not seen, to the workload behind it. */
   private static InputException atSource(
-      ScenarioException error, List<String> lines, List<ImportedServiceBuilder> services) {
+      ScenarioException error, List<String> lines, List<ImportedServiceDraft> services) {
     int line = error.input().map(input -> input.place().line()).orElse(0);
     String problem =
         error.input().map(InputException::problem).orElse(String.valueOf(error.getMessage()));
     Place source = Place.whole(services.getFirst().place.origin());
-    for (ImportedServiceBuilder service : services) {
+    for (ImportedServiceDraft service : services) {
       if (lines.indexOf(ImportedScenarioFormatter.heading(service)) < line) {
         source = service.place;
       }

@@ -21,7 +21,7 @@ final class ServiceAddressFinder {
   private static final Pattern REFERENCE = Pattern.compile("\\$\\(([\\w.-]{1,253})\\)");
   private static final int MAX_EXPANSION = 300;
 
-  private final Map<KubernetesManifest, List<ImportedServiceBuilder>> backends;
+  private final Map<KubernetesManifest, List<ImportedServiceDraft>> backends;
   private final Map<String, List<KubernetesManifest>> services;
   private final Map<String, List<KubernetesManifest>> configMaps;
 
@@ -31,7 +31,7 @@ final class ServiceAddressFinder {
   private final Map<KubernetesManifest, List<HostnameReference>> mentions = new HashMap<>();
 
   ServiceAddressFinder(
-      Map<KubernetesManifest, List<ImportedServiceBuilder>> backends,
+      Map<KubernetesManifest, List<ImportedServiceDraft>> backends,
       List<KubernetesManifest> configMaps) {
     this.backends = backends;
     this.services =
@@ -40,7 +40,7 @@ final class ServiceAddressFinder {
   }
 
   /** Adds the callees of a workload, and returns what could not be followed. */
-  Set<String> findCallees(KubernetesManifest workload, ImportedServiceBuilder caller) {
+  Set<String> findCallees(KubernetesManifest workload, ImportedServiceDraft caller) {
     Search search = new Search(workload.namespace(), caller);
     workload.containers().forEach(search::container);
     workload.pod().get("volumes").items().forEach(search::volume);
@@ -62,10 +62,10 @@ final class ServiceAddressFinder {
 
   private final class Search {
     private final String namespace;
-    private final ImportedServiceBuilder caller;
+    private final ImportedServiceDraft caller;
     private final Set<String> notes = new LinkedHashSet<>();
 
-    Search(String namespace, ImportedServiceBuilder caller) {
+    Search(String namespace, ImportedServiceDraft caller) {
       this.namespace = namespace;
       this.caller = caller;
     }
@@ -133,7 +133,7 @@ final class ServiceAddressFinder {
       return found;
     }
 
-    private List<ImportedServiceBuilder> workloads(InClusterServiceName name) {
+    private List<ImportedServiceDraft> workloads(InClusterServiceName name) {
       return services.getOrDefault(name.service(), List.of()).stream()
           .filter(service -> service.isIn(name.namespace().orElse(namespace)))
           .flatMap(service -> backends.getOrDefault(service, List.of()).stream())
@@ -141,7 +141,7 @@ final class ServiceAddressFinder {
     }
 
     private void follow(HostnameReference mention) {
-      List<ImportedServiceBuilder> found =
+      List<ImportedServiceDraft> found =
           mention.readings().stream()
               .map(this::workloads)
               .filter(each -> !each.isEmpty())

@@ -25,7 +25,7 @@ final class TracedEndpointWriter {
   /** The limit of a retry policy. */
   private static final int MAX_ATTEMPTS = 100;
 
-  private final Map<String, ImportedServiceBuilder> byTracedName = new LinkedHashMap<>();
+  private final Map<String, ImportedServiceDraft> byTracedName = new LinkedHashMap<>();
 
   private TracedEndpointWriter() {}
 
@@ -33,7 +33,7 @@ final class TracedEndpointWriter {
   static IngressTraffic write(
       ObservedCallGraph graph,
       Place file,
-      List<ImportedServiceBuilder> services,
+      List<ImportedServiceDraft> services,
       ServiceNameAllocator names) {
     TracedEndpointWriter calls = new TracedEndpointWriter();
     calls.match(graph, services, (traced, service) -> service.tracedNames.contains(traced));
@@ -46,19 +46,19 @@ final class TracedEndpointWriter {
         services,
         (traced, service) -> service.hostNames.contains(traced.replaceFirst("\\.[^.]*$", "")));
     calls.match(graph, services, (traced, service) -> service.name.endsWith("-" + traced));
-    for (ImportedServiceBuilder service : services) {
+    for (ImportedServiceDraft service : services) {
       if (!calls.byTracedName.containsValue(service)) {
         service.lines.add("# No trace shows this service, so it gets no requests.");
       }
     }
     for (String traced : graph.services().keySet()) {
       if (!calls.byTracedName.containsKey(traced)) {
-        ImportedServiceBuilder service = new ImportedServiceBuilder(names.claim(traced), file);
+        ImportedServiceDraft service = new ImportedServiceDraft(names.claim(traced), file);
         service.replicas = 2;
         service.maxReplicas = 2;
         service.set(
             "replicas",
-            "2 " + ImportedServiceBuilder.comment("guess: no manifest describes " + traced));
+            "2 " + ImportedServiceDraft.comment("guess: no manifest describes " + traced));
         services.add(service);
         calls.byTracedName.put(traced, service);
       }
@@ -87,12 +87,12 @@ final class TracedEndpointWriter {
 
   private void match(
       ObservedCallGraph graph,
-      List<ImportedServiceBuilder> services,
-      BiPredicate<String, ImportedServiceBuilder> isSame) {
-    List<ImportedServiceBuilder> free = new ArrayList<>(services);
+      List<ImportedServiceDraft> services,
+      BiPredicate<String, ImportedServiceDraft> isSame) {
+    List<ImportedServiceDraft> free = new ArrayList<>(services);
     free.removeIf(service -> service.replicas == 0 || byTracedName.containsValue(service));
     for (String traced : graph.services().keySet()) {
-      Optional<ImportedServiceBuilder> same =
+      Optional<ImportedServiceDraft> same =
           free.stream().filter(service -> isSame.test(traced, service)).findFirst();
       if (same.isPresent() && byTracedName.putIfAbsent(traced, same.get()) == null) {
         free.remove(same.get());
@@ -107,12 +107,12 @@ final class TracedEndpointWriter {
     return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]|(service|svc)$", "");
   }
 
-  private ImportedServiceBuilder service(String traced) {
+  private ImportedServiceDraft service(String traced) {
     return Objects.requireNonNull(byTracedName.get(traced));
   }
 
   private void endpoints(String traced, Map<String, Endpoint> endpoints) {
-    ImportedServiceBuilder service = service(traced);
+    ImportedServiceDraft service = service(traced);
     if (endpoints.values().stream().anyMatch(Endpoint::isDatabase)) {
       service.database("the traces show queries");
     }

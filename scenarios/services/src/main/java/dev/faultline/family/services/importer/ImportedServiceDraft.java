@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** What is known about one service before it is written. */
-final class ImportedServiceBuilder {
+final class ImportedServiceDraft {
 
   final String name;
   final Place place;
@@ -27,7 +27,7 @@ final class ImportedServiceBuilder {
   final List<String> warnings = new ArrayList<>();
 
   /** The services that its configuration names, each with the variable that names it. */
-  final Map<ImportedServiceBuilder, String> callees = new LinkedHashMap<>();
+  final Map<ImportedServiceDraft, String> callees = new LinkedHashMap<>();
 
   boolean isExposed;
   int replicas = 1;
@@ -39,7 +39,7 @@ final class ImportedServiceBuilder {
   boolean needsOwnZone;
   private boolean isDatabase;
 
-  ImportedServiceBuilder(String name, Place place) {
+  ImportedServiceDraft(String name, Place place) {
     this.name = name;
     this.place = place;
   }
