@@ -43,7 +43,7 @@ class ServiceMapDataTest {
   @Test
   void theTotalsOfAnEdgeExcludeTheWarmUp() {
     for (String figure : List.of("calls", "failed", "attempts")) {
-      assertThat(page.at("/callGraph/edges/1/totals/" + figure).asLong())
+      assertThat(page.at("/families/callGraph/edges/1/totals/" + figure).asLong())
           .isPositive()
           .isEqualTo(result.at("/edges/1/" + figure).asLong());
     }

@@ -1,6 +1,8 @@
 package dev.faultline.cli.command.reference;
 
+import dev.faultline.check.Invariant;
 import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.node.Node;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.simulation.Protocol;
 import java.io.File;
@@ -65,11 +67,17 @@ final class JavacCommandBuilder {
     return Files.exists(ours) ? ours.toString() : NAME;
   }
 
-  /** Returns the class path that the template needs: core, the kit and their annotations. */
+  /** Returns the template's class path: the core's three modules, the kit and their annotations. */
   private static String classPath() throws IOException {
     List<Path> entries = new ArrayList<>();
     for (Class<?> type :
-        List.of(Protocol.class, DeclaredProtocol.class, API.class, Nullable.class)) {
+        List.of(
+            Node.class,
+            Invariant.class,
+            Protocol.class,
+            DeclaredProtocol.class,
+            API.class,
+            Nullable.class)) {
       entries.add(entryOf(type));
     }
     // In the distribution all jars share a folder. Elsewhere a wildcard could match source jars.
