@@ -128,7 +128,7 @@ class FaultGatesByProtocolTest {
           kafka/calm                      | 15s  | at: 2s, crash: { target: b1 }           | 7    | 10
           kafka/calm                      | 15s  | at: 6s, crash: { target: [k2, k3] }     | 1    | 5
           block-store/calm                | 20s  | at: 2s, crash: { target: leader }       | 8    | 13
-          mapreduce/calm                  | 20s  | at: 2s, crash: { target: leader }       | 8    | 13
+          mapreduce/calm                  | 20s  | at: 2s, crash: { target: m1 }           | 8    | 13
           stream/calm                     | 56s  | at: 2s, crash: { target: j1 }           | 40   | 51
           stream/calm                     | 56s  | at: 2s, crash: { target: [t1, t2, t3] } | 40   | 51
           mqtt/calm                       | 130s | at: 2s, crash: { target: b1 }           | 60   | 125
