@@ -55,9 +55,11 @@ final class MetricsPrinter {
           .forEach(row ->
               byName
                   .computeIfAbsent(row.name(), name -> new ArrayList<>())
-                  .add(side.name() + ": " + String.join(" · ", row.items())));
+                  .addAll(
+                      Rows.wrap(
+                          side.name() + ": " + String.join(" · ", row.items()), Rows.VALUE_WIDTH)));
     }
-    byName.forEach(rows::sentences);
+    byName.forEach(rows::row);
   }
 
   private static void table(Rows rows, Table table, Ink ink) {
