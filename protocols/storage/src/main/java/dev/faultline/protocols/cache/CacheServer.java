@@ -166,8 +166,8 @@ public final class CacheServer implements Node<CacheMessage> {
 
   private void store(String key, CachedValue value, boolean isRefill, Share jitter, long uptime) {
     long ttl = config.ttl().toNanos();
-    long incarnation = ttl - (long) (ttl * jitter.value() * context.random().nextDouble());
-    entries.putLast(key, new Entry(value, uptime + incarnation));
+    long lifetime = ttl - (long) (ttl * jitter.value() * context.random().nextDouble());
+    entries.putLast(key, new Entry(value, uptime + lifetime));
     if (entries.size() > config.capacity().most()) {
       context.report(new EntryEvicted(entries.pollFirstEntry().getKey()));
     }
