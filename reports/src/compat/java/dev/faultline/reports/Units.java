@@ -24,7 +24,7 @@ public final class Units {
   }
 
   public static String percent(double share) {
-    return NumberFormats.percent(share, Rounding.DOWN);
+    return NumberFormats.percent(Double.isNaN(share) ? 0 : share, Rounding.DOWN);
   }
 
   public static String significant(double value) {

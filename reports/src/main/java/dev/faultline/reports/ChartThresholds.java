@@ -27,8 +27,15 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
    * @param quantile such as {@code p99}; empty for availability
    * @param limit for example {@code limit 300 ms}
    * @param scope for example {@code " during faults"}; empty for the whole run
+   * @param isPerWindow whether it applies to each time window
    */
-  public record Line(String check, double value, String quantile, String limit, String scope) {
+  public record Line(
+      String check,
+      double value,
+      String quantile,
+      String limit,
+      String scope,
+      boolean isPerWindow) {
     /** Returns, for example, {@code p99 limit 300 ms}. */
     public String label() {
       return (quantile.isEmpty() ? "" : quantile + " ") + limit + scope;
@@ -45,15 +52,18 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
     List<Line> latency = new ArrayList<>();
     for (Validation check : checks) {
       Validation gate = WindowedThreshold.unscoped(check);
+      boolean isPerWindow =
+          check instanceof WindowedThreshold scoped && scoped.window().isPresent();
       if (gate instanceof AvailabilityThreshold least) {
         double share = least.atLeast().value();
         String kind = least.of().map(name -> " for " + name).orElse("");
         String label = "limit " + NinesScale.label(share) + kind;
-        availability.add(new Line(check.name(), share, "", label, scope(check)));
+        availability.add(new Line(check.name(), share, "", label, scope(check), isPerWindow));
       } else if (gate instanceof LatencyThreshold most) {
         double nanos = most.threshold().limit();
         String label = "limit " + NumberFormats.scaledDuration((long) nanos);
-        latency.add(new Line(check.name(), nanos, most.quantile().key(), label, scope(check)));
+        latency.add(
+            new Line(check.name(), nanos, most.quantile().key(), label, scope(check), isPerWindow));
       }
     }
     return new ChartThresholds(availability, latency);
@@ -123,8 +133,17 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
   record CheckedLimit(Line line, Verdict verdict, Optional<WorstSloGateMeasurement> figure) {
     /** Describes the worst value: {@code p99 526 ms in the worst 10 s, limit 250 ms missed}. */
     Optional<String> ofWorstSpan() {
+      return figure.map(it -> describe(it) + ", " + line.limit() + " " + word(verdict));
+    }
 
-      return figure.map(it -> it.inWords() + ", " + line.limit() + " " + word(verdict));
+    private String describe(WorstSloGateMeasurement worst) {
+      long length = worst.span().to() - worst.span().from();
+      return (line.quantile().isEmpty() ? "availability" : line.quantile())
+          + " "
+          + worst.value()
+          + (line.isPerWindow()
+              ? " in the worst " + NumberFormats.scaledDuration(length)
+              : " during the worst fault");
     }
 
     String inWords() {

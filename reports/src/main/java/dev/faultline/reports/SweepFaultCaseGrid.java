@@ -62,8 +62,7 @@ record SweepFaultCaseGrid(SweepView view, Along along, Cases cases) {
     bold.text(along.name(), SweepLayout.LEFT, SweepChartTable.headY(), names);
     for (int place = 0; place < along.stops().size(); place++) {
       SweepView.Stop stop = along.stops().get(place);
-      // The remark of a range is its upper end.
-      String label = stop.label() + (stop.remark().startsWith("..") ? stop.remark() : "");
+      String label = stop.label() + (stop.isRange() ? stop.remark() : "");
       centredIfItFits(bold, label, left + (place + 0.5) * width, SweepChartTable.headY(), width);
     }
     for (int row = 0; row < rows.size(); row++) {

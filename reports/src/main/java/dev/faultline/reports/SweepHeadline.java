@@ -19,7 +19,7 @@ final class SweepHeadline {
       return "Worst case: " + view.worstCase().get();
     }
     if (view.isOneLine()) {
-      return ofLine(view.along().orElseThrow().name(), view.lines().getFirst().holding())
+      return ofLine(view.along().orElseThrow().name(), view.lines().getFirst())
           + (view.seeds() == 1 ? ", on one seed" : "");
     }
     if (view.along().isEmpty()
@@ -55,15 +55,11 @@ final class SweepHeadline {
         + (best.point().holds() ? describeTies(close) : ", but not all its checks hold");
   }
 
-  /** Headlines a sweep of one setting; {@code holding} names the values that pass all checks. */
-  static String ofLine(String setting, String holding) {
-    // A lower bound already names its setting; the remark after it is left to the tables.
-    if (holding.startsWith("with ")) {
-      return "All checks hold " + holding.replaceFirst(" \\(.*\\)", "");
-    }
-    return holding.startsWith("up to ")
-        ? "All checks hold with " + setting + " " + holding
-        : "Where all checks hold by " + setting + ": " + holding;
+  /** Headlines a sweep of one setting. */
+  static String ofLine(String setting, SweepView.Line line) {
+    return line.bound()
+        .map("All checks hold with "::concat)
+        .orElse("Where all checks hold by " + setting + ": " + line.holding());
   }
 
   private static boolean isClose(Entry other, Entry best, double margin) {

@@ -100,16 +100,35 @@ public record SweepView(
   /** The x axis: a setting with at least two values, ascending. */
   public record Along(String name, List<Stop> stops) {}
 
-  /** One value on the x axis; {@code remark} is printed below its label. */
-  public record Stop(double position, String label, String remark) {}
+  /**
+   * One value on the x axis; {@code remark} is printed below its label.
+   *
+   * @param isRange whether the value is a range, whose upper end is the remark
+   */
+  public record Stop(double position, String label, String remark, boolean isRange) {
+
+    /** Creates a stop that is not a range. */
+    public Stop(double position, String label, String remark) {
+      this(position, label, remark, false);
+    }
+  }
 
   /**
    * One line of a sweep chart: the points that differ only in the setting on the x axis.
    *
    * @param number selects colour and symbol; less than {@link SweepCharts#MOST_LINES}
    * @param holding describes the range of x values in which the line's checks pass
+   * @param bound the same as a bound that names the setting, such as {@code rate up to 700/s} or
+   *     {@code at least 3 servers}; empty if the range is no such bound
    */
-  public record Line(String name, int number, List<Measured> points, String holding) {}
+  public record Line(
+      String name, int number, List<Measured> points, String holding, Optional<String> bound) {
+
+    /** Creates a line without a bound. */
+    public Line(String name, int number, List<Measured> points, String holding) {
+      this(name, number, points, holding, Optional.empty());
+    }
+  }
 
   /**
    * A point of the sweep (one combination of settings), with the name under which charts compare it

@@ -51,19 +51,4 @@ public record WorstSloGateMeasurement(String key, WorstSpan span) {
               + NumberFormats.scaledDuration((long) span.value());
     };
   }
-
-  /** Describes the figure: {@code p99 526 ms in the worst 10 s}. */
-  String inWords() {
-    return (span.measure() == WorstSpan.Measure.LATENCY ? key.split("\\.", -1)[1] : "availability")
-        + " "
-        + value()
-        + " "
-        + where();
-  }
-
-  private String where() {
-    return key.matches(".*\\.window(\\.[0-9]+)?")
-        ? "in the worst " + NumberFormats.scaledDuration(span.to() - span.from())
-        : "during the worst fault";
-  }
 }

@@ -83,15 +83,12 @@ class SweepChartsTest {
 
   @Test
   void theHeadlineOfOneLineIsItsLimit() {
-    assertThat(
-            SweepHeadline.ofLine(
-                "nodes", "with at least 3 nodes (also at 1), but a fault never acted"))
-        .endsWith("3 nodes, but a fault never acted");
-    assertThat(SweepHeadline.ofLine("rate", "up to 700/s"))
+    Line bounded = new Line("", 0, List.of(), "up to 700/s", Optional.of("rate up to 700/s"));
+
+    assertThat(SweepHeadline.ofLine("rate", bounded))
         .isEqualTo("All checks hold with rate up to 700/s");
-    assertThat(
-            SweepHeadline.ofLine("servers", "with at least 11 servers (also at 9, but not at 10)"))
-        .isEqualTo("All checks hold with at least 11 servers");
+    assertThat(SweepHeadline.ofLine("rate", new Line("", 0, List.of(), "at no load tried")))
+        .isEqualTo("Where all checks hold by rate: at no load tried");
   }
 
   @Test

@@ -18,6 +18,7 @@ import dev.faultline.outside.RunThread;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.Luck;
 import dev.faultline.random.SeededRandom;
+import dev.faultline.reports.Units;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -59,6 +60,11 @@ class DeprecatedTypesTest {
 
   private static Value yaml(String text) {
     return new Value(YamlReader.file("test.yaml", text).orElseThrow(), "");
+  }
+
+  @Test
+  void unitsPrintAnUndefinedShareAsZero() {
+    assertThat(Units.percent(Double.NaN)).isEqualTo("0 %");
   }
 
   @Test

@@ -195,6 +195,21 @@ class GateEvidenceTest {
     assertGate(run, Verdict.PASS, "never started");
   }
 
+  @Test
+  void theSummaryListsAWaivedInvariantAsCheckedInPartButNotAGateThatExplainsItself() {
+    Run run =
+        Run.of(
+            """
+            duration: 15s
+            recovery: false
+            system: { protocol: kafka }
+            workload: { clients: 1, rate: 50/s }
+            checks: [kafka, { availability: { atLeast: 50% } }]
+            """);
+
+    assertThat(summary(run)).containsPattern("held availability.* in part kafka.* waived because ");
+  }
+
   private static Run run(String scenario, String gate) {
     return Run.of(scenario + "checks: [{ " + gate + " }]\n");
   }

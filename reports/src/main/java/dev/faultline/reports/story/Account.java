@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * The explanation input: everything that is known about a finished run, for its explanation (a
@@ -32,6 +31,7 @@ import java.util.regex.Pattern;
  * @param rules the invariants that were checked; they are used only for their descriptions
  * @param service the service that its clients used, if any
  * @param minimal whether the scenario was shrunk, so that the violation needs every fault
+ * @param workloadClients the clients of the workload, whether or not they started
  */
 public record Account(
     RunResult result,
@@ -39,22 +39,23 @@ public record Account(
     List<NodeId> system,
     List<Invariant> rules,
     Optional<Service> service,
-    boolean minimal) {
-  private static final Pattern CLIENT = Pattern.compile("c\\d+");
+    boolean minimal,
+    List<NodeId> workloadClients) {
 
   public Account {
     system = List.copyOf(system);
     rules = List.copyOf(rules);
+    workloadClients = List.copyOf(workloadClients);
   }
 
-  /** Creates an instance for a run whose scenario was not shrunk. */
+  /** Creates an instance for a run without pods whose scenario was not shrunk. */
   public Account(
       RunResult result,
       Recording recording,
       List<NodeId> system,
       List<Invariant> rules,
       Optional<Service> service) {
-    this(result, recording, system, rules, service, false);
+    this(result, recording, system, rules, service, false, List.of());
   }
 
   /** Returns the run's first violation, which is the one to explain. */
@@ -87,7 +88,7 @@ public record Account(
   private boolean isOrchestrated(NodeId node) {
     return hasPods()
         && !node.equals(Simulation.ADMINISTRATOR)
-        && !CLIENT.matcher(node.machine().name()).matches();
+        && !workloadClients.contains(node.machine());
   }
 
   /** Returns all nodes that started, or that a fault hit before they could. */

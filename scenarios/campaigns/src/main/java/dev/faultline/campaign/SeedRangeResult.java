@@ -47,9 +47,16 @@ public record SeedRangeResult(
   /**
    * A seed that could not be run to its end.
    *
-   * @param message says what happened and names the seed
+   * @param what a predicate for the seed, such as {@code ran out of memory}; for a hang, the whole
+   *     of {@link Hang#describe}
    */
-  public record Abort(long seed, String message, Optional<HangSite> hang) {}
+  public record Abort(long seed, String what, Optional<HangSite> hang) {
+
+    /** Says what happened, and names the seed. */
+    public String message() {
+      return hang.isPresent() ? what : "seed " + seed + " " + what;
+    }
+  }
 
   /** A {@link Hang} without its scenario. */
   public record HangSite(

@@ -86,7 +86,7 @@ public final class SeedRangeRunner {
   }
 
   private static Optional<Abort> abort(long seed, String what) {
-    return Optional.of(new Abort(seed, "seed " + seed + " " + what, Optional.empty()));
+    return Optional.of(new Abort(seed, what, Optional.empty()));
   }
 
   private static Abort abort(Hang hang) {

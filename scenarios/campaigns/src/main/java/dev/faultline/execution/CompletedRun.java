@@ -1,7 +1,9 @@
 package dev.faultline.execution;
 
+import dev.faultline.check.CheckResult;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
 import dev.faultline.reports.problems.UngatedProblemFinder;
 import dev.faultline.reports.problems.UngatedProblems;
 import dev.faultline.scenario.Check;
@@ -10,6 +12,7 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A scenario and the result of running it.
@@ -20,6 +23,7 @@ import java.util.Optional;
  * @param names the display names of its nodes
  * @param guaranteeShortfall what the system guarantees and what not, if the checks demand more
  * @param timeoutWarning says so if {@code workload.timeout} ended operations too early
+ * @param invariants the names of the checks that are invariants
  */
 public record CompletedRun(
     Scenario scenario,
@@ -29,12 +33,14 @@ public record CompletedRun(
     long wallNanos,
     NodeNames names,
     Optional<String> guaranteeShortfall,
-    Optional<String> timeoutWarning) {
+    Optional<String> timeoutWarning,
+    Set<String> invariants) {
   public CompletedRun {
     checkpoints = List.copyOf(checkpoints);
+    invariants = Set.copyOf(invariants);
   }
 
-  /** Creates a run without a warning. */
+  /** Creates a run without a warning or waivers. */
   public CompletedRun(
       Scenario scenario,
       RunResult result,
@@ -51,7 +57,8 @@ public record CompletedRun(
         wallNanos,
         names,
         guaranteeShortfall,
-        Optional.empty());
+        Optional.empty(),
+        Set.of());
   }
 
   /** Creates a run whose checks demand no more than its system guarantees. */
@@ -78,6 +85,13 @@ public record CompletedRun(
   /** Returns whether the run ended as the scenario expects. */
   public boolean asExpected() {
     return scenario.expect().metBy(result);
+  }
+
+  /** Returns why an invariant that passed was not checked in full; empty for any other check. */
+  public Optional<String> waiver(CheckResult check) {
+    return check.verdict() == Verdict.PASS && invariants.contains(check.name())
+        ? check.why()
+        : Optional.empty();
   }
 
   /** Finds what went wrong in the run although no check of the scenario covers it. */

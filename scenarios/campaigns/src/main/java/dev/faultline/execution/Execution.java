@@ -1,5 +1,6 @@
 package dev.faultline.execution;
 
+import dev.faultline.check.Invariant;
 import dev.faultline.check.Violation;
 import dev.faultline.recording.Recording;
 import dev.faultline.scenario.PreparedRun;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -220,7 +222,8 @@ public final class Execution {
             prepared.deployment().names(),
             GuaranteeMismatchFinder.of(scenario, prepared.deployment(), protocols)
                 .flatMap(GuaranteeMismatchFinder::shortfall),
-            WorkloadTimeoutWarning.of(scenario, prepared.deployment(), protocols, result));
+            WorkloadTimeoutWarning.of(scenario, prepared.deployment(), protocols, result),
+            prepared.invariants().stream().map(Invariant::name).collect(Collectors.toSet()));
     return Optional.of(new PreparedResult(run, prepared));
   }
 

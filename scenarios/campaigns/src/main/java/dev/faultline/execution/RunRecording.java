@@ -22,6 +22,7 @@ public record RunRecording(
         prepared.settings().servers(),
         prepared.invariants(),
         protocols.service(scenario),
-        scenario.found().isPresent());
+        scenario.found().isPresent(),
+        prepared.settings().clients());
   }
 }

@@ -49,24 +49,54 @@ public record Series(String name, List<PointResult> points) {
 
   /** Like {@link #holding(Axis)}, for a line that stands for all of these points. */
   String holding(Axis along, Stream<PointResult> covered) {
+    return answer(along, along.key(), covered).words();
+  }
+
+  /**
+   * Describes the x-axis values at which all checks pass as a bound that names the setting, such as
+   * {@code rate up to 700/s} or {@code at least 3 servers}; empty if they are no such bound.
+   */
+  public Optional<String> bound(Axis along, String setting) {
+    return answer(along, setting, points.stream()).bound();
+  }
+
+  /** The texts of {@link #holding(Axis)} and {@link #bound}. */
+  private record Answer(String words, Optional<String> bound) {
+
+    static Answer of(String words) {
+      return new Answer(words, Optional.empty());
+    }
+
+    static Answer upperBound(String setting, String words) {
+      return new Answer(words, Optional.of(setting + " " + words));
+    }
+
+    Answer and(String remark) {
+      return new Answer(words + remark, bound.map(text -> text + remark));
+    }
+  }
+
+  private Answer answer(Axis along, String setting, Stream<PointResult> covered) {
     boolean isUntested =
         highestHolding().isPresent() && covered.anyMatch(PointResult::holdsUntested);
-    String values = along.isLoad() ? holdingLoads(along) : holdingValues(along);
-    return values + (isUntested ? PointResult.UNTESTED : "");
+    Answer values = along.isLoad() ? holdingLoads(along, setting) : holdingValues(along, setting);
+    return values.and(isUntested ? PointResult.UNTESTED : "");
   }
 
   /** A low load is often undecided because its sample is too small, which is not a failure. */
-  private String holdingLoads(Axis along) {
+  private Answer holdingLoads(Axis along, String setting) {
     int end = highestHolding().map(along.values()::indexOf).orElse(points.size());
     List<PointResult> undecided = points.stream().limit(end).filter(Series::isUndecided).toList();
     if (undecided.isEmpty() || points.stream().anyMatch(PointResult::isOpen)) {
-      return holdingValues(along);
+      return holdingValues(along, setting);
     }
     List<PointResult> others = new ArrayList<>(points);
     others.removeAll(undecided);
-    return new Series(name, others).holdingValues(along)
-        + "; undecided at "
-        + undecided.stream().map(Series::value).collect(Collectors.joining(", "));
+    return new Series(name, others)
+        .holdingValues(along, setting)
+        .and(
+            "; undecided at "
+                + undecided.stream().map(Series::value).collect(Collectors.joining(", ")));
   }
 
   /** Names the sizes that were skipped just below {@link #holdsFrom}: {@code 2 and 16 replicas}. */
@@ -82,27 +112,30 @@ public record Series(String name, List<PointResult> points) {
         : Optional.empty();
   }
 
-  private String holdingValues(Axis along) {
+  private Answer holdingValues(Axis along, String setting) {
     if (points.stream().anyMatch(PointResult::isOpen)) {
-      return highestHolding().isEmpty() ? "not known yet" : "so far " + passingRanges();
+      return Answer.of(highestHolding().isEmpty() ? "not known yet" : "so far " + passingRanges());
     }
     if (highestHolding().isEmpty()) {
-      return along.isLoad() ? "at no load tried" : "at no value tried";
+      return Answer.of(along.isLoad() ? "at no load tried" : "at no value tried");
     }
-    String upTo = "up to " + highestHolding().orElseThrow();
+    Answer upTo = Answer.upperBound(setting, "up to " + highestHolding().orElseThrow());
     if (points.stream().allMatch(PointResult::holds)) {
-      return along.isLoad() ? upTo + " (highest tried)" : "at every value tried";
+      return along.isLoad() ? upTo.and(" (highest tried)") : Answer.of("at every value tried");
     }
     if (passesOnlyAtFirst(points.stream())) {
       // "Up to" would present a number of replicas as a limit that must not be exceeded.
-      return along.isReplicas() ? holdsOnlyBelow() : upTo;
+      return along.isReplicas() ? Answer.of(holdsOnlyBelow()) : upTo;
     }
     if (!along.isLoad()
         && points.getLast().holds()
         && (along.isSize() || !points.getFirst().holds())) {
       return atLeast(along);
     }
-    return passingRanges() + (along.isLoad() ? " (not monotone)" : "");
+    boolean beginsWithBound = points.stream().limit(2).allMatch(PointResult::holds);
+    Answer ranges =
+        beginsWithBound ? Answer.upperBound(setting, passingRanges()) : Answer.of(passingRanges());
+    return ranges.and(along.isLoad() ? " (not monotone)" : "");
   }
 
   /**
@@ -110,20 +143,18 @@ public record Series(String name, List<PointResult> points) {
    * 11 servers}. Passing values below a failing one are mentioned separately, because they may have
    * passed by chance.
    */
-  private String atLeast(Axis along) {
+  private Answer atLeast(Axis along) {
     int holding = (int) points.reversed().stream().takeWhile(PointResult::holds).count();
     List<PointResult> below = points.subList(0, points.size() - holding);
     PointResult first = points.get(below.size());
     String least =
-        "with "
-            + PropertySectionFinder.propertyAt(
-                    along.path(), first.point().scenario().system().config())
-                .map(key -> key + " at least " + value(first))
-                .orElseGet(() -> along.atLeast(value(first)));
+        PropertySectionFinder.propertyAt(along.path(), first.point().scenario().system().config())
+            .map(key -> key + " at least " + value(first))
+            .orElseGet(() -> along.atLeast(value(first)));
     String others = new Series(name, below).passingRanges();
-    return others.isEmpty()
-        ? least
-        : least + " (also " + others + ", but not at " + value(below.getLast()) + ")";
+    String remark =
+        others.isEmpty() ? "" : " (also " + others + ", but not at " + value(below.getLast()) + ")";
+    return new Answer("with " + least + remark, Optional.of(least));
   }
 
   private String holdsOnlyBelow() {

@@ -55,6 +55,24 @@ class SeriesTest {
     assertThat(series(axis, standings).holding(axis)).isEqualTo(words);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          system.config.queue; ++ ++ -- --; queue up to 2
+          system.config.queue; ++ ++ -- ++; queue up to 2, at 4
+          system.config.queue; -- ++ -- --;
+          system.config.queue; ++ ++ ++ ++;
+          system.config.services.api.replicas; ++ -- ++ ++; at least 3 replicas
+          """)
+  void aBoundNamesItsSettingAndOmitsValuesThatMayHavePassedByChance(
+      String path, String standings, String bound) {
+    Axis axis = new Variation(path + "=1..4:4").axis();
+
+    assertThat(series(axis, standings).bound(axis, "queue")).isEqualTo(Optional.ofNullable(bound));
+  }
+
   @Test
   void anUndecidedPointDoesNotMakeALineNonMonotone() {
     Axis axis = new Variation("workload.clients=1..4:4").axis();

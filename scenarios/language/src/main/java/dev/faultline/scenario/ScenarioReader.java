@@ -11,6 +11,7 @@ import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree.Mapping;
+import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Healing;
@@ -277,7 +278,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
   private static int clients(Value operations) {
     return operations.items(Codecs.TEXT).stream()
         .flatMap(operation -> operation.get("client").stream())
-        .map(client -> CLIENT.matcher(client.tree().description().replace("'", "")))
+        .map(client -> CLIENT.matcher(client.tree() instanceof Scalar name ? name.text() : ""))
         .filter(Matcher::matches)
         .mapToInt(matcher -> Integer.parseInt(matcher.group(1)))
         .max()

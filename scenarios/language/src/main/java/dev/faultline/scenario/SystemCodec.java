@@ -8,6 +8,7 @@ import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Schemas;
+import dev.faultline.scenario.form.ValidationMessage;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
@@ -112,15 +113,14 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
             upgrade -> upgrade.checked(() -> PreparedRunBuilder.checkedUpgrade(protocol, system)));
   }
 
-  /** A refusal that begins with {@code nodes.TIER:} is reported there, not at the settings. */
+  /** A refusal of the key {@code nodes.TIER} is reported there, not at the settings. */
   private static Deployment<?> deploy(Protocol<?> protocol, SystemSection system, Keys keys) {
     try {
       return PreparedRunBuilder.checkedVersion(protocol, system);
     } catch (IllegalArgumentException e) {
-      String message = String.valueOf(e.getMessage());
-      throw protocol.tiers().stream()
-              .anyMatch(tier -> message.startsWith("nodes." + tier.name() + ":"))
-          ? keys.mapping().refusal(message)
+      ValidationMessage message = new ValidationMessage(String.valueOf(e.getMessage()));
+      throw protocol.tiers().stream().anyMatch(tier -> message.key().equals("nodes." + tier.name()))
+          ? keys.mapping().refusal(message.text())
           : e;
     }
   }

@@ -8,8 +8,6 @@ import java.util.Optional;
  * waits for quiescence; {@link #judgesRest} only says whether any other run is undecided.
  */
 public interface CheckerBackedInvariant extends Invariant {
-  /** Begins {@link CheckResult#why} of an invariant that passed but was not checked in full. */
-  String WAIVED = "waived because ";
 
   MultiInvariantChecker checker();
 

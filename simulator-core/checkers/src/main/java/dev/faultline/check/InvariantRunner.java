@@ -344,7 +344,7 @@ public class InvariantRunner implements Verdicts {
             state.invariant.name(),
             Verdict.PASS,
             evaluations,
-            waiver.map(CheckerBackedInvariant.WAIVED::concat))
+            waiver.map("waived because "::concat))
         : undecided(state, "never evaluated");
   }
 

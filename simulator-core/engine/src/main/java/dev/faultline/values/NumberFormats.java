@@ -142,8 +142,11 @@ public class NumberFormats {
     return BigDecimal.valueOf(nanos, 9).setScale(digits, RoundingMode.DOWN).toPlainString();
   }
 
-  /** Formats a finite fraction as a percentage: {@code 99.95 %}. */
+  /** Formats a fraction as a percentage: {@code 99.95 %}, or {@code n/a} if it is not finite. */
   public static String percent(double share, Rounding rounding) {
+    if (!Double.isFinite(share)) {
+      return "n/a";
+    }
     return grouped(rounding.round(BigDecimal.valueOf(share).movePointRight(2))) + " %";
   }
 

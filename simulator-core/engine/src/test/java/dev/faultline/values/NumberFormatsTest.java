@@ -118,6 +118,12 @@ class NumberFormatsTest {
   }
 
   @Test
+  void aShareOfNothingIsNotShownAsANumber() {
+    assertThat(NumberFormats.percent(Double.NaN, Rounding.DOWN)).isEqualTo("n/a");
+    assertThat(NumberFormats.percent(Double.POSITIVE_INFINITY, Rounding.DOWN)).isEqualTo("n/a");
+  }
+
+  @Test
   void momentsHaveMilliseconds() {
     assertThat(NumberFormats.moment(12_304_999_999L)).isEqualTo("12.304 s");
     assertThat(NumberFormats.since(1_400_000_000L)).isEqualTo("1.4 s");

@@ -9,17 +9,16 @@ import java.util.List;
  * @param who the node, or {@code fault}
  * @param what in a few words
  * @param facts the facts that the node then reported, as text
+ * @param isRoutine whether it is a message or a timer of the protocol that led to no fact
  */
-public record Step(long time, String who, String what, List<String> facts) {
-  static final String ARRIVES = " arrives";
-  static final String FIRES = " fires";
+public record Step(long time, String who, String what, List<String> facts, boolean isRoutine) {
 
   public Step {
     facts = List.copyOf(facts);
   }
 
-  /** Returns whether this is a message or a timer that led to no fact. */
-  boolean isRoutine() {
-    return facts.isEmpty() && (what.endsWith(ARRIVES) || what.endsWith(FIRES));
+  /** Creates a step that is not routine. */
+  public Step(long time, String who, String what, List<String> facts) {
+    this(time, who, what, facts, false);
   }
 }

@@ -140,16 +140,24 @@ final class ViolationStepLister {
 
   private Step step(Handled event) {
     String who = event.kind() == EventKind.FAULT ? "fault" : event.node().name();
-    return new Step(event.time(), who, what(event), consequences(event));
+    List<String> consequences = consequences(event);
+    boolean isRoutine =
+        consequences.isEmpty() && (event.kind() == EventKind.MESSAGE || isOwnTimer(event));
+    return new Step(event.time(), who, what(event), consequences, isRoutine);
+  }
+
+  /** Returns whether the node set this timer; signals of the kernel arrive as timers too. */
+  private static boolean isOwnTimer(Handled event) {
+    return event.kind() == EventKind.TIMER && !KernelSignalNames.include(event.type());
   }
 
   private String what(Handled event) {
     return switch (event.kind()) {
       case MESSAGE ->
           isToItself(event)
-              ? event.type() + " to itself" + Step.ARRIVES
-              : event.type() + " from " + event.peer().orElseThrow() + Step.ARRIVES;
-      case TIMER -> event.type() + (KernelSignalNames.include(event.type()) ? "" : Step.FIRES);
+              ? event.type() + " to itself arrives"
+              : event.type() + " from " + event.peer().orElseThrow() + " arrives";
+      case TIMER -> event.type() + (isOwnTimer(event) ? " fires" : "");
       case OPERATION -> request(event);
       case FAULT -> faults.words(event).orElse(event.type());
       case START -> "starts again";

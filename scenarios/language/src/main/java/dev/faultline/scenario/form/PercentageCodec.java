@@ -23,7 +23,11 @@ record PercentageCodec() implements Codec<Share> {
     String text = value.scalar(this, Kind.TEXT, Kind.NUMBER);
     String hint =
         PERCENT_WITHOUT_SIGN.matcher(text).matches() ? "; did you mean " + text + "%?" : "";
-    return value.checked(() -> Share.parse(text), problem -> problem + hint);
+    try {
+      return Share.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw value.error(e.getMessage() + hint);
+    }
   }
 
   @Override

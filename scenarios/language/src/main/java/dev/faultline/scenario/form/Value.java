@@ -14,9 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A YAML value of a scenario, with its path for error messages.
@@ -56,36 +54,29 @@ public record Value(Tree tree, String path, Optional<DataFileCache> files) {
    * nested value.
    */
   public <T> T checked(Supplier<T> constructor) {
-    return checked(constructor, UnaryOperator.identity());
-  }
-
-  /** Like {@link #checked(Supplier)}, but rewords the message first. */
-  public <T> T checked(Supplier<T> constructor, UnaryOperator<String> reword) {
     try {
       return constructor.get();
     } catch (UnknownWordException e) {
       String hint = SpellingSuggester.hint(e.word(), e.known());
       throw refusal(
-          reword.apply(String.valueOf(e.getMessage()))
+          e.getMessage()
               + (hint.isEmpty() ? e.advice().map(advice -> "; " + advice).orElse("") : hint));
     } catch (IllegalArgumentException e) {
-      throw refusal(reword.apply(String.valueOf(e.getMessage())));
+      throw refusal(String.valueOf(e.getMessage()));
     }
   }
 
   /** Returns the error for a validation message, positioned as by {@link #checked(Supplier)}. */
-  public InputException refusal(String message) {
-    String word = message.substring(0, Math.max(message.indexOf(' '), 0));
-    boolean isPath = word.endsWith(":");
-    String named = isPath ? word.substring(0, word.length() - 1) : word;
-    Value invalid = nearest(YamlPath.steps(named), message);
-    return isPath && !invalid.equals(this)
-        ? new InputException(invalid.tree.place(), child(named) + message.substring(named.length()))
-        : invalid.error(message);
+  public InputException refusal(String text) {
+    ValidationMessage message = new ValidationMessage(text);
+    Value invalid = nearest(YamlPath.steps(message.key()), message);
+    return message.beginsWithPath() && !invalid.equals(this)
+        ? new InputException(invalid.tree.place(), message.under(child(message.key())))
+        : invalid.error(text);
   }
 
   /** Returns the value at a path, or its deepest ancestor that exists. */
-  private Value nearest(List<String> steps, String message) {
+  private Value nearest(List<String> steps, ValidationMessage message) {
     if (steps.isEmpty()) {
       return this;
     }
@@ -97,11 +88,8 @@ public record Value(Tree tree, String path, Optional<DataFileCache> files) {
   }
 
   /** Finds the stated property that made the default of another one invalid. */
-  private Optional<Value> mentionedProperty(String message) {
-    return Stream.of(message.split(" "))
-        .filter(word -> word.contains("."))
-        .flatMap(word -> get(word).stream())
-        .findFirst();
+  private Optional<Value> mentionedProperty(ValidationMessage message) {
+    return message.dottedWords().stream().flatMap(word -> get(word).stream()).findFirst();
   }
 
   private Optional<Value> inner(String step) {

@@ -10,17 +10,24 @@ public final class InputException extends RuntimeException {
   private final Place place;
   private final String problem;
   private final String line;
+  private final boolean mayQuoteInput;
 
   /** Creates an exception; the problem is put on one line and shortened if it is long. */
   public InputException(Place place, String problem) {
-    this(place, oneLine(place.toString()) + ": ", shortened(oneLine(problem)));
+    this(place, oneLine(place.toString()) + ": ", shortened(oneLine(problem)), true);
   }
 
-  private InputException(Place place, String where, String problem) {
+  /** Creates an exception whose problem repeats no text of the input, and so no password. */
+  static InputException withoutInput(Place place, String problem) {
+    return new InputException(place, oneLine(place.toString()) + ": ", problem, false);
+  }
+
+  private InputException(Place place, String where, String problem, boolean mayQuoteInput) {
     super(where + problem);
     this.place = place;
     this.problem = problem;
     this.line = where + problem;
+    this.mayQuoteInput = mayQuoteInput;
   }
 
   private static String oneLine(String text) {
@@ -43,6 +50,11 @@ public final class InputException extends RuntimeException {
   /** Returns the message without the position. */
   public String problem() {
     return problem;
+  }
+
+  /** Returns whether the message may repeat text of the input, such as a password. */
+  public boolean mayQuoteInput() {
+    return mayQuoteInput;
   }
 
   public String line() {

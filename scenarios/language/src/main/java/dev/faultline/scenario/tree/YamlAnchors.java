@@ -66,10 +66,10 @@ final class YamlAnchors {
       }
     }
     if (expanded > MAX_EXPANDED) {
-      throw new InputException(alias, "the aliases up to here expand to more than 1 MiB");
+      throw InputException.withoutInput(alias, "the aliases up to here expand to more than 1 MiB");
     }
     if (levels <= 0 && !(value instanceof Tree.Scalar)) {
-      throw new InputException(alias, "the value of this alias is nested too deeply");
+      throw InputException.withoutInput(alias, "the value of this alias is nested too deeply");
     }
     parts.forEach(part -> count(part, alias, levels - 1));
   }

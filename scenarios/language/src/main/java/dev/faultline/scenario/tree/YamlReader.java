@@ -140,7 +140,7 @@ public final class YamlReader {
 
   private Tree nested(Place place, Supplier<Tree> inner) {
     if (++depth > maxDepth) {
-      throw new InputException(place, "nested more than " + maxDepth + " levels deep");
+      throw InputException.withoutInput(place, "nested more than " + maxDepth + " levels deep");
     }
     Tree tree = inner.get();
     depth--;
@@ -256,8 +256,7 @@ public final class YamlReader {
     if (exception.getCause() instanceof MarkedYamlEngineException marked
         && marked.getProblemMark().isPresent()) {
       Mark mark = marked.getProblemMark().get();
-      return new InputException(
-          places.at(mark.getLine() + 1, mark.getColumn() + 1), "not YAML: " + problem(marked));
+      return notYaml(marked, places.at(mark.getLine() + 1, mark.getColumn() + 1));
     }
     TokenStreamLocation location = exception.getLocation();
     Place place =
@@ -273,15 +272,17 @@ public final class YamlReader {
   }
 
   /** Rewords the most common parser errors, and passes the others through. */
-  private static String problem(MarkedYamlEngineException marked) {
+  private static InputException notYaml(MarkedYamlEngineException marked, Place place) {
     String problem = marked.getProblem();
     if (problem.startsWith("found character '\\t(TAB)'")) {
-      return "tabs are not allowed for indentation; use spaces";
+      return InputException.withoutInput(
+          place, "not YAML: tabs are not allowed for indentation; use spaces");
     }
     if (problem.matches("expected <block end>, but found '<block \\w+ start>'")) {
-      return "the indentation matches no enclosing block";
+      return InputException.withoutInput(
+          place, "not YAML: the indentation matches no enclosing block");
     }
-    return problem + context(marked);
+    return new InputException(place, "not YAML: " + problem + context(marked));
   }
 
   private static String context(MarkedYamlEngineException marked) {

@@ -190,7 +190,12 @@ final class SweepChartData {
   private Line line(Series line, Axis along) {
     List<Measured> points =
         line.points().stream().filter(PointResult::hasTraffic).map(this::measured).toList();
-    return new Line(line.name(), Math.max(0, number(line)), points, line.holding(along));
+    return new Line(
+        line.name(),
+        Math.max(0, number(line)),
+        points,
+        line.holding(along),
+        line.bound(along, sweep.grid().name(along)));
   }
 
   /** Numbers a series in command-line order, so that its colour does not depend on its rank. */
@@ -229,7 +234,7 @@ final class SweepChartData {
     String value = axis.values().get(place);
     int dots = value.indexOf("..");
     if (dots > 0) {
-      return new Stop(Axis.position(value), value.substring(0, dots), value.substring(dots));
+      return new Stop(Axis.position(value), value.substring(0, dots), value.substring(dots), true);
     }
     Optional<String> share = utilisation(shown.stream().map(line -> line.points().get(place)));
     return new Stop(

@@ -1,7 +1,6 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.check.CheckResult;
-import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.ResultJson;
@@ -250,8 +249,7 @@ public final class RunSummaryFormatter {
     for (CheckResult check : result.checks()) {
       switch (check.verdict()) {
         case PASS -> {
-          Optional<String> waiver =
-              check.why().filter(why -> why.startsWith(CheckerBackedInvariant.WAIVED));
+          Optional<String> waiver = run.waiver(check);
           waiver.ifPresent(waivers::add);
           (waiver.isPresent() ? waived : held).merge(group(check.name()), 1, Integer::sum);
         }

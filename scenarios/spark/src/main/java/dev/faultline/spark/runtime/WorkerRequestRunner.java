@@ -122,8 +122,7 @@ final class WorkerRequestRunner {
     // A run in which the system under test exhausts the heap is counted as a failure.
     boolean isViolation =
         range.end() == SeedRangeResult.End.OUT_OF_MEMORY && failed.offsets.contains(offset);
-    String what = abort.message().substring(("seed " + abort.seed() + " ").length());
-    return WorkerResponse.of(WorkerResponse.Trouble.of(offset, what, isViolation));
+    return WorkerResponse.of(WorkerResponse.Trouble.of(offset, abort.what(), isViolation));
   }
 
   /** Notes the positions of a range's failed seeds. */

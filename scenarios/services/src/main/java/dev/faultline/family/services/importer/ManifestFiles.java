@@ -25,13 +25,6 @@ final class ManifestFiles {
   private static final Pattern HELM =
       Pattern.compile("\\{\\{-?\\s*+(\\.Values|\\.Release|\\.Chart|include )");
 
-  /**
-   * Other errors of the parser can quote a password, such as an unquoted one that starts with *.
-   */
-  private static final Pattern QUOTES_NO_INPUT =
-      Pattern.compile(
-          ": (tabs are not|the indentation|nested more than|the aliases up to|the value of this alias)");
-
   private final Map<String, KubernetesManifest> objects = new LinkedHashMap<>();
   private final List<String> ignored;
 
@@ -115,11 +108,12 @@ final class ManifestFiles {
           throw templated(new Place(file, line + 1, column + 1));
         }
       }
-      throw QUOTES_NO_INPUT.matcher(notYaml.line()).find()
-          ? notYaml
-          : new InputException(
+      // An error of the parser can quote a password, such as an unquoted one that starts with *.
+      throw notYaml.mayQuoteInput()
+          ? new InputException(
               notYaml.place(),
-              "not YAML; check the quotes, brackets and indentation up to here, and quote a value that starts with a symbol");
+              "not YAML; check the quotes, brackets and indentation up to here, and quote a value that starts with a symbol")
+          : notYaml;
     }
   }
 
