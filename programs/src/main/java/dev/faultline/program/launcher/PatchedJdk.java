@@ -4,9 +4,7 @@ import dev.faultline.program.bridge.Hooks;
 import dev.faultline.program.runtime.EnvironmentInterceptors;
 import dev.faultline.program.worker.PatchMain;
 import dev.faultline.program.worker.WorkerMain;
-import dev.faultline.service.Service;
-import dev.faultline.simulation.Simulation;
-import dev.faultline.values.NodeId;
+import dev.faultline.simulation.CoreModules;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -77,15 +75,9 @@ public final class PatchedJdk {
 
   private static final Path HOME = Path.of(System.getProperty("java.home"));
 
-  /** The code that a worker runs, with one class from each module of the core. */
+  /** The code that a worker runs. */
   private static final List<Path> CODE =
-      Stream.of(
-              WorkerMain.class,
-              NodeId.class,
-              Service.class,
-              Simulation.class,
-              ClassReader.class,
-              ClassNode.class)
+      CoreModules.and(WorkerMain.class, ClassReader.class, ClassNode.class)
           .map(PatchedJdk::location)
           .distinct()
           .toList();
@@ -163,7 +155,7 @@ public final class PatchedJdk {
     digest.update(
         (HOME + " " + Files.size(HOME.resolve("lib/modules"))).getBytes(StandardCharsets.UTF_8));
     digest.update(PatchMain.hooks().getBytes(StandardCharsets.UTF_8));
-    Path code = CODE.getFirst();
+    Path code = location(WorkerMain.class);
     try (java.nio.file.FileSystem jar =
             Files.isDirectory(code) ? null : FileSystems.newFileSystem(code);
         Stream<Path> files = Files.walk(jar == null ? code : jar.getPath("/"))) {

@@ -1,11 +1,8 @@
 package dev.faultline.campaign;
 
-import dev.faultline.check.Invariant;
-import dev.faultline.engine.Engine;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Simulation;
+import dev.faultline.simulation.CoreModules;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Tells the simulator and its built-in protocols from the code that users bring. */
 final class BuiltInCodeDetector {
@@ -43,7 +40,7 @@ final class BuiltInCodeDetector {
     String topLevel = frame.getClassName().replaceFirst("\\$.*", "");
     try {
       Class<?> type = Class.forName(topLevel, false, BuiltInCodeDetector.class.getClassLoader());
-      return Stream.of(Engine.class, Invariant.class, Simulation.class, Scenario.class)
+      return CoreModules.and(Scenario.class)
           .anyMatch(known -> known.getProtectionDomain() == type.getProtectionDomain());
     } catch (ClassNotFoundException onUsersClassPath) {
       return false;

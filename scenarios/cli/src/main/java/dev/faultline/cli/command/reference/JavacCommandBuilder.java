@@ -1,10 +1,8 @@
 package dev.faultline.cli.command.reference;
 
-import dev.faultline.check.Invariant;
 import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.node.Node;
 import dev.faultline.protocols.kit.DeclaredProtocol;
-import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.CoreModules;
 import java.io.File;
 import java.io.IOException;
 import java.net.JarURLConnection;
@@ -67,17 +65,11 @@ final class JavacCommandBuilder {
     return Files.exists(ours) ? ours.toString() : NAME;
   }
 
-  /** Returns the template's class path: the core's three modules, the kit and their annotations. */
+  /** Returns the template's class path: the core, the kit and their annotations. */
   private static String classPath() throws IOException {
     List<Path> entries = new ArrayList<>();
     for (Class<?> type :
-        List.of(
-            Node.class,
-            Invariant.class,
-            Protocol.class,
-            DeclaredProtocol.class,
-            API.class,
-            Nullable.class)) {
+        CoreModules.and(DeclaredProtocol.class, API.class, Nullable.class).toList()) {
       entries.add(entryOf(type));
     }
     // In the distribution all jars share a folder. Elsewhere a wildcard could match source jars.
