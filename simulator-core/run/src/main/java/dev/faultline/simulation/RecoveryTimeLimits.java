@@ -64,7 +64,7 @@ record RecoveryTimeLimits(Simulation simulation) {
     long nanos = nanos(recovery.rest().plus(recovery.catchUp().multipliedBy(operations)));
     long now = simulation.engine().now();
     long last = simulation.inFlight().stream().mapToLong(Flight::arrives).max().orElse(now);
-    if (simulation.settings().network().tcp().isPresent()) {
+    if (simulation.network().isTcp()) {
       last = Math.max(last, simulation.network().lastArrivalInOrder());
     }
     // The run waits for all of this time, and one slowdown fault can leave a backlog of days.

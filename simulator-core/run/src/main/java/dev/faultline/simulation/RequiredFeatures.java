@@ -1,5 +1,8 @@
 package dev.faultline.simulation;
 
+import dev.faultline.network.NetworkSettings;
+import dev.faultline.network.TcpSettings;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** What a system declares through {@link RunRequirements}. */
@@ -12,6 +15,22 @@ public record RequiredFeatures(
         ask(system, "needsTcp", RunRequirements::needsTcp),
         ask(system, "needsHandlerFacts", RunRequirements::needsHandlerFacts),
         ask(system, "needsProbesLikeLoad", RunRequirements::needsProbesLikeLoad));
+  }
+
+  /** Returns the network with TCP or ordered links, if the system needs them. */
+  NetworkSettings applyTo(NetworkSettings network) {
+    if (!tcp || network.tcp().isPresent()) {
+      return fifo ? network.withFifoLinks() : network;
+    }
+    return new NetworkSettings(
+        network.link(),
+        network.classes(),
+        network.checksums(),
+        network.geography(),
+        Optional.of(TcpSettings.DEFAULT),
+        network.delays(),
+        network.nodeBandwidth(),
+        network.rackBandwidth());
   }
 
   private static boolean ask(

@@ -12,7 +12,7 @@ public interface RunRequirements {
     return false;
   }
 
-  /** Returns whether nodes communicate only over TCP, which a scenario then cannot turn off. */
+  /** Returns whether nodes communicate only over TCP, which every run then uses. */
   default boolean needsTcp() {
     return false;
   }

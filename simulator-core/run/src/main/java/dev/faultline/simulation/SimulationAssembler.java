@@ -121,7 +121,7 @@ final class SimulationAssembler {
             .choices()
             .orElseGet(() -> settings.chance().choices(settings.seed(), settings.duration()));
     Ordinals ordinals = new Ordinals();
-    NetworkSettings links = needs.fifo() ? settings.network().withFifoLinks() : settings.network();
+    NetworkSettings links = needs.applyTo(settings.network());
     this.network = new Network(engine, recorder, choices, ordinals, links, settings.placement());
     this.world =
         new World(

@@ -10,14 +10,15 @@ import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.values.RecordShape;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the values of {@code fuzz.config} that no seed would use. A seed skips a value that does
- * not fit its other settings, so a value that never fits would be ignored silently.
+ * Finds the values of {@code fuzz} that no seed would use. A seed skips a value that does not fit
+ * its other settings, so a value that never fits would be ignored silently.
  *
  * @param drawn returns the scenario of a seed
  */
@@ -26,6 +27,23 @@ record UnusableFuzzValueFinder(Scenario base, Protocols protocols, LongFunction<
 
   /** Returns a sentence for each setting with such a value. */
   Stream<String> find() {
+    return Stream.concat(rejectedByProtocol(), ignoredByTcp());
+  }
+
+  /** With either key, a seed has TCP only if all seeds do, so one seed suffices. */
+  private Stream<String> ignoredByTcp() {
+    return Stream.of(
+            base.fuzz().flatMap(FuzzSection::duplicate).map(shares -> "duplicate"),
+            base.fuzz().flatMap(FuzzSection::fifo).map(choices -> "fifo"))
+        .flatMap(Optional::stream)
+        .filter(key -> drawn.apply(1).network().tcp().isPresent())
+        .map(key ->
+            "fuzz."
+                + key
+                + " has no effect: every seed uses TCP, which keeps the order of messages and discards copies");
+  }
+
+  private Stream<String> rejectedByProtocol() {
     Class<?> type = base.system().config().getClass();
     RecordShape shape = RecordShape.of(type);
     return IntStream.range(0, shape.size())

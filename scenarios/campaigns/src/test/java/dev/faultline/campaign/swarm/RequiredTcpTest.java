@@ -2,16 +2,21 @@ package dev.faultline.campaign.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.TcpSettings;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.raft.system.RaftProtocol;
+import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.ForwardingDeployment;
+import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunRequirements;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +54,41 @@ class RequiredTcpTest {
     assertThat(new Swarm(PROTOCOLS).draw(withDuplicates, 1).network())
         .matches(network -> network.tcp().isPresent())
         .isNotEqualTo(withDuplicates.network());
+  }
+
+  @Test
+  void aCampaignSaysThatTcpOverridesDuplicatesAndOrder() {
+    String text = "system: { protocol: %s }\nfuzz: { duplicate: 5%%, fifo: false }";
+    Protocols both = Protocols.of(List.of(new RaftOverTcp(), RAFT));
+    ScenarioLoader loader = new ScenarioLoader(both);
+
+    assertThat(new Swarm(both).neverDrawn(loader.parse(text.formatted("over-tcp"), "a", List.of())))
+        .satisfiesExactly(
+            note -> assertThat(note).startsWith("fuzz.duplicate has no effect"),
+            note -> assertThat(note).startsWith("fuzz.fifo has no effect"));
+    assertThat(new Swarm(both).neverDrawn(loader.parse(text.formatted("raft"), "b", List.of())))
+        .isEmpty();
+  }
+
+  @Test
+  void aSimulationThatIsBuiltDirectlyUsesTcpToo() {
+    PreparedRun run =
+        new ScenarioLoader(PROTOCOLS)
+            .parse("system: { protocol: over-tcp }\nnetwork: { loss: 20% }", "lossy", List.of())
+            .prepare(PROTOCOLS);
+    RunSettings withoutTcp =
+        run.settings().with(NetworkSettings.of(run.settings().network().link()));
+
+    assertThat(new Simulation(run.deployment(), withoutTcp, Options.DEFAULT).run().fingerprint())
+        .isEqualTo(
+            new Simulation(run.deployment(), run.settings(), Options.DEFAULT).run().fingerprint())
+        .isNotEqualTo(
+            new Simulation(
+                    RAFT.deploy(RAFT.defaults(), withoutTcp.nodes(), Optional.empty()),
+                    withoutTcp,
+                    Options.DEFAULT)
+                .run()
+                .fingerprint());
   }
 
   private record OverTcp<M>(Deployment<M> delegate)
