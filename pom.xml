@@ -195,11 +195,6 @@
       </dependency>
       <dependency>
         <groupId>dev.faultline</groupId>
-        <artifactId>scenarios-programs</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.faultline</groupId>
         <artifactId>scenarios-cli</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -26,10 +26,11 @@
       <groupId>com.samskivert</groupId>
       <artifactId>jmustache</artifactId>
     </dependency>
+    <!-- For the plugins in dev.faultline.family, which are loaded only by the modules that a build has. -->
     <dependency>
       <groupId>dev.faultline</groupId>
-      <artifactId>scenarios-language</artifactId>
-      <scope>test</scope>
+      <artifactId>scenarios-campaigns</artifactId>
+      <optional>true</optional>
     </dependency>
   </dependencies>
 </project>

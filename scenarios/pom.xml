@@ -21,7 +21,6 @@
     <module>output</module>
     <module>debugger</module>
     <module>services</module>
-    <module>programs</module>
     <module>cli</module>
     <module>junit</module>
     <module>all</module>

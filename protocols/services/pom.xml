@@ -18,6 +18,12 @@
       <groupId>dev.faultline</groupId>
       <artifactId>protocols-balancing</artifactId>
     </dependency>
+    <!-- For the plugins in dev.faultline.family, which are loaded only by the modules that a build has. -->
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>scenarios-campaigns</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
       <artifactId>testkit</artifactId>

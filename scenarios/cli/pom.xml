@@ -36,7 +36,7 @@
     </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
-      <artifactId>scenarios-programs</artifactId>
+      <artifactId>programs</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

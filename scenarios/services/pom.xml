@@ -11,7 +11,7 @@
 
   <artifactId>scenarios-services</artifactId>
   <name>Faultline: scenarios/services</name>
-  <description>What campaigns, summaries and commands need for call graphs of services.</description>
+  <description>What the command line needs for call graphs of services: the command import, summaries and files.</description>
 
   <dependencies>
     <dependency>

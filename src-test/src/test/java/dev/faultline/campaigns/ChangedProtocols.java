@@ -43,9 +43,7 @@ final class ChangedProtocols {
   }
 
   private static Stream<String> providers(String module) {
-    // A family may have a second module under scenarios, with its scenario generator.
-    String family = module.replace("scenarios/", "protocols/");
-    Path file = Scenarios.ROOT.resolve(family).resolve(PROVIDERS);
+    Path file = Scenarios.ROOT.resolve(module).resolve(PROVIDERS);
     try {
       return Files.exists(file) ? Files.readAllLines(file).stream() : Stream.empty();
     } catch (IOException e) {

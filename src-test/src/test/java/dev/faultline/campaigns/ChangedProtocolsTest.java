@@ -15,7 +15,6 @@ class ChangedProtocolsTest {
   void aChangedFamilySelectsOnlyItsProtocols() {
     assertThat(ChangedProtocols.of("docs/systems,protocols/jobs"))
         .containsExactly("block-store", "mapreduce", "stream");
-    assertThat(ChangedProtocols.of("scenarios/services")).containsExactly("services");
   }
 
   @Test

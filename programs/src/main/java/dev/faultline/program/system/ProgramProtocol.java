@@ -7,7 +7,6 @@ import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.ClassPathAware;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.FamilyModule;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The protocol {@code program}. */
-@FamilyModule(artifact = "scenarios-programs")
 public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPathAware {
 
   private final ClassLoader loader;

@@ -25,8 +25,6 @@ class WorkloadDifferenceFinderTest {
           + ", "
           + PACK
           + "] } }, workload: { service: orders } }";
-  private static final String SERVICES =
-      "system: { protocol: services, config: { services: { api: { endpoints: { get: { cpu: 2ms } } } } } }";
 
   private static List<String> differences(String scenario, String... overrides) {
     ScenarioLoader loader = new ScenarioLoader(PROTOCOLS);
@@ -78,15 +76,10 @@ class WorkloadDifferenceFinderTest {
   }
 
   @Test
-  void serviceTimesAreWorkAndCapacityIsNot() {
-    String api = "system.config.services.api.";
+  void theServiceTimeIsWork() {
 
     assertThat(differences(BUILT_IN, "system.serviceTime=1ms"))
         .containsExactly("system.serviceTime");
-    assertThat(differences(SERVICES, api + "endpoints.get.cpu=1ms"))
-        .containsExactly("services.api.endpoints.get.cpu");
-    assertThat(differences(SERVICES, api + "replicas=3")).isEmpty();
-    assertThat(differences(SERVICES, "system.config.services.cache={}")).isEmpty();
   }
 
   record Encoder(@DefinesWork Duration perFrame, int threads) {}

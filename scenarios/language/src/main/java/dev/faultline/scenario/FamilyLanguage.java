@@ -2,12 +2,9 @@ package dev.faultline.scenario;
 
 import dev.faultline.scenario.form.Value;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.FamilyModule;
 
 /** What a family adds to the scenario language. Every provider is asked about every scenario. */
 public interface FamilyLanguage {
-  /** Returns the {@link FamilyModule#artifact} that contains this provider. */
-  String artifact();
 
   /** Returns the language with the family's sections, faults and gates. */
   default LanguageExtensions extend(LanguageExtensions language) {

@@ -102,7 +102,6 @@ record ScenarioReader(Protocols protocols, Path folder) {
             end(keys),
             roster -> domains(keys, roster, codecs));
     Healing recovery = keys.read("recovery", new RecoveryModeCodec()).orElse(Healing.ALL);
-    keys.get("checks").ifPresent(list -> FamilyModules.requireForGates(list, system, protocols));
     List<Check> checks =
         keys.read("checks", grammar.checks()).orElseGet(() -> grammar.available().usual(recovery));
     Deployment<?> deployment = protocols.deploy(system);

@@ -1,6 +1,5 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.scenario.FamilyModules;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.PluginLoader;
@@ -14,7 +13,6 @@ public interface FamilyShrinker {
 
   /** Returns the rules of the scenario's family, if it has its own. */
   static Optional<FamilyShrinker> of(Scenario scenario, Protocols protocols) {
-    FamilyModules.requireForCampaigns(scenario, protocols);
     return PluginLoader.providers(FamilyShrinker.class).stream()
         .filter(family -> family.appliesTo(scenario, protocols))
         .findFirst();

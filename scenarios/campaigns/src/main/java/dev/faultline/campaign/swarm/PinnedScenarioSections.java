@@ -1,6 +1,5 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.scenario.FamilyModules;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
@@ -30,7 +29,6 @@ public record PinnedScenarioSections(
 
   /** Also keeps the sections that the scenario's family keeps. */
   static PinnedScenarioSections of(Scenario base, Protocols protocols) {
-    FamilyModules.requireForCampaigns(base, protocols);
     Optional<FamilyGenerator> generator =
         PluginLoader.providers(FamilyGenerator.class).stream()
             .filter(family -> family.appliesTo(base, protocols))

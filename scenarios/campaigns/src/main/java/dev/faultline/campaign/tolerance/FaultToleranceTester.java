@@ -6,7 +6,6 @@ import dev.faultline.execution.SimulationListener;
 import dev.faultline.execution.Vigil;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.scenario.Check;
-import dev.faultline.scenario.FamilyModules;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -55,7 +54,6 @@ public class FaultToleranceTester {
    */
   public List<Assumption> assumptions() {
     Scenario calm = calm();
-    FamilyModules.requireForCampaigns(calm, protocols);
     Deployment<?> system = calm.prepare(protocols).deployment();
     List<Assumption> all =
         FaultBudgetAssumptions.of(Budgets.of(system), calm.system().nodes(), calm.duration());

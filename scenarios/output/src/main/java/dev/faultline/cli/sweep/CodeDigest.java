@@ -1,17 +1,12 @@
 package dev.faultline.cli.sweep;
 
-import dev.faultline.campaign.swarm.FamilyGenerator;
-import dev.faultline.check.Invariant;
-import dev.faultline.engine.Engine;
 import dev.faultline.protocols.replicated.StateMachine;
 import dev.faultline.scenario.ClassPathEntries;
-import dev.faultline.scenario.FamilyLanguage;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.simulation.CoreModules;
 import dev.faultline.simulation.ExternalProcessConfig;
-import dev.faultline.simulation.PluginLoader;
-import dev.faultline.simulation.Simulation;
 import dev.faultline.sweep.Digest;
 import dev.faultline.sweep.Sweep;
 import java.io.File;
@@ -21,7 +16,6 @@ import java.net.URISyntaxException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,13 +34,7 @@ import java.util.zip.ZipFile;
 public final class CodeDigest {
   /** One class from each module that affects runs but contains no protocol. */
   private static final List<Class<?>> OURS =
-      List.of(
-          Engine.class,
-          Invariant.class,
-          Simulation.class,
-          StateMachine.class,
-          Scenario.class,
-          Sweep.class);
+      CoreModules.and(StateMachine.class, Scenario.class, Sweep.class).toList();
 
   private static final Pattern METADATA = Pattern.compile("META-INF/(MANIFEST\\.MF|maven/.*)");
 
@@ -106,14 +94,8 @@ public final class CodeDigest {
 
   /** Returns Faultline's jars or class folders whose code affects runs. */
   static List<Path> modules() {
-    Stream<Class<?>> families =
-        Stream.of(
-                Protocols.installed().all(),
-                PluginLoader.providers(FamilyLanguage.class),
-                PluginLoader.providers(FamilyGenerator.class))
-            .flatMap(Collection::stream)
-            .map(Object::getClass);
-    return Stream.concat(OURS.stream(), families).map(CodeDigest::home).distinct().toList();
+    Stream<Class<?>> protocols = Protocols.installed().all().stream().map(Object::getClass);
+    return Stream.concat(OURS.stream(), protocols).map(CodeDigest::home).distinct().toList();
   }
 
   static Path home(Class<?> type) {

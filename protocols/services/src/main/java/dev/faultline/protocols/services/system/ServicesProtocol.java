@@ -9,7 +9,6 @@ import dev.faultline.protocols.services.flawed.FlawTrackingKubernetesRules;
 import dev.faultline.protocols.services.flawed.ServicesFlaw;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.FamilyModule;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.RunSettings;
@@ -20,9 +19,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The protocol {@code services}: a call graph in containers, as Kubernetes runs them. */
-@FamilyModule(
-    artifact = "scenarios-services",
-    gates = {"timeToPage", "falsePages"})
 public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig> {
 
   static final Tier HOSTS = new Tier("hosts", 'h', 3, 1);

@@ -1,4 +1,4 @@
-/** What summaries, explanations and the files of a run say about a system of services. */
+/** What summaries and the files of a run say about a system of services. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.family.services.output;

@@ -1,4 +1,4 @@
-package dev.faultline.family.services.output;
+package dev.faultline.family.services.story;
 
 import dev.faultline.callgraph.Alert;
 import dev.faultline.callgraph.CallGraphFigures;

@@ -22,11 +22,6 @@ public final class AlertGateSyntax implements FamilyLanguage {
   private static final String TIME_TO_PAGE = "timeToPage";
 
   @Override
-  public String artifact() {
-    return "scenarios-services";
-  }
-
-  @Override
   public LanguageExtensions extend(LanguageExtensions language) {
     return language
         .withGate(TIME_TO_PAGE, TimeToPageThreshold.class, TimeToPageCodec::of)

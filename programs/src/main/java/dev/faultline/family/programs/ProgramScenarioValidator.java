@@ -12,10 +12,6 @@ import java.util.Optional;
 
 /** Rejects a scenario whose programs cannot be started, before or after their upgrade. */
 public final class ProgramScenarioValidator implements FamilyLanguage {
-  @Override
-  public String artifact() {
-    return "scenarios-programs";
-  }
 
   @Override
   public void validateEnvironment(Scenario scenario, Value root, Protocols protocols) {
