@@ -24,4 +24,13 @@ public record DisruptionBudget(
         .map(pods -> pods.roundedUp(replicas))
         .orElseGet(() -> Math.max(0, replicas - maxUnavailable.orElseThrow().roundedUp(replicas)));
   }
+
+  /**
+   * Returns whether a running pod may be evicted, as the Eviction API decides with the default
+   * {@code unhealthyPodEvictionPolicy}, IfHealthyBudget.
+   */
+  public boolean allowsEviction(boolean isHealthy, long healthyPods, int replicas) {
+    int desired = desiredHealthy(replicas);
+    return healthyPods > desired || (!isHealthy && healthyPods == desired && desired > 0);
+  }
 }

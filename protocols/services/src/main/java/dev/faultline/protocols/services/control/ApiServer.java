@@ -161,15 +161,14 @@ public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.St
     }
   }
 
-  /** The Eviction API, with the default {@code unhealthyPodEvictionPolicy}, IfHealthyBudget. */
   private boolean mayEvict(Pod pod) {
     Optional<DisruptionBudget> budget = plan.service(pod.service()).spec().disruptionBudget();
     if (budget.isEmpty() || !pod.status().isRunning()) {
       return true;
     }
-    int desired = budget.get().desiredHealthy(state.deployment(pod.service()).replicas());
+    int replicas = state.deployment(pod.service()).replicas();
     long healthy = state.pods(pod.service()).stream().filter(rules::countsForBudget).count();
-    return healthy > desired || (!pod.isHealthy() && healthy == desired && desired > 0);
+    return budget.get().allowsEviction(pod.isHealthy(), healthy, replicas);
   }
 
   /** The host is not ready before its pods are replaced, so it does not get the replacements. */

@@ -126,13 +126,13 @@ final class RolloutAndDrainStatusReporter {
   /** The API server does not respond to an eviction, so this repeats its decision. */
   private boolean isProtected(Pod pod) {
     int replicas = state.deployment(pod.service()).replicas();
-    int remaining = state.healthyPods(pod.service()) - (pod.isHealthy() ? 1 : 0);
+    int healthy = state.healthyPods(pod.service());
     return pod.isActive()
         && pod.status().isRunning()
         && plan.service(pod.service())
             .spec()
             .disruptionBudget()
-            .filter(budget -> remaining < budget.desiredHealthy(replicas))
+            .filter(budget -> !budget.allowsEviction(pod.isHealthy(), healthy, replicas))
             .isPresent();
   }
 

@@ -51,4 +51,20 @@ class QuantitiesTest {
     assertThat(new DisruptionBudget(half, Optional.empty()).desiredHealthy(7)).isEqualTo(4);
     assertThat(new DisruptionBudget(Optional.empty(), half).desiredHealthy(7)).isEqualTo(3);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, 3, 2, true",
+    "true, 2, 2, false",
+    "false, 2, 2, true",
+    "false, 1, 2, false",
+    "false, 1, 0, true",
+    "false, 0, 0, false"
+  })
+  void anEvictionNeedsASpareHealthyPodUnlessThePodIsUnhealthyAndTheBudgetIsMet(
+      boolean isHealthy, int healthyPods, String minAvailable, boolean isAllowed) {
+    DisruptionBudget budget =
+        new DisruptionBudget(Optional.of(PodCount.parse(minAvailable)), Optional.empty());
+    assertThat(budget.allowsEviction(isHealthy, healthyPods, 3)).isEqualTo(isAllowed);
+  }
 }
