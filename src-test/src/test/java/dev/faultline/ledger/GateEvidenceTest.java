@@ -137,9 +137,9 @@ class GateEvidenceTest {
       delimiter = '|',
       textBlock =
           """
-          edge: { from: web, to: store, availability: '>= 99%' }  | UNDECIDED | calls were not made
+          edge: { from: web, to: store, availability: '>= 99%' }  | UNDECIDED | fewer calls than expected were made
           edge: { from: web, to: store, availability: '>= 50%' }  | PASS      | is 100%
-          service: { name: store, p99: '< 1s' }                   | UNDECIDED | calls were not made
+          service: { name: store, p99: '< 1s' }                   | UNDECIDED | fewer calls than expected were made
           service: { name: store, p99: '< 1us' }                  | VIOLATION | expected < 1us
           service: { name: store, restarts: '<= 0' }              | PASS      | is 0
           """)
@@ -154,7 +154,7 @@ class GateEvidenceTest {
     String scenario = CALL_GRAPH + "faults: [{ at: 5s, for: 15s, kill: { target: web } }]\n";
     String gate = "edge: { from: web, to: store, availability: '>= 99%' }";
 
-    assertGate(run(scenario, gate), Verdict.UNDECIDED, "calls were not made");
+    assertGate(run(scenario, gate), Verdict.UNDECIDED, "fewer calls than expected were made");
     assertGate(run(scenario + "measure: { from: 40s }\n", gate), Verdict.PASS, "is 100%");
   }
 

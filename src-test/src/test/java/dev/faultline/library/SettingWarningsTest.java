@@ -131,7 +131,8 @@ class SettingWarningsTest {
     assertThat(Scenarios.settingWarnings(loader.parse(text, "shop", few)))
         .singleElement()
         .asString()
-        .startsWith("initialBalance: the default of 100 runs out, and 'charge' refuses");
+        .startsWith(
+            "initialBalance: the default initial balance of 100 runs out, and 'charge' refuses");
     assertThat(
             Scenarios.settingWarnings(
                 loader.parse(text, "shop", List.of("system.config.opening=100"))))

@@ -199,7 +199,7 @@ class FaultEffectsTest {
                     "system.config.services.web.endpoints.page.calls=[db]")
                 .idleFaults())
         .extracting(IdleFault::why)
-        .containsExactly("no request called backup; list it in calls or ingress.routes");
+        .containsExactly("no request called backup; list it in 'calls' or 'ingress.routes'");
     assertThat(run(SHOP, "faults=[" + kill + ", { at: 2s, errors: { target: db } }]").idleFaults())
         .isEmpty();
   }

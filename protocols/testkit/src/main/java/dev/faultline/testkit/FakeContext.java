@@ -83,7 +83,7 @@ public final class FakeContext<M> implements Context<M> {
 
   @Override
   public InstantSource clock() {
-    throw new UnsupportedOperationException("nobody asks for the time");
+    throw new UnsupportedOperationException("FakeContext does not provide a wall clock");
   }
 
   @Override
@@ -115,7 +115,7 @@ public final class FakeContext<M> implements Context<M> {
 
   @Override
   public <N> Context<N> embed(Function<N, M> wrap) {
-    throw new UnsupportedOperationException("nothing is embedded");
+    throw new UnsupportedOperationException("FakeContext does not support embedded protocols");
   }
 
   /** Advances the clock and fires timers at their scheduled times. */
@@ -178,7 +178,7 @@ public final class FakeContext<M> implements Context<M> {
 
     public void fire() {
       if (!running) {
-        throw new AssertionError("the timer is not running");
+        throw new AssertionError("a test must not fire a timer that is not running");
       }
       running = false;
       action.run();

@@ -94,7 +94,8 @@ public abstract class SteppedSimulationFixture<S extends SteppedSimulationFixtur
 
   /** Throws, because scripted runs have no recovery phase; for subclasses that are deployments. */
   public Recovery recovery() {
-    throw new UnsupportedOperationException("a story has no recovery phase");
+    throw new UnsupportedOperationException(
+        "SteppedSimulationFixture does not support a recovery phase");
   }
 
   // Setup.

@@ -36,7 +36,7 @@ class ImpossibleScenariosTest {
           raft        | upgrade: { heartbeat: 200ms } | 1:59: system.upgrade.heartbeat: heartbeat must be below the shortest election timeout, got 200ms and 150ms..300ms
           raft        | upgrade: { preVote: true }    | 1:57: system.upgrade.preVote: preVote can be enabled in an upgrade only if checkQuorum is on: servers without pre-vote still raise their terms, and a leader that has lost them must step down (etcd#8501)
           multi-paxos | upgrade: { preVote: true }    | 1:64: system.upgrade.preVote: preVote can be enabled in an upgrade only if checkQuorum is on: servers without pre-vote still raise their terms, and a leader that has lost them must step down (etcd#8501)
-          consensus   | config: { patience: 20ms }    | 1:50: system.config: groupTimeout must be at least 5ms and below timeout, so that a group can fail over before the ballot times out, got 20ms and timeout 20ms
+          consensus   | config: { patience: 20ms }    | 1:50: system.config: groupTimeout must be at least 5ms and below 'timeout', so that a group can fail over before the ballot times out, got 20ms and timeout 20ms
           """)
   void settingsThatDoNotGoTogether(String protocol, String settings, String complaint) {
     refuses(

@@ -32,7 +32,9 @@ public enum Answer {
   /** Maps this result to a failure that retry settings can list; throws for {@link #SERVED}. */
   Failure failure() {
     return switch (this) {
-      case SERVED -> throw new IllegalStateException("a successful call has no failure reason");
+      case SERVED ->
+          throw new IllegalStateException(
+              "only a failed call has a failure reason, but this call succeeded");
       case QUEUE_FULL, BREAKER_OPEN, NO_HOST -> Failure.REJECTED;
       case ERROR -> Failure.ERROR;
       case GAVE_UP, NONE -> Failure.TIMEOUT;

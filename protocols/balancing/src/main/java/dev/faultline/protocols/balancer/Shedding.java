@@ -17,7 +17,10 @@ public record Shedding(
   public Shedding {
     if (normal.most() < background.most()) {
       throw new IllegalArgumentException(
-          "normal: expected at least the " + background + " of background, got " + normal);
+          "normal: expected at least the limit of 'background' ("
+              + background
+              + "), got "
+              + normal);
     }
   }
 

@@ -87,7 +87,7 @@ public record ConsensusConfig(
       throw new IllegalArgumentException(
           "groupTimeout must be at least "
               + Durations.format(Pace.LEAST)
-              + " and below timeout, so that a group can fail over before the ballot times out, got "
+              + " and below 'timeout', so that a group can fail over before the ballot times out, got "
               + Durations.format(groupPatience)
               + " and timeout "
               + Durations.format(patience));

@@ -90,7 +90,7 @@ public record EnsembleConfig(
   public void checkUpgrade(EnsembleConfig upgraded) {
     if (log != upgraded.log || !lease.equals(upgraded.lease)) {
       throw new IllegalArgumentException(
-          "an upgrade cannot change log or lease: clients rely on both, whichever server is the leader");
+          "an upgrade cannot change 'log' or 'lease': clients rely on both, whichever server is the leader");
     }
     logSettings().checkUpgrade(upgraded.logSettings());
   }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.exclusion;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.exclusion.ExclusionFact.ValueStored;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -29,8 +30,10 @@ public final class NoWriteOnFailureInvariant extends RootCauseInvariant {
     if (before != null && before.fact().getClass() != fact.getClass()) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          "%s reported its work as failed, but the resource stored its write",
-          tenure.session().client());
+          ViolationMessage.withSignature(
+              "%s reported its work as failed, but the resource stored its write",
+              "%s reported its critical section as failed, but the resource stored its write",
+              tenure.session().client()));
     }
   }
 }

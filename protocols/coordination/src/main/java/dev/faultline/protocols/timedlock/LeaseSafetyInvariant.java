@@ -3,6 +3,7 @@ package dev.faultline.protocols.timedlock;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.exclusion.ExclusionFact.Locked;
 import dev.faultline.protocols.exclusion.Tenure;
 import dev.faultline.protocols.timedlock.TimedLockFact.LockRemoved;
@@ -110,11 +111,13 @@ final class LeaseSafetyInvariant extends RootCauseInvariant {
       evidence.add(now);
       verdicts.violated(
           inOrder(evidence.toArray(Sighting[]::new)),
-          "%s took the lock %s with %d of the %d grants that it needs",
-          client,
-          locked.lock(),
-          grants,
-          quorum);
+          ViolationMessage.withSignature(
+              "%s took the lock %s with %d of the %d grants that it needs",
+              "%s took the lock %s, although only %d servers had granted it and it needs %d",
+              client,
+              locked.lock(),
+              grants,
+              quorum));
     }
   }
 

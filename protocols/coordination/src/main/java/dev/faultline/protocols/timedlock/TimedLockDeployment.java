@@ -161,16 +161,16 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
     }
     String work =
         (share < 0.01 ? "some" : Math.round(100 * share) + "%")
-            + " of the critical sections have work of "
+            + " of the critical sections take "
             + Durations.format(config.validity())
-            + " or more, three quarters of the lease";
+            + " or more (three quarters of the lease)";
     return List.of(
         new Misfit(
             "lease",
             work
                 + (config.beginsLongWork()
                     ? "; " + name + " assumes that holders finish within the lease"
-                    : ", and fail without starting their work; raise lease, or set longWork: begin to see two holders"),
+                    : ", and fail without starting their work; raise 'lease', or set 'longWork: begin' to run them and risk two holders at once"),
             /* refused= */ false));
   }
 

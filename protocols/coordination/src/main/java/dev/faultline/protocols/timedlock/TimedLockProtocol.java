@@ -42,7 +42,7 @@ abstract class TimedLockProtocol extends DeclaredProtocol<TimedLockConfig>
   @Override
   public final void checkUpgrade(TimedLockConfig config, TimedLockConfig upgraded) {
     if (!config.lease().equals(upgraded.lease())) {
-      throw new IllegalArgumentException("an upgrade cannot change lease: clients rely on it");
+      throw new IllegalArgumentException("an upgrade cannot change 'lease': clients rely on it");
     }
   }
 

@@ -58,7 +58,7 @@ class TimedLockInvariantsTest {
   void aHolderNeedsAMajority() {
     grantedByN1()
         .sees("c1", new Locked("k1", C1))
-        .finds("c1 took the lock k1 with 1 of the 2 grants that it needs");
+        .finds("c1 took the lock k1, although only 1 servers had granted it and it needs 2");
   }
 
   @Test
@@ -68,7 +68,7 @@ class TimedLockInvariantsTest {
         .sees("r1", new ValueStored("k1", C2, 1))
         .findsNothing()
         .sees("r1", new ValueStored("k1", C1, 2))
-        .finds("c1 reported its work as failed, but the resource stored its write");
+        .finds("c1 reported its critical section as failed, but the resource stored its write");
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.faultline.protocols.coap.CoapMessage.Acknowledgement;
 import dev.faultline.protocols.coap.CoapMessage.Confirmable;
 import dev.faultline.protocols.coap.ReadingsService.Created;
 import dev.faultline.protocols.coap.ReadingsService.Post;
+import dev.faultline.protocols.kit.UnexpectedMessageException;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -49,7 +50,7 @@ public final class CoapClient implements Client<CoapMessage, Post, Created> {
   public void receive(NodeId from, CoapMessage message) {
     switch (message) {
       case Acknowledgement ack -> senders.computeIfAbsent(from, newSender).onAcknowledgement(ack);
-      case Confirmable request -> throw new IllegalStateException("a client got " + request);
+      case Confirmable request -> throw new UnexpectedMessageException("a CoAP client", request);
     }
   }
 

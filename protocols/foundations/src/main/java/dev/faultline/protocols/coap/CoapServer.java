@@ -11,6 +11,7 @@ import dev.faultline.protocols.coap.CoapMessage.Confirmable;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.WriteAheadLog;
 import dev.faultline.protocols.kit.FoundDamage;
+import dev.faultline.protocols.kit.UnexpectedMessageException;
 import dev.faultline.values.NodeId;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -71,7 +72,7 @@ public final class CoapServer implements Node<CoapMessage> {
         Acknowledgement response = processOnce(from, request);
         log.whenDurable(() -> context.send(from, response));
       }
-      case Acknowledgement ack -> throw new IllegalStateException("a server got " + ack);
+      case Acknowledgement ack -> throw new UnexpectedMessageException("a CoAP server", ack);
     }
   }
 

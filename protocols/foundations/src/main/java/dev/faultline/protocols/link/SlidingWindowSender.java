@@ -3,6 +3,7 @@ package dev.faultline.protocols.link;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.protocols.kit.UnexpectedMessageException;
 import dev.faultline.protocols.link.LinkService.Delivered;
 import dev.faultline.protocols.link.LinkService.Send;
 import dev.faultline.protocols.link.SendWindow.Slot;
@@ -73,7 +74,7 @@ public final class SlidingWindowSender extends LinkEndpoint
       case LinkMessage.Ack ack -> onAck(frame);
       case LinkMessage.Reset reset -> onReset(frame.session());
       case LinkMessage.Data data ->
-          throw new IllegalStateException("unexpected data frame from the receiver");
+          throw new UnexpectedMessageException("the sender of a link", data);
     }
     transmitNext();
   }

@@ -4,6 +4,7 @@ import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Timer;
+import dev.faultline.protocols.kit.UnexpectedMessageException;
 import dev.faultline.protocols.mqtt.MqttFact.Cause;
 import dev.faultline.protocols.mqtt.MqttFact.Closed;
 import dev.faultline.protocols.mqtt.MqttFact.Connected;
@@ -179,9 +180,12 @@ public final class Broker
         case DeliveryPacket delivery -> session().receive(delivery);
         case PingReq() -> session().send(new PingResp());
         case Subscribe(int qos) -> subscribe(qos);
-        case ConnAck unexpected -> throw new IllegalStateException("a client sent " + unexpected);
-        case SubAck unexpected -> throw new IllegalStateException("a client sent " + unexpected);
-        case PingResp unexpected -> throw new IllegalStateException("a client sent " + unexpected);
+        case ConnAck unexpected ->
+            throw new UnexpectedMessageException("the MQTT broker", unexpected);
+        case SubAck unexpected ->
+            throw new UnexpectedMessageException("the MQTT broker", unexpected);
+        case PingResp unexpected ->
+            throw new UnexpectedMessageException("the MQTT broker", unexpected);
       }
     }
 

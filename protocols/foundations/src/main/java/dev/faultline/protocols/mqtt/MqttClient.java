@@ -4,6 +4,7 @@ import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Timer;
+import dev.faultline.protocols.kit.UnexpectedMessageException;
 import dev.faultline.protocols.mqtt.MqttFact.BackingOff;
 import dev.faultline.protocols.mqtt.MqttFact.Cause;
 import dev.faultline.protocols.mqtt.MqttFact.Closed;
@@ -92,8 +93,7 @@ abstract class MqttClient
     switch (message) {
       case Segment segment -> receiveSegment(segment);
       case Reset reset -> refused(from, reset);
-      case Connect unexpected ->
-          throw new IllegalStateException("unexpected packet from the broker: " + unexpected);
+      case Connect unexpected -> throw new UnexpectedMessageException("an MQTT client", unexpected);
     }
   }
 
@@ -119,9 +119,8 @@ abstract class MqttClient
       case SubAck() -> context.report(new Subscribed());
       case PingResp() -> {}
       case Subscribe unexpected ->
-          throw new IllegalStateException("unexpected packet from the broker: " + unexpected);
-      case PingReq unexpected ->
-          throw new IllegalStateException("unexpected packet from the broker: " + unexpected);
+          throw new UnexpectedMessageException("an MQTT client", unexpected);
+      case PingReq unexpected -> throw new UnexpectedMessageException("an MQTT client", unexpected);
     }
   }
 

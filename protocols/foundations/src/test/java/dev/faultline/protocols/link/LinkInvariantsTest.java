@@ -63,7 +63,7 @@ class LinkInvariantsTest {
     numbers(true, A, B).finds("c1 has 2 frames outstanding, and the limit is 1", B);
     numbers(false, A, CONFIRMED, B)
         .finds(
-            "c1 moved the receiver's window onto a number that an old frame in transit may still carry",
+            "c1 sent a frame that advances the receiver's window to a sequence number that a delayed old frame may still carry",
             B);
     EpochStarted epoch = new EpochStarted(1);
     numbers(true, epoch, epoch).finds("c1 reused epoch 1 after a restart", epoch);

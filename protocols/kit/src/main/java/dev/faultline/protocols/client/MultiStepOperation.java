@@ -32,7 +32,8 @@ public final class MultiStepOperation<R> {
   /** Ends the operation, including its cleanup, so that the next one can start. */
   public void end() {
     if (finished) {
-      throw new IllegalStateException("the operation has already ended");
+      throw new IllegalStateException(
+          "end() must be called only once, but this operation has already ended");
     }
     finished = true;
     awaited = false;

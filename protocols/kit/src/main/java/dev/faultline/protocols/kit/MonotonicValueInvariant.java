@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
@@ -37,10 +38,12 @@ final class MonotonicValueInvariant<F extends Fact> extends NamedInvariant {
     if (before != null && number.applyAsLong(fact) < number.applyAsLong(before.fact())) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          "%s went back from %d to %d",
-          node,
-          number.applyAsLong(before.fact()),
-          number.applyAsLong(fact));
+          ViolationMessage.withSignature(
+              "%s went back from %d to %d",
+              "the value that %s reports went back from %d to %d, but it must never decrease",
+              node,
+              number.applyAsLong(before.fact()),
+              number.applyAsLong(fact)));
     }
   }
 }

@@ -73,7 +73,7 @@ public final class Members {
     for (NodeId one : named) {
       if (bit(one) == 0) {
         throw new IllegalArgumentException(
-            "quorum " + what + " must be among " + inOrder + ", got " + one);
+            "quorum " + what + " must name only the servers " + inOrder + ", got " + one);
       }
       if (!seen.add(one)) {
         throw new IllegalArgumentException(

@@ -30,7 +30,7 @@ public sealed interface Quorum extends Varied {
   default void requireKept(Quorum upgraded) {
     if (!equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade cannot change quorum, because old and new quorums might not intersect");
+          "an upgrade cannot change 'quorum', because old and new quorums might not intersect");
     }
   }
 

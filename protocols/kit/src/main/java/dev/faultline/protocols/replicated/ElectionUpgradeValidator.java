@@ -25,7 +25,7 @@ public class ElectionUpgradeValidator {
   private static void requireSameReads(ReadMode before, ReadMode after) {
     if (before != after) {
       throw new IllegalArgumentException(
-          "an upgrade cannot change reads, because a voter without leases could elect a new leader during a lease, got "
+          "an upgrade cannot change 'reads', because a voter without leases could elect a new leader during a lease, got "
               + lowerCase(before)
               + " and "
               + lowerCase(after));

@@ -107,6 +107,9 @@ class DeclarationsTest {
         .findsNothing();
     new InvariantHarness(cluster.invariants().getFirst())
         .sees("n1", low, high, low)
-        .finds("n1 went back from 2 to 1", high, low);
+        .finds(
+            "the value that n1 reports went back from 2 to 1, but it must never decrease",
+            high,
+            low);
   }
 }

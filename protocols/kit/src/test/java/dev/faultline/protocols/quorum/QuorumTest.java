@@ -99,7 +99,8 @@ class QuorumTest {
   @DisplayName("weights name every server and no other")
   void weightsCover() {
     refused(
-        () -> weighted(1, 1, 1).over(servers(2)), "quorum weights must be among [n1, n2], got n3");
+        () -> weighted(1, 1, 1).over(servers(2)),
+        "quorum weights must name only the servers [n1, n2], got n3");
     refused(() -> weighted(1, 1).over(servers(3)), "quorum weights must include n3");
     refused(() -> weighted(1, -1), "n2 must have a weight of at least 0, got -1");
     refused(() -> weighted(0, 0), "weighted quorums need at least one weight above 0");
@@ -111,7 +112,7 @@ class QuorumTest {
     refused(() -> threeGroups().over(servers(10)), "quorum groups must include n10");
     refused(
         () -> threeGroups().over(servers(8)),
-        "quorum groups must be among [n1, n2, n3, n4, n5, n6, n7, n8], got n9");
+        "quorum groups must name only the servers [n1, n2, n3, n4, n5, n6, n7, n8], got n9");
     List<NodeId> all = servers(2);
     refused(
         () -> new Quorum.Groups(List.of(all, all.subList(1, 2))).over(all),

@@ -57,7 +57,7 @@ public record Business(List<String> services, List<Step> steps, long opening) {
       long taken = step.take().map(Amount::count).orElse(0L);
       if (taken > opening) {
         throw new IllegalArgumentException(
-            "initialBalance: '"
+            "initialBalance: the step '"
                 + step.name()
                 + "' takes "
                 + taken

@@ -138,7 +138,10 @@ public final class Plan {
     }
     List<String> cycle = new ArrayList<>(path.subList(path.indexOf(step), path.size()));
     cycle.add(step);
-    return invalid(names.indexOf(step), "after", "a cycle: " + String.join(" waits for ", cycle));
+    return invalid(
+        names.indexOf(step),
+        "after",
+        "steps must not wait for each other in a cycle, but " + String.join(" waits for ", cycle));
   }
 
   /** Returns the marked pivot; otherwise the single last step, if it has no compensation. */
@@ -167,7 +170,9 @@ public final class Plan {
       throw invalid(
           index,
           "reconcileEvery",
-          "'" + step.name() + "' must have an undo, which the reconciliation job runs");
+          "'"
+              + step.name()
+              + "' must have a compensation ('undo'), which the reconciliation job runs");
     }
     if (isPivot(step)) {
       if (step.undo().isPresent()) {
@@ -205,7 +210,7 @@ public final class Plan {
           path(index)
               + ": '"
               + step.name()
-              + "' needs an undo, because later steps can fail; or make it the pivot");
+              + "' needs a compensation ('undo'), because later steps can fail; add one, or set 'pivot: true' on this step");
     }
     if (pivot.isPresent() && !after(step.name()).contains(pivot.get().name())) {
       throw invalid(

@@ -172,7 +172,7 @@ public final class WorkflowConfigWarnings {
         : Optional.of(
             new Misfit(
                 "opening",
-                "the default of "
+                "the default initial balance of "
                     + opening
                     + " runs out, and '"
                     + step.name()

@@ -159,7 +159,9 @@ final class Participant implements Role<SagaMessage> {
       case DONE, STUCK, SETTLED -> new Done(entry.id(), entry.step());
       case REFUSED, UNDONE -> new Refused(entry.id(), entry.step());
       case LATE, DUPLICATE, RECONCILED, UNRECONCILED ->
-          throw new IllegalStateException("no order is waiting for the entry " + entry);
+          throw new IllegalStateException(
+              "a participant must not reply to a late, duplicate or reconciled step, but its ledger entry is "
+                  + entry);
     };
   }
 

@@ -175,7 +175,9 @@ final class Participant implements Role<TccMessage> {
       case SETTLED -> new Confirmed(entry.id(), entry.step());
       case UNDONE -> new Cancelled(entry.id(), entry.step());
       case LATE, DUPLICATE, RECONCILED, UNRECONCILED ->
-          throw new IllegalStateException("no order is waiting for the entry " + entry);
+          throw new IllegalStateException(
+              "a participant must not reply to a late, duplicate or reconciled step, but its ledger entry is "
+                  + entry);
     };
   }
 

@@ -64,7 +64,7 @@ public record DecisionLog<M>(
     if (before.coordinator() != after.coordinator()
         || before.coordinators() != after.coordinators()) {
       throw new IllegalArgumentException(
-          "an upgrade cannot change coordinator or replicas, because upgraded servers would lose earlier commit decisions");
+          "an upgrade cannot change 'coordinator' or 'replicas', because upgraded servers would lose earlier commit decisions");
     }
     if (before.coordinator() != Coordination.ALONE) {
       settings(before).checkUpgrade(settings(after));

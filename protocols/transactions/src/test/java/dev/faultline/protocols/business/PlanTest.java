@@ -115,11 +115,13 @@ class PlanTest {
         Step.plain("a", Optional.empty(), "bnak"));
     refuses("steps[1].after: expected a or b, got 'x'", step("a"), step("b", "x"));
     refuses(
-        "steps[1].after: a cycle: b waits for c waits for b",
+        "steps[1].after: steps must not wait for each other in a cycle, but b waits for c waits for b",
         step("a"),
         step("b", "a", "c"),
         step("c", "b"));
-    refuses("steps[0].after: a cycle: a waits for a", step("a", "a"));
+    refuses(
+        "steps[0].after: steps must not wait for each other in a cycle, but a waits for a",
+        step("a", "a"));
     refuses(
         "steps[1].pivot: 'a' is already the pivot, and there can be only one",
         last("a").asPivot(),
@@ -138,7 +140,7 @@ class PlanTest {
         last("a").asPivot(),
         last("b", "a").taking(ONE, Owner.ITEM));
     refuses(
-        "steps[0]: 'a' needs an undo, because later steps can fail; or make it the pivot",
+        "steps[0]: 'a' needs a compensation ('undo'), because later steps can fail; add one, or set 'pivot: true' on this step",
         last("a").taking(ONE, Owner.ITEM),
         step("b", "a"));
     refuses(

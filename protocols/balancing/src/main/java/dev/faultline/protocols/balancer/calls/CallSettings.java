@@ -65,7 +65,7 @@ public record CallSettings(
     }
     if (retries.isPresent() && hedging.isPresent()) {
       throw new IllegalArgumentException(
-          "hedging: expected either retries or hedging, got both; hedging also retries failed attempts");
+          "hedging: expected either 'retries' or 'hedging', got both; hedging also retries failed attempts");
     }
   }
 

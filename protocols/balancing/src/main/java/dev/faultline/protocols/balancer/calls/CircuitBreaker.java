@@ -50,7 +50,7 @@ public final class CircuitBreaker {
     public Settings {
       if (threshold.value() == 0) {
         throw new IllegalArgumentException(
-            "threshold: at 0% the breaker opens though nothing fails; expected more, such as 50%");
+            "threshold: must be above 0%, such as 50%; at 0% the circuit breaker opens without any failure");
       }
       Require.between("window", window, 1, 100_000);
       Require.between("trials", trials, 1, 100_000);

@@ -77,7 +77,7 @@ public record RetryPolicy(
     Require.atLeast(1, "maxConcurrent", maxConcurrent.most());
     if (on.isEmpty()) {
       throw new IllegalArgumentException(
-          "on: expected some of error, rejected, timeout, refused and reset, got none");
+          "on: must list at least one of error, rejected, timeout, refused and reset");
     }
     if (backoff.min().isZero() && !backoff.max().isZero()) {
       throw new IllegalArgumentException(

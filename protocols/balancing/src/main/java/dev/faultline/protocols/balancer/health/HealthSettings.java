@@ -37,15 +37,15 @@ public record HealthSettings(
   public HealthSettings {
     if (outliers.isPresent() && passive.isPresent()) {
       throw new IllegalArgumentException(
-          "passive: expected either outliers, as in Envoy, or passive, as in nginx, got both");
+          "passive: expected either 'outliers' (as in Envoy) or 'passive' (as in nginx), got both");
     }
     if (drain.isPresent() && check.isEmpty()) {
       throw new IllegalArgumentException(
-          "drain: balancers detect draining through health checks, so check must be set too");
+          "drain: balancers detect draining through health checks, so 'check' must be set too");
     }
     if (slowStart.isPresent() && check.isEmpty() && outliers.isEmpty() && passive.isEmpty()) {
       throw new IllegalArgumentException(
-          "slowStart: nothing detects that a server has recovered; check, outliers or passive must be set too");
+          "slowStart: nothing detects that a server has recovered; 'check', 'outliers' or 'passive' must be set too");
     }
   }
 

@@ -24,12 +24,14 @@ public record PassiveSettings(
     on = List.copyOf(on);
     if (maxFails < 1) {
       throw new IllegalArgumentException(
-          "maxFails: expected at least 1, got " + maxFails + "; nginx's 0 is passive: false");
+          "maxFails: expected at least 1, got "
+              + maxFails
+              + "; to turn passive checks off, as 0 does in nginx, write 'passive: false'");
     }
     HealthSettingsValidator.period("failTimeout", failTimeout);
     if (on.isEmpty()) {
       throw new IllegalArgumentException(
-          "on: expected some of error, rejected, timeout, refused and reset, got none");
+          "on: must list at least one of error, rejected, timeout, refused and reset");
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.balancer.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.balancer.BalancerFact.TimedRequests;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Durations;
@@ -40,10 +41,12 @@ final class LittlesLawInvariant extends NamedInvariant {
         && timed.inFlightNanos() != timed.latencyNanos() + timed.ageNanos()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s %s, but they were in flight for %s",
-          node,
-          timed.inWords(),
-          Durations.format(timed.inFlightNanos()));
+          ViolationMessage.withSignature(
+              "%s %s, but they were in flight for %s",
+              "%s %s, but their time in flight adds up to %s; by Little's law the two must be equal",
+              node,
+              timed.inWords(),
+              Durations.format(timed.inFlightNanos())));
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.balancer.health.HealthFact.Ejected;
 import dev.faultline.protocols.balancer.health.HealthFact.Readmitted;
 import dev.faultline.protocols.balancer.health.HealthFact.Watching;
@@ -53,11 +54,13 @@ final class MaxEjectionInvariant extends NamedInvariant {
       if (!settings.allows(incarnation.ejected().size(), incarnation.hosts())) {
         verdicts.violated(
             List.copyOf(incarnation.ejected().values()),
-            "%s has ejected %d of %d servers, more than %s",
-            node,
-            incarnation.ejected().size(),
-            incarnation.hosts(),
-            settings.maxShare());
+            ViolationMessage.withSignature(
+                "%s has ejected %d of %d servers, more than %s",
+                "%s has ejected %d of %d servers, more than the 'maxShare' of %s",
+                node,
+                incarnation.ejected().size(),
+                incarnation.hosts(),
+                settings.maxShare()));
       }
     }
   }

@@ -69,10 +69,12 @@ final class RequestConservationInvariant extends NamedInvariant {
     if (counted.succeeded() > executed) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s %s, but at most %d had been executed",
-          node,
-          counted.inWords(),
-          executed);
+          ViolationMessage.withSignature(
+              "%s %s, but at most %d had been executed",
+              "%s %s, but servers had executed at most %d, fewer than it counted as succeeded",
+              node,
+              counted.inWords(),
+              executed));
     }
   }
 

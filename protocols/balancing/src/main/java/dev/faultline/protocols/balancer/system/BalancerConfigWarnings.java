@@ -99,7 +99,9 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
     return run.semantics().isAtLeast(Semantics.V4)
             || check.patience().compareTo(check.interval()) <= 0
         ? Optional.empty()
-        : Optional.of(probeTimeoutError("before semantics 4, expected at most the interval"));
+        : Optional.of(
+            probeTimeoutError(
+                "expected at most 'interval', because the scenario's 'semantics' is below 4"));
   }
 
   private Optional<Misfit> checkProbeTimeout(Duration timeout) {
@@ -194,7 +196,8 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
         .config()
         .health()
         .filter(HealthSettings.DEFAULT::equals)
-        .map(any -> warning("health", "has no effect without check, outliers or passive in it"));
+        .map(any ->
+            warning("health", "has no effect without 'check', 'outliers' or 'passive' in it"));
   }
 
   private Optional<Misfit> checkUndetectedErrors() {
@@ -211,7 +214,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
             warning(
                 "health.check",
                 server
-                    + " fails every request but passes its probes, since errors applies to requests only; set probeErrors: { "
+                    + " fails every request but passes its probes, since 'errors' applies to requests only; set probeErrors: { "
                     + server
                     + ": 100% }, or use health.outliers"));
   }

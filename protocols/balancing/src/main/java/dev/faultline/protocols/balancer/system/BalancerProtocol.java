@@ -70,12 +70,12 @@ public final class BalancerProtocol extends DeclaredProtocol<BalancerConfig>
     // Servers send feedback for one policy, and cycles are checked against one set of weights.
     if (!config.policy().equals(upgraded.policy())
         || !config.weights().equals(upgraded.weights())) {
-      throw new IllegalArgumentException("an upgrade must not change policy or weights");
+      throw new IllegalArgumentException("an upgrade must not change 'policy' or 'weights'");
     }
     // The invariants also assume that these settings never change.
     if (!config.health().equals(upgraded.health())
         || !config.routing().equals(upgraded.routing())) {
-      throw new IllegalArgumentException("an upgrade must not change health or routing");
+      throw new IllegalArgumentException("an upgrade must not change 'health' or 'routing'");
     }
   }
 
@@ -111,12 +111,12 @@ public final class BalancerProtocol extends DeclaredProtocol<BalancerConfig>
     List<NodeId> hosts = servers.stream().filter(server -> config.weight(server) > 0).toList();
     if (hosts.isEmpty()) {
       throw new IllegalArgumentException(
-          "weights sum to 0, so no server could get a request; expected one above 0");
+          "weights sum to 0, so no server could get a request; expected at least one weight above 0");
     }
     List<NodeId> balancers = BALANCERS.among(nodes);
     if (balancers.isEmpty() && config.balancers().isPresent()) {
       throw new IllegalArgumentException(
-          "balancers: there is no balancer, so clients call servers; expected these settings under clients");
+          "balancers: the system has no balancer nodes, so clients call the servers directly; move these settings to 'clients'");
     }
     return new BalancerDeployment(
         servers, balancers, new Route(hosts, policy(config), config, rules, balancers));

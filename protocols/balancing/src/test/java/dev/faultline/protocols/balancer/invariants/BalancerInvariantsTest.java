@@ -33,7 +33,12 @@ class BalancerInvariantsTest {
     new InvariantHarness(new RequestConservationInvariant(List.of(S1)))
         .sees("s1", FIRST)
         .sees(node, new CountedRequests(NodeId.of(at), 3, 1, 1, 1), tooMany)
-        .finds(node + " " + tooMany.inWords() + ", but at most 1 had been executed", tooMany);
+        .finds(
+            node
+                + " "
+                + tooMany.inWords()
+                + ", but servers had executed at most 1, fewer than it counted as succeeded",
+            tooMany);
   }
 
   @Test

@@ -30,7 +30,9 @@ class HealthInvariantsTest {
     court.findsNothing();
     court
         .sees("b1", ejected("s4"))
-        .finds("b1 has ejected 2 of 10 servers, more than 10%", ejected("s3"), ejected("s4"));
+        .finds(
+            "b1 has ejected 2 of 10 servers, more than the 'maxShare' of 10%",
+            ejected("s3"), ejected("s4"));
   }
 
   @Test

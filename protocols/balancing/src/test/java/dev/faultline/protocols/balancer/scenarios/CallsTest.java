@@ -228,8 +228,8 @@ class CallsTest {
           clients: { retries: { attempts: 0 } }               | attempts: expected 1 to 100, got 0
           clients: { retries: { on: [timeouts] } }            | 'timeout'?
           clients: { retries: { backoff: 0s..1s } }           | never grows
-          clients: { retries: {}, hedging: {} }               | either retries or hedging
-          clients: { breaker: { threshold: 0% } }             | opens though nothing fails
+          clients: { retries: {}, hedging: {} }               | either 'retries' or 'hedging'
+          clients: { breaker: { threshold: 0% } }             | opens without any failure
           clients: { attemptTimeout: 1s, deadlineMargin: 1s } | less than the attemptTimeout
           shedding: { background: 5, normal: 2 }              | at least the 5 of background
           """,

@@ -214,14 +214,14 @@ class HealthStoriesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "health.passive={} | either outliers, as in Envoy, or passive",
+        "health.passive={} | either 'outliers' (as in Envoy) or 'passive'",
         "health.outliers.consecutiveErrors=0 | would eject every server",
         "health.outliers.maxFails=0 | would eject every server",
         "health.check.unhealthyThreshold=0 | would eject every server",
         "health.check.timeout=0s | would eject every server",
         "health.check={ timeout: 2s, fixedRate: true } | at most the interval of 1s",
         "health.outliers.maxEjectionTime=1s | at least the baseEjectionTime of 4s",
-        "health.drain={} | so check must be set too",
+        "health.drain={} | so 'check' must be set too",
         "routing.priorities.b1=1 | expected a server",
         "probeErrors.b1=1% | expected a server",
         "balancers.retries.maxConcurrent=0 | at least 1",

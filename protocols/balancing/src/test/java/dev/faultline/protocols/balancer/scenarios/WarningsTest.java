@@ -99,7 +99,7 @@ class WarningsTest {
     assertThat(warnings("calm", "system.config.health=true"))
         .singleElement()
         .asString()
-        .contains("without check");
+        .contains("without 'check'");
   }
 
   @Test

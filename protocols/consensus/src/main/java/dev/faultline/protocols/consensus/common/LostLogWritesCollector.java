@@ -143,7 +143,10 @@ public abstract class LostLogWritesCollector implements LostWritesMetricCollecto
       leader = leader == server ? null : leader;
     }
     if (otherStores.contains(node)) {
-      caveat = Optional.of(node + " crashed, and its writes are not in the log");
+      caveat =
+          Optional.of(
+              node
+                  + " crashed, and it keeps writes outside the replicated log, whose loss is not counted");
     }
   }
 
@@ -219,7 +222,9 @@ public abstract class LostLogWritesCollector implements LostWritesMetricCollecto
     Server server = server(node);
     State state = snapshots.get(new SnapshotId(index, digest));
     if (state == null) {
-      caveat = Optional.of(node + " restored a snapshot that no server took");
+      caveat =
+          Optional.of(
+              node + " restored a snapshot of unknown contents: no server reported taking it");
     }
     server.state = state == null ? states.getOrDefault(index, State.EMPTY) : state;
     server.log.headMap(index, true).clear();
@@ -280,12 +285,14 @@ public abstract class LostLogWritesCollector implements LostWritesMetricCollecto
   private Optional<String> whyACopyMayNotSuffice(long index, List<Server> lacking) {
     boolean leaderHasIt = leader != null && !lacking.contains(leader);
     if (leadersAreComplete && leader != null && !leaderHasIt && !leader.mayHave(index)) {
-      return Optional.of("the leader lacks writes that it has not overwritten yet");
+      return Optional.of(
+          "the leader lacks acknowledged writes that other servers still have, and may yet overwrite them");
     }
     boolean dependsOnNextLeader =
         !leaderHasIt || lacking.stream().anyMatch(server -> server.state.index >= index);
     return hasDiverged && dependsOnNextLeader
-        ? Optional.of("servers have executed different commands")
+        ? Optional.of(
+            "servers executed different commands at one log index, so the loss depends on the next leader")
         : Optional.empty();
   }
 

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.consensus.common;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.values.Durations;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +17,17 @@ public final class StaleReadCheck {
    * Returns why a lease read is a violation, as the end of its message, or null if the lease is
    * valid (Ongaro's dissertation, section 6.4.1).
    */
-  public static @Nullable String leaseViolation(Duration lease, long ageNanos, boolean handedOver) {
+  public static @Nullable ViolationMessage leaseViolation(
+      Duration lease, long ageNanos, boolean handedOver) {
     if (handedOver) {
-      return "by its lease after it told another to take over";
+      return ViolationMessage.withSignature(
+          "by its lease after it told another to take over",
+          "from its lease, although it has begun to transfer its leadership");
     }
     return ageNanos >= lease.toNanos()
-        ? "by a lease that lasts " + Durations.format(lease) + " and is older"
+        ? ViolationMessage.withSignature(
+            "by a lease that lasts %s and is older",
+            "from a lease that has expired: it lasts only %s", Durations.format(lease))
         : null;
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Executed;
@@ -43,7 +44,13 @@ public final class ExecutionInOrder extends ConsensusInvariant {
     lastExecuted.put(node, slot);
     if (slot != last + 1) {
       verdicts.violated(
-          List.of(verdicts.sighting()), "%s executed slot %d after slot %d", node, slot, last);
+          List.of(verdicts.sighting()),
+          ViolationMessage.withSignature(
+              "%s executed slot %d after slot %d",
+              "%s executed slot %d after slot %d, but slots must be executed in order and without gaps",
+              node,
+              slot,
+              last));
     }
   }
 }

@@ -133,10 +133,12 @@ public class HighestAcceptedValueInvariant extends ConsensusInvariant.RootCause 
     if (!isQuorum(acceptors, quorum.electorate())) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s proposed under ballot %s, which only %s promised",
-          node,
-          quorum.ballot(),
-          acceptors);
+          ViolationMessage.withSignature(
+              "%s proposed under ballot %s, which only %s promised",
+              "%s proposed under ballot %s, which only %s promised, and that is not a quorum",
+              node,
+              quorum.ballot(),
+              acceptors));
     }
   }
 

@@ -122,7 +122,13 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
               reads.executed(),
               slot(last)));
     } else if (reads.alone() && !isQuorumAlone(node, reads.executed() + 1)) {
-      reportViolation(reads.ballot(), node, "and nobody confirmed that it still leads", verdicts);
+      reportViolation(
+          reads.ballot(),
+          node,
+          ViolationMessage.withSignature(
+              "and nobody confirmed that it still leads",
+              "without a quorum's confirmation that it is still the leader"),
+          verdicts);
     }
   }
 
@@ -133,7 +139,8 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
   }
 
   private void check(ReadByLateLease read, NodeId node, Verdicts verdicts) {
-    String violation = StaleReadCheck.leaseViolation(lease, read.age(), read.handedOver());
+    ViolationMessage violation =
+        StaleReadCheck.leaseViolation(lease, read.age(), read.handedOver());
     if (violation != null) {
       reportViolation(read.ballot(), node, violation, verdicts);
     } else {
@@ -150,16 +157,20 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
     if (last != null
         && last.ballot().compareTo(ballot) > 0
         && last.slot() > lastExecuted.getOrDefault(node, 0L)) {
-      reportViolation(ballot, node, "by its lease while a newer leader decides", verdicts);
+      reportViolation(
+          ballot,
+          node,
+          ViolationMessage.withSignature(
+              "by its lease while a newer leader decides",
+              "from its lease, although a higher ballot has chosen a slot that it has not executed"),
+          verdicts);
     }
   }
 
-  private static void reportViolation(Ballot ballot, NodeId node, String how, Verdicts verdicts) {
+  private static void reportViolation(
+      Ballot ballot, NodeId node, ViolationMessage how, Verdicts verdicts) {
     verdicts.violated(
         List.of(verdicts.sighting()),
-        "%s, leader with ballot %s, answers reads %s",
-        node,
-        ballot,
-        how);
+        how.withPrefix(node + ", leader with ballot " + ballot + ", answers reads "));
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameLeader;
@@ -57,10 +58,12 @@ public class NoLogGapsInvariant extends ConsensusInvariant {
     if (last != null && slot > last + 1) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s proposed for slot %d and left slot %d empty",
-          node,
-          slot,
-          last + 1);
+          ViolationMessage.withSignature(
+              "%s proposed for slot %d and left slot %d empty",
+              "%s proposed for slot %d and left slot %d empty, although a leader must fill every gap in its log",
+              node,
+              slot,
+              last + 1));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Proposed;
@@ -40,7 +41,12 @@ public final class OneValuePerBallot extends ConsensusInvariant {
     Sighting now = verdicts.sighting();
     if (!proposed.ballot().server().equals(node)) {
       verdicts.violated(
-          List.of(now), "%s proposed under ballot %s, not its own", node, proposed.ballot());
+          List.of(now),
+          ViolationMessage.withSignature(
+              "%s proposed under ballot %s, not its own",
+              "%s proposed under ballot %s, which belongs to another server",
+              node,
+              proposed.ballot()));
     }
     Sighting before =
         proposals.putIfAbsent(new SlotBallot(proposed.slot(), proposed.ballot()), now);

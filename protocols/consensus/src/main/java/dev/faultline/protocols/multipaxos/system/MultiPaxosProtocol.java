@@ -91,7 +91,7 @@ public final class MultiPaxosProtocol extends DeclaredProtocol<MultiPaxosConfig>
     config.quorum().requireKept(upgraded.quorum());
     if (config.window() != upgraded.window()) {
       throw new IllegalArgumentException(
-          "an upgrade cannot change window, or servers would disagree on the membership of a slot, got "
+          "an upgrade cannot change 'window', because servers would disagree on the membership of a slot; got "
               + config.window()
               + " and "
               + upgraded.window());

@@ -2,6 +2,7 @@ package dev.faultline.protocols.paxos.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.PaxosFact.Learned;
 import dev.faultline.trace.Fact;
@@ -34,12 +35,14 @@ final class AgreementInvariant extends ConsensusInvariant {
         && !other.proposal().value().equals(learned.proposal().value())) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          "%s learned that %s is %s, and %s that it is %s",
-          before.node(),
-          learned.key(),
-          other.proposal().value(),
-          node,
-          learned.proposal().value());
+          ViolationMessage.withSignature(
+              "%s learned that %s is %s, and %s that it is %s",
+              "%s learned that the value chosen for %s is %s, but %s learned that it is %s",
+              before.node(),
+              learned.key(),
+              other.proposal().value(),
+              node,
+              learned.proposal().value()));
     }
   }
 }

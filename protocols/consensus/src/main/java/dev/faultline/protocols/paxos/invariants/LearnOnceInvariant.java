@@ -2,6 +2,7 @@ package dev.faultline.protocols.paxos.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.PaxosFact;
 import dev.faultline.protocols.paxos.PaxosFact.Learned;
@@ -41,7 +42,10 @@ final class LearnOnceInvariant extends ConsensusInvariant {
             .putIfAbsent(now.key(), verdicts.sighting());
     if (before != null) {
       verdicts.violated(
-          List.of(before, verdicts.sighting()), "%s learned %s twice", node, now.key());
+          List.of(before, verdicts.sighting()),
+          ViolationMessage.withSignature(
+              "%s learned %s twice",
+              "%s learned the chosen value of %s a second time", node, now.key()));
     }
   }
 }

@@ -60,7 +60,7 @@ public final class PaxosProtocol extends DeclaredProtocol<PaxosConfig>
     config.quorum().requireKept(upgraded.quorum());
     if (!config.acceptors().equals(upgraded.acceptors())) {
       throw new IllegalArgumentException(
-          "an upgrade cannot change acceptors, because old and new quorums might not intersect");
+          "an upgrade cannot change 'acceptors', because old and new quorums might not intersect");
     }
   }
 }

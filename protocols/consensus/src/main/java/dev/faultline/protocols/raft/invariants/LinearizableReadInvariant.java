@@ -1,6 +1,7 @@
 package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.consensus.common.StaleReadCheck;
 import dev.faultline.protocols.raft.RaftConduct.ReadByLateLease;
@@ -60,7 +61,12 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
       case ReadsBegan reads -> check(reads, node, verdicts);
       case ReadByLease read when read.term() < newestTerm ->
           reportViolation(
-              node, read.term(), "by its lease while there is a newer leader", verdicts);
+              node,
+              read.term(),
+              ViolationMessage.withSignature(
+                  "by its lease while there is a newer leader",
+                  "from its lease, although a leader of a later term has been elected"),
+              verdicts);
       case ReadByLateLease read -> check(read, node, verdicts);
       default -> {}
     }
@@ -68,9 +74,19 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
 
   private void check(ReadsBegan reads, NodeId node, Verdicts verdicts) {
     if (committedIn.getOrDefault(node, 0L) != reads.term()) {
-      reportViolation(node, reads.term(), "before it has committed an entry of its term", verdicts);
+      reportViolation(
+          node,
+          reads.term(),
+          ViolationMessage.of("before it has committed an entry of its term"),
+          verdicts);
     } else if (reads.alone() && !isMajorityAlone(node)) {
-      reportViolation(node, reads.term(), "and nobody confirmed that it still leads", verdicts);
+      reportViolation(
+          node,
+          reads.term(),
+          ViolationMessage.withSignature(
+              "and nobody confirmed that it still leads",
+              "without a quorum's confirmation that it is still the leader"),
+          verdicts);
     }
   }
 
@@ -80,16 +96,25 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
   }
 
   private void check(ReadByLateLease read, NodeId node, Verdicts verdicts) {
-    String violation = StaleReadCheck.leaseViolation(lease, read.age(), read.handedOver());
+    ViolationMessage violation =
+        StaleReadCheck.leaseViolation(lease, read.age(), read.handedOver());
     if (violation != null) {
       reportViolation(node, read.term(), violation, verdicts);
     } else if (read.term() < newestTerm) {
-      reportViolation(node, read.term(), "by its lease while there is a newer leader", verdicts);
+      reportViolation(
+          node,
+          read.term(),
+          ViolationMessage.withSignature(
+              "by its lease while there is a newer leader",
+              "from its lease, although a leader of a later term has been elected"),
+          verdicts);
     }
   }
 
-  private static void reportViolation(NodeId node, long term, String how, Verdicts verdicts) {
+  private static void reportViolation(
+      NodeId node, long term, ViolationMessage how, Verdicts verdicts) {
     verdicts.violated(
-        List.of(verdicts.sighting()), "%s, leader of term %d, answers reads %s", node, term, how);
+        List.of(verdicts.sighting()),
+        how.withPrefix(node + ", leader of term " + term + ", answers reads "));
   }
 }

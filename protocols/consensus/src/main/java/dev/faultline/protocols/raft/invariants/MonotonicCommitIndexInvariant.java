@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Committed;
@@ -43,10 +44,12 @@ public class MonotonicCommitIndexInvariant extends ConsensusInvariant {
         && committed.index() <= earlier.index()) {
       verdicts.violated(
           List.of(before, now),
-          "the commit index of %s went from %d to %d",
-          node,
-          earlier.index(),
-          committed.index());
+          ViolationMessage.withSignature(
+              "the commit index of %s went from %d to %d",
+              "the commit index of %s went back from %d to %d",
+              node,
+              earlier.index(),
+              committed.index()));
     }
   }
 }

@@ -111,10 +111,9 @@ public class SingleMembershipChangeInvariant extends ConsensusInvariant {
     }
     if (appended.command() instanceof Configuration next) {
       leader.changedAt = appended.index();
-      String violation = violation(leader, last, next);
+      ViolationMessage violation = violation(leader, last, next);
       if (violation != null) {
-        reportViolation(
-            leader, node, ViolationMessage.of("changes the members %s", violation), verdicts);
+        reportViolation(leader, node, violation.withPrefix("changes the members "), verdicts);
       }
     }
   }
@@ -126,16 +125,20 @@ public class SingleMembershipChangeInvariant extends ConsensusInvariant {
         violation.withPrefix(node + ", leader of term " + leader.term + ", "));
   }
 
-  private @Nullable String violation(Leader leader, @Nullable Configured last, Configuration next) {
+  private @Nullable ViolationMessage violation(
+      Leader leader, @Nullable Configured last, Configuration next) {
     if (!leader.ownTermCommitted) {
-      return "before it has committed an entry of its term";
+      return ViolationMessage.of("before it has committed an entry of its term");
     }
     if (last != null && last.index() > leader.commitIndex) {
-      return "before the last change is committed";
+      return ViolationMessage.withSignature(
+          "before the last change is committed", "before the previous change is committed");
     }
     return overlaps(last == null ? initial : last.configuration(), next)
         ? null
-        : "so that two majorities need not overlap";
+        : ViolationMessage.withSignature(
+            "so that two majorities need not overlap",
+            "so that a majority of the old voters need not overlap with one of the new voters");
   }
 
   private static boolean overlaps(Configuration last, Configuration next) {

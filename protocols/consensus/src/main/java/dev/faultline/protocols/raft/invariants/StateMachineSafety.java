@@ -79,10 +79,12 @@ public final class StateMachineSafety extends ConsensusInvariant {
     if (applied.index() != last + 1) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "%s applied entry %d after entry %d",
-          node,
-          applied.index(),
-          last);
+          ViolationMessage.withSignature(
+              "%s applied entry %d after entry %d",
+              "%s applied entry %d after entry %d, but entries must be applied in order and without gaps",
+              node,
+              applied.index(),
+              last));
     } else if (applied.index() == first.size() + 1) {
       remember(applied, verdicts.sighting());
     } else if (applied.index() <= first.size()) {

@@ -49,7 +49,8 @@ class ConsensusProtocolTest {
   void groupsThatDoNotFit() {
     refused(groups("n1 n2, n2 n3"), "quorum groups must be distinct, got n2 twice");
     refused(groups("n1 n2"), "quorum groups must include n3");
-    refused(groups("n1 n2, n3 n4"), "quorum groups must be among [n1, n2, n3], got n4");
+    refused(
+        groups("n1 n2, n3 n4"), "quorum groups must name only the servers [n1, n2, n3], got n4");
     assertThatThrownBy(() -> new Quorum.Groups(List.of(members("n1"), List.of())))
         .hasMessage("groups must list at least one group, and no group may be empty");
   }
@@ -59,7 +60,7 @@ class ConsensusProtocolTest {
   void waits() {
     assertThatThrownBy(waiting(Duration.ofMillis(100), Duration.ofMillis(100))::check)
         .hasMessage(
-            "groupTimeout must be at least 5ms and below timeout, so that a group can fail over before the ballot times out, got 100ms and timeout 100ms");
+            "groupTimeout must be at least 5ms and below 'timeout', so that a group can fail over before the ballot times out, got 100ms and timeout 100ms");
     assertThatThrownBy(waiting(Duration.ofMillis(4), Duration.ofMillis(100))::check)
         .hasMessageEndingWith("got 4ms and timeout 100ms");
     assertThatThrownBy(() -> waiting(Duration.ofMillis(5), Duration.ofMillis(4)))

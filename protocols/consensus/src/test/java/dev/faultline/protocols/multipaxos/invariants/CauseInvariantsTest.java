@@ -69,7 +69,8 @@ class CauseInvariantsTest {
     void findsAProposalWithoutAQuorumOfPromises() {
       harness.sees("n2", promise, new Proposed(1, TWO, A));
       harness.finds(
-          "n2 proposed under ballot 2.n2, which only [n2] promised", new Proposed(1, TWO, A));
+          "n2 proposed under ballot 2.n2, which only [n2] promised, and that is not a quorum",
+          new Proposed(1, TWO, A));
     }
 
     @Test
@@ -154,7 +155,7 @@ class CauseInvariantsTest {
     void findsAReadWithoutConfirmedLeadership() {
       harness.sees("n1", new BecameLeader(ONE, 1), new ReadsBegan(ONE, 0, true));
       harness.finds(
-          "n1, leader with ballot 1.n1, answers reads and nobody confirmed that it still leads",
+          "n1, leader with ballot 1.n1, answers reads without a quorum's confirmation that it is still the leader",
           new ReadsBegan(ONE, 0, true));
     }
 
@@ -170,7 +171,7 @@ class CauseInvariantsTest {
       harness.sees("n1", new Executed(1, A)).sees("n2", new Chosen(2, TWO, A));
       harness.sees("n1", new ReadByLease(ONE));
       harness.finds(
-          "n1, leader with ballot 1.n1, answers reads by its lease while a newer leader decides",
+          "n1, leader with ballot 1.n1, answers reads from its lease, although a higher ballot has chosen a slot that it has not executed",
           new ReadByLease(ONE));
     }
 
@@ -180,7 +181,7 @@ class CauseInvariantsTest {
       harness.findsNothing();
       harness.sees("n1", new ReadByLateLease(ONE, 150, false));
       harness.finds(
-          "n1, leader with ballot 1.n1, answers reads by a lease that lasts 150ns and is older",
+          "n1, leader with ballot 1.n1, answers reads from a lease that has expired: it lasts only 150ns",
           new ReadByLateLease(ONE, 150, false));
     }
 
@@ -188,8 +189,7 @@ class CauseInvariantsTest {
     void leaseWasGivenUp() {
       harness.sees("n1", new ReadByLateLease(ONE, 10, true));
       harness.finds(
-          "n1, leader with ballot 1.n1, answers reads by its lease after it told another to take"
-              + " over",
+          "n1, leader with ballot 1.n1, answers reads from its lease, although it has begun to transfer its leadership",
           new ReadByLateLease(ONE, 10, true));
     }
   }

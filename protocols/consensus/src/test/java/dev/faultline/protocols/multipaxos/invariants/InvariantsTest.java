@@ -149,7 +149,9 @@ class InvariantsTest {
     harness.sees("n1", new Proposed(5, ONE, new NoOp()));
     harness.findsNothing();
     harness.sees("n1", new Proposed(7, ONE, B));
-    harness.finds("n1 proposed for slot 7 and left slot 6 empty", new Proposed(7, ONE, B));
+    harness.finds(
+        "n1 proposed for slot 7 and left slot 6 empty, although a leader must fill every gap in its log",
+        new Proposed(7, ONE, B));
   }
 
   @Test
@@ -160,7 +162,9 @@ class InvariantsTest {
     harness.sees("n1", new Recovered(FIRST, ONE, 5, 6, 6), new Executed(6, B));
     harness.findsNothing();
     harness.sees("n1", new Executed(6, B));
-    harness.finds("n1 executed slot 6 after slot 6", new Executed(6, B));
+    harness.finds(
+        "n1 executed slot 6 after slot 6, but slots must be executed in order and without gaps",
+        new Executed(6, B));
   }
 
   @Test

@@ -59,6 +59,6 @@ class MultiPaxosProtocolTest {
   void upgrade() {
     assertThatThrownBy(() -> new MultiPaxosProtocol().checkUpgrade(USUAL, LEASES))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("an upgrade cannot change reads, ");
+        .hasMessageStartingWith("an upgrade cannot change 'reads', ");
   }
 }

@@ -40,7 +40,9 @@ class InvariantsTest {
     harness.findsNothing();
     harness.sees("n3", learned("k", B2));
     harness.finds(
-        "n1 learned that k is a, and n3 that it is b", learned("k", A1), learned("k", B2));
+        "n1 learned that the value chosen for k is a, but n3 learned that it is b",
+        learned("k", A1),
+        learned("k", B2));
   }
 
   @Test
@@ -63,7 +65,8 @@ class InvariantsTest {
         .sees("n2", learned("k", A1));
     harness.findsNothing();
     harness.sees("n1", learned("k", A2));
-    harness.finds("n1 learned k twice", learned("k", A1), learned("k", A2));
+    harness.finds(
+        "n1 learned the chosen value of k a second time", learned("k", A1), learned("k", A2));
   }
 
   @Test

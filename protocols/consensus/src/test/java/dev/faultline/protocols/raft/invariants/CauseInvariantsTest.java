@@ -262,7 +262,7 @@ class CauseInvariantsTest {
     void findsAReadWithoutConfirmedLeadership() {
       harness.sees("n1", new Committed(5, 2, 2, true), new ReadsBegan(2, true));
       harness.finds(
-          "n1, leader of term 2, answers reads and nobody confirmed that it still leads",
+          "n1, leader of term 2, answers reads without a quorum's confirmation that it is still the leader",
           new ReadsBegan(2, true));
     }
 
@@ -277,7 +277,7 @@ class CauseInvariantsTest {
     void leaseOutlastsTheLeader() {
       harness.sees("n2", new BecameLeader(3, 0, 0)).sees("n1", new ReadByLateLease(2, 140, false));
       harness.finds(
-          "n1, leader of term 2, answers reads by its lease while there is a newer leader",
+          "n1, leader of term 2, answers reads from its lease, although a leader of a later term has been elected",
           new ReadByLateLease(2, 140, false));
     }
 
@@ -285,7 +285,7 @@ class CauseInvariantsTest {
     void findsAReadAfterTheLeaseExpired() {
       harness.sees("n1", new ReadByLateLease(2, 150, false));
       harness.finds(
-          "n1, leader of term 2, answers reads by a lease that lasts 150ns and is older",
+          "n1, leader of term 2, answers reads from a lease that has expired: it lasts only 150ns",
           new ReadByLateLease(2, 150, false));
     }
 
@@ -293,7 +293,7 @@ class CauseInvariantsTest {
     void leaseIsGivenUp() {
       harness.sees("n1", new ReadByLateLease(2, 10, true));
       harness.finds(
-          "n1, leader of term 2, answers reads by its lease after it told another to take over",
+          "n1, leader of term 2, answers reads from its lease, although it has begun to transfer its leadership",
           new ReadByLateLease(2, 10, true));
     }
   }

@@ -247,13 +247,17 @@ class InvariantsTest {
     @Test
     void findsASkippedEntry() {
       harness.sees("n1", new Applied(1, 1, NO_OP), new Applied(3, 1, NO_OP));
-      harness.finds("n1 applied entry 3 after entry 1", new Applied(3, 1, NO_OP));
+      harness.finds(
+          "n1 applied entry 3 after entry 1, but entries must be applied in order and without gaps",
+          new Applied(3, 1, NO_OP));
     }
 
     @Test
     void findsAnEntryAppliedTwice() {
       harness.sees("n1", new Applied(1, 1, NO_OP), new Applied(1, 1, NO_OP));
-      harness.finds("n1 applied entry 1 after entry 1", new Applied(1, 1, NO_OP));
+      harness.finds(
+          "n1 applied entry 1 after entry 1, but entries must be applied in order and without gaps",
+          new Applied(1, 1, NO_OP));
     }
   }
 
@@ -300,7 +304,7 @@ class InvariantsTest {
     void findsADecreasingCommitIndex() {
       harness.sees("n1", new Committed(3, 1, 1, true), new Committed(2, 1, 1, false));
       harness.finds(
-          "the commit index of n1 went from 3 to 2",
+          "the commit index of n1 went back from 3 to 2",
           new Committed(3, 1, 1, true),
           new Committed(2, 1, 1, false));
     }
@@ -382,7 +386,7 @@ class InvariantsTest {
       harness.sees(
           "n1", elected, new Committed(3, 4, 4, true), change, new Configured(4, two), next);
       harness.finds(
-          "n1, leader of term 4, changes the members before the last change is committed",
+          "n1, leader of term 4, changes the members before the previous change is committed",
           elected,
           next);
     }
@@ -392,7 +396,7 @@ class InvariantsTest {
       Appended both = new Appended(4, 4, 4, one);
       harness.sees("n1", elected, new Committed(3, 4, 4, true), both);
       harness.finds(
-          "n1, leader of term 4, changes the members so that two majorities need not overlap",
+          "n1, leader of term 4, changes the members so that a majority of the old voters need not overlap with one of the new voters",
           elected,
           both);
     }

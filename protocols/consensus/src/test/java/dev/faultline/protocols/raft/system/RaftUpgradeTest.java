@@ -21,11 +21,11 @@ class RaftUpgradeTest {
     refuses(
         USUAL,
         LEASES,
-        "an upgrade cannot change reads, because a voter without leases could elect a new leader during a lease, got index and lease");
+        "an upgrade cannot change 'reads', because a voter without leases could elect a new leader during a lease, got index and lease");
     refuses(
         LEASES,
         USUAL,
-        "an upgrade cannot change reads, because a voter without leases could elect a new leader during a lease, got lease and index");
+        "an upgrade cannot change 'reads', because a voter without leases could elect a new leader during a lease, got lease and index");
   }
 
   @Test

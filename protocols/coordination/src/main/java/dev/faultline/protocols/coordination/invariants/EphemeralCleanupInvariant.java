@@ -3,6 +3,7 @@ package dev.faultline.protocols.coordination.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryCreated;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryDeleted;
 import dev.faultline.protocols.coordination.CoordinationFact.SessionEnded;
@@ -51,9 +52,11 @@ final class EphemeralCleanupInvariant extends DataTreeInvariant {
         if (left != null) {
           verdicts.violated(
               List.of(left.getValue(), verdicts.sighting()),
-              "%s outlasted session %d",
-              left.getKey(),
-              ended.session());
+              ViolationMessage.withSignature(
+                  "%s outlasted session %d",
+                  "the ephemeral entry %s still exists after its session %d has ended",
+                  left.getKey(),
+                  ended.session()));
         }
       }
       default -> {}

@@ -135,9 +135,9 @@ public sealed interface TreeOperation {
   private static void requireWritable(EntryPath path) {
     if (path.isRoot() || path.equals(EntryPath.RECIPES) || path.isBelow(EntryPath.RECIPES)) {
       throw new IllegalArgumentException(
-          "path: the root, "
+          "path: must not be the root, "
               + EntryPath.RECIPES
-              + " and its descendants are read-only, got "
+              + " or a path below the latter, which are read-only; got "
               + path);
     }
   }

@@ -67,7 +67,7 @@ public final class CoordinationProtocol extends DeclaredProtocol<CoordinationCon
     config.ensemble().checkUpgrade(upgraded.ensemble());
     if (config.entries() != upgraded.entries()) {
       throw new IllegalArgumentException(
-          "an upgrade cannot change entries: all servers must start from the same tree");
+          "an upgrade cannot change 'entries': all servers must start from the same tree");
     }
   }
 

@@ -76,7 +76,7 @@ class CoordinationInvariantsTest {
         .findsNothing();
     new InvariantHarness(new EphemeralCleanupInvariant("s"))
         .sees("n1", made, ended)
-        .finds("/a outlasted session 1", made, ended);
+        .finds("the ephemeral entry /a still exists after its session 1 has ended", made, ended);
   }
 
   @Test

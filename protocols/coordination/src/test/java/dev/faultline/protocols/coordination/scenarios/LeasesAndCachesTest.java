@@ -61,7 +61,7 @@ class LeasesAndCachesTest {
     assertThat(LOCK.warnings())
         .singleElement()
         .asString()
-        .startsWith("lease: 50% of the critical sections have work of 7.5s or more");
+        .startsWith("lease: 50% of the critical sections take 7.5s or more");
     assertThat(LOCK.warnings("workload.work=7s")).isEmpty();
     assertThat(LOCK.run().violations()).isEmpty();
   }

@@ -92,13 +92,17 @@ final class CausalHistory {
     if (position <= server.events.size() && server.events.get(position - 1).equals(event)) {
       server.stable = Math.max(server.stable, position);
     } else {
-      giveUp("a message arrived from an event that a crash had rolled back");
+      giveUp(
+          "the causal order is unknown, because a message arrived whose send event was lost in a crash");
     }
   }
 
   private @Nullable CausalEvent add(Sighting sighting) {
     if (++stamped > maxEvents) {
-      giveUp("the servers stamped more than " + MetricUnit.COUNT.format(maxEvents) + " events");
+      giveUp(
+          "the servers stamped more than "
+              + MetricUnit.COUNT.format(maxEvents)
+              + " events, the most that can be checked");
       return null;
     }
     Server server = Objects.requireNonNull(byName.get(sighting.node()));

@@ -5,6 +5,7 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.InvariantGroup;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coap.CoapConfig;
 import dev.faultline.protocols.coap.CoapFact.Acknowledged;
 import dev.faultline.protocols.coap.CoapFact.ExchangeFact;
@@ -47,8 +48,9 @@ public final class CoapInvariants {
   }
 
   /** Reports a violation: the last fact of the evidence, followed by what is wrong with it. */
-  static void report(Verdicts verdicts, String problem, Sighting... evidence) {
+  static void report(Verdicts verdicts, ViolationMessage problem, Sighting... evidence) {
     Sighting last = evidence[evidence.length - 1];
-    verdicts.violated(List.of(evidence), "%s %s%s", last.node(), last.fact().inWords(), problem);
+    verdicts.violated(
+        List.of(evidence), problem.withPrefix(last.node() + " " + last.fact().inWords()));
   }
 }

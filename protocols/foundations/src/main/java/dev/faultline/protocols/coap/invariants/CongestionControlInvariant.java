@@ -2,6 +2,7 @@ package dev.faultline.protocols.coap.invariants;
 
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coap.CoapConfig;
 import dev.faultline.protocols.coap.CoapFact.Acknowledged;
 import dev.faultline.protocols.coap.CoapFact.ExchangeFact;
@@ -50,49 +51,56 @@ final class CongestionControlInvariant extends NamedInvariant {
             .computeIfAbsent(node, id -> new NodeIdMap<>())
             .computeIfAbsent(step.server(), id -> new HashMap<>());
     Exchange exchange = outstanding.remove(step.token());
-    String problem = null;
+    ViolationMessage problem = null;
     if (step instanceof Transmitted sent && sent.retransmission() == 0) {
       problem = checkStart(sent, outstanding.size());
       outstanding.put(sent.token(), new Exchange(sent.nanoTime(), sent));
     } else if (exchange == null) {
-      problem = " after the exchange had ended";
+      problem = ViolationMessage.of(" after the exchange had ended");
     } else if (step instanceof Transmitted sent) {
       problem = checkRetransmission(exchange, sent);
       outstanding.put(sent.token(), new Exchange(exchange.started(), sent));
     } else if (step instanceof GaveUp end
         && (isEarly(exchange, end.nanoTime()) || !isExhausted(exchange, end.nanoTime()))) {
-      problem = " before its last timeout";
+      problem = ViolationMessage.of(" before its last timeout");
     }
     if (problem != null) {
       CoapInvariants.report(verdicts, problem, verdicts.sighting());
     }
   }
 
-  private @Nullable String checkStart(Transmitted sent, int outstanding) {
+  private @Nullable ViolationMessage checkStart(Transmitted sent, int outstanding) {
     if (outstanding >= config.nstart()) {
-      return " while NSTART requests were outstanding";
+      return ViolationMessage.withSignature(
+          " while NSTART requests were outstanding",
+          ", although it already had NSTART requests outstanding, which is the limit");
     }
     long least = config.ackTimeout().toNanos();
     return sent.timeoutNanos() < least
             || sent.timeoutNanos() > Math.round((double) least * config.ackRandomFactor())
-        ? " with a timeout outside the range of ACK_TIMEOUT and ACK_RANDOM_FACTOR"
+        ? ViolationMessage.withSignature(
+            " with a timeout outside the range of ACK_TIMEOUT and ACK_RANDOM_FACTOR",
+            " with an initial timeout that is not between ACK_TIMEOUT and ACK_TIMEOUT times ACK_RANDOM_FACTOR")
         : null;
   }
 
-  private @Nullable String checkRetransmission(Exchange exchange, Transmitted sent) {
+  private @Nullable ViolationMessage checkRetransmission(Exchange exchange, Transmitted sent) {
     Transmitted last = exchange.last();
     if (sent.messageId() != last.messageId()) {
-      return ", which first had another ID";
+      return ViolationMessage.withSignature(
+          ", which first had another ID",
+          ", although the first transmission of that request had a different message ID");
     }
     if (isEarly(exchange, sent.nanoTime())) {
-      return " before its timeout";
+      return ViolationMessage.withSignature(
+          " before its timeout", " before the timeout of its previous transmission had expired");
     }
     if (isExhausted(exchange, sent.nanoTime())) {
-      return " beyond MAX_RETRANSMIT or MAX_TRANSMIT_SPAN";
+      return ViolationMessage.of(" beyond MAX_RETRANSMIT or MAX_TRANSMIT_SPAN");
     }
     return sent.timeoutNanos() != 2 * last.timeoutNanos()
             || sent.retransmission() != last.retransmission() + 1
-        ? " without doubling its timeout and incrementing its counter"
+        ? ViolationMessage.of(" without doubling its timeout and incrementing its counter")
         : null;
   }
 

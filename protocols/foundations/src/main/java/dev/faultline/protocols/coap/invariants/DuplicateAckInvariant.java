@@ -3,6 +3,7 @@ package dev.faultline.protocols.coap.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coap.CoapFact.DuplicateDetected;
 import dev.faultline.protocols.coap.CoapFact.ReadingStored;
 import dev.faultline.protocols.coap.CoapFact.RequestFact;
@@ -46,7 +47,8 @@ final class DuplicateAckInvariant extends NamedInvariant {
     } else if (emitted.content() instanceof Acknowledgement ack) {
       Sighting oldest = copies.pollFirst();
       while (oldest != null && !answers(ack, (RequestFact) oldest.fact())) {
-        CoapInvariants.report(verdicts, ", but did not acknowledge it", oldest);
+        CoapInvariants.report(
+            verdicts, ViolationMessage.of(", but did not acknowledge it"), oldest);
         oldest = copies.pollFirst();
       }
     }

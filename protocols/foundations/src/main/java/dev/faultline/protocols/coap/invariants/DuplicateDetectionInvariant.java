@@ -3,6 +3,7 @@ package dev.faultline.protocols.coap.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coap.CoapConfig;
 import dev.faultline.protocols.coap.CoapConfig.Deduplication;
 import dev.faultline.protocols.coap.CoapFact.DuplicateDetected;
@@ -59,7 +60,11 @@ final class DuplicateDetectionInvariant extends NamedInvariant {
       onStored(server, stored, verdicts);
     } else if (!mayBeCached(server, copy)) {
       CoapInvariants.report(
-          verdicts, ", but should have had no cache entry for it", verdicts.sighting());
+          verdicts,
+          ViolationMessage.withSignature(
+              ", but should have had no cache entry for it",
+              ", although no unexpired entry of its deduplication cache should match it"),
+          verdicts.sighting());
     }
   }
 
@@ -81,7 +86,12 @@ final class DuplicateDetectionInvariant extends NamedInvariant {
         server.byToken.putIfAbsent(stored.token(), verdicts.sighting(), server.uptime);
     if (earlier != null) {
       CoapInvariants.report(
-          verdicts, ", its second copy within EXCHANGE_LIFETIME", earlier, verdicts.sighting());
+          verdicts,
+          ViolationMessage.withSignature(
+              ", its second copy within EXCHANGE_LIFETIME",
+              ", although it had already stored a copy of that request within EXCHANGE_LIFETIME"),
+          earlier,
+          verdicts.sighting());
     }
   }
 

@@ -3,6 +3,7 @@ package dev.faultline.protocols.coap.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coap.CoapConfig;
 import dev.faultline.protocols.coap.CoapFact.Transmitted;
 import dev.faultline.trace.Crashed;
@@ -35,7 +36,9 @@ final class MessageIdReuseInvariant extends NamedInvariant {
       clients.remove(node);
     } else if (sent.messageId() >>> bits != 0) {
       CoapInvariants.report(
-          verdicts, ", but the ID is wider than messageIdBits", verdicts.sighting());
+          verdicts,
+          ViolationMessage.of(", but the ID is wider than messageIdBits"),
+          verdicts.sighting());
     } else if (sent.retransmission() == 0) {
       Sighting earlier =
           clients
@@ -44,7 +47,10 @@ final class MessageIdReuseInvariant extends NamedInvariant {
               .putIfAbsent(sent.messageId(), verdicts.sighting(), sent.nanoTime());
       if (earlier != null) {
         CoapInvariants.report(
-            verdicts, ", reusing the ID within EXCHANGE_LIFETIME", earlier, verdicts.sighting());
+            verdicts,
+            ViolationMessage.of(", reusing the ID within EXCHANGE_LIFETIME"),
+            earlier,
+            verdicts.sighting());
       }
     }
   }

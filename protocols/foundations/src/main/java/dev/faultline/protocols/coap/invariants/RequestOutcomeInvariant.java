@@ -3,6 +3,7 @@ package dev.faultline.protocols.coap.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coap.CoapFact.Acknowledged;
 import dev.faultline.protocols.coap.CoapFact.GaveUp;
 import dev.faultline.protocols.coap.CoapFact.ReadingStored;
@@ -36,7 +37,11 @@ final class RequestOutcomeInvariant extends NamedInvariant {
       onStart(started, readingsOf(node), verdicts);
     } else if (fact instanceof GaveUp gaveUp && !gaveUp.unknown()) {
       CoapInvariants.report(
-          verdicts, " and reported an outcome that it cannot know", verdicts.sighting());
+          verdicts,
+          ViolationMessage.withSignature(
+              " and reported an outcome that it cannot know",
+              " and reported a definite outcome, although it cannot know whether the server stored the reading"),
+          verdicts.sighting());
     }
   }
 
@@ -53,7 +58,9 @@ final class RequestOutcomeInvariant extends NamedInvariant {
       known.set(index, verdicts.sighting());
     } else {
       CoapInvariants.report(
-          verdicts, ", but that reading is missing or from another request", verdicts.sighting());
+          verdicts,
+          ViolationMessage.of(", but that reading is missing or from another request"),
+          verdicts.sighting());
     }
   }
 
@@ -61,7 +68,8 @@ final class RequestOutcomeInvariant extends NamedInvariant {
     while (known.size() > started.readings()) {
       Sighting lost = known.removeLast();
       if (lost.fact() instanceof Acknowledged) {
-        CoapInvariants.report(verdicts, ", but the server lost it in a restart", lost);
+        CoapInvariants.report(
+            verdicts, ViolationMessage.of(", but the server lost it in a restart"), lost);
       }
     }
   }

@@ -58,9 +58,9 @@ public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
   public void check(CoapConfig config) {
     if (config.maxTransmitWait().compareTo(LONGEST_TRANSMIT_WAIT) > 0) {
       throw new IllegalArgumentException(
-          "MAX_RETRANSMIT: expected a MAX_TRANSMIT_WAIT of at most "
+          "MAX_RETRANSMIT: the resulting MAX_TRANSMIT_WAIT must be at most "
               + LONGEST_TRANSMIT_WAIT.toDays()
-              + " days; lower it or ACK_TIMEOUT");
+              + " days; lower MAX_RETRANSMIT or ACK_TIMEOUT");
     }
   }
 

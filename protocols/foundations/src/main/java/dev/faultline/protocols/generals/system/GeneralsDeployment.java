@@ -115,7 +115,8 @@ record GeneralsDeployment(
                 "an agreement takes more than "
                     + Durations.format(length)
                     + ", but workload.timeout is "
-                    + Durations.format(load.timeout()),
+                    + Durations.format(load.timeout())
+                    + ", so operations time out; shorten 'round' or raise the timeout",
                 false))
         .stream()
         .toList();

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.link.LinkConfig;
 import dev.faultline.protocols.link.LinkFact.EpochStarted;
 import dev.faultline.protocols.link.LinkFact.MessageConfirmed;
@@ -85,8 +86,10 @@ public final class UnambiguousSequenceNumberInvariant extends RootCauseInvariant
     } else if (outstanding + state.recent.size() > usableNumbers) {
       verdicts.violated(
           List.of(sent),
-          "%s moved the receiver's window onto a number that an old frame in transit may still carry",
-          sent.node());
+          ViolationMessage.withSignature(
+              "%s moved the receiver's window onto a number that an old frame in transit may still carry",
+              "%s sent a frame that advances the receiver's window to a sequence number that a delayed old frame may still carry",
+              sent.node()));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.faultline.protocols.mqtt.invariants;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.kit.CheckedProperty;
 import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.protocols.mqtt.ApplicationMessage;
@@ -133,7 +134,11 @@ public final class DeliveryInvariants extends PropertyChecker {
       if (!mayRepeat.get(delivery.position)) {
         noDuplicates.violated(
             delivery.published,
-            node + " delivered " + payload + " twice, although nobody resent it at QoS 1");
+            ViolationMessage.withSignature(
+                "%s delivered %s twice, although nobody resent it at QoS 1",
+                "%s delivered %s twice, although no retransmission at QoS 1 explains the duplicate",
+                node,
+                payload));
       }
       return;
     }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.mqtt.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.mqtt.ApplicationMessage;
 import dev.faultline.protocols.mqtt.MqttFact.Connected;
 import dev.faultline.protocols.mqtt.MqttFact.PacketReceived;
@@ -71,7 +72,7 @@ public final class PacketFlowInvariant extends NamedInvariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    String problem = null;
+    ViolationMessage problem = null;
     switch (fact) {
       case PacketSent(NodeId peer, Packet packet) ->
           problem = sent(ends.of(node, peer), packet, node);
@@ -79,7 +80,10 @@ public final class PacketFlowInvariant extends NamedInvariant {
       case PublishCompleted(ApplicationMessage message) -> {
         if (setup.config().qos() > 0
             && !message.equals(ends.of(node, setup.broker()).lastAcknowledged)) {
-          problem = "completed a publication before its last acknowledgement";
+          problem =
+              ViolationMessage.withSignature(
+                  "completed a publication before its last acknowledgement",
+                  "reported a QoS 1 or 2 publication as complete before it had received PUBACK or PUBCOMP");
         }
       }
       case Connected connected ->
@@ -87,40 +91,48 @@ public final class PacketFlowInvariant extends NamedInvariant {
       default -> {}
     }
     if (problem != null) {
-      verdicts.violated(List.of(verdicts.sighting()), "%s %s", node, problem);
+      verdicts.violated(List.of(verdicts.sighting()), problem.withPrefix(node + " "));
     }
   }
 
-  private @Nullable String connected(End end, boolean sessionPresent, NodeId node) {
+  private @Nullable ViolationMessage connected(End end, boolean sessionPresent, NodeId node) {
     end.connection++;
     end.due.clear();
     if (sessionPresent) {
-      return setup.config().cleanSession() ? "resumed a clean session" : null;
+      return setup.config().cleanSession()
+          ? ViolationMessage.withSignature(
+              "resumed a clean session",
+              "resumed an earlier session, although 'cleanSession' requires a new one")
+          : null;
     }
     end.exchanges.clear();
     end.inFlight = 0;
     // The broker may lose a session in a crash before its CONNACK, so only clients can tell.
     boolean wasPromised =
         !setup.config().cleanSession() && end.connection > 1 && !node.equals(setup.broker());
-    return wasPromised ? "found that the broker had lost its persistent session" : null;
+    return wasPromised
+        ? ViolationMessage.of("found that the broker had lost its persistent session")
+        : null;
   }
 
-  private @Nullable String sent(End end, Packet packet, NodeId node) {
+  private @Nullable ViolationMessage sent(End end, Packet packet, NodeId node) {
     return switch (packet) {
       case Publish publish -> sentPublish(end, publish, node);
       case PubRel(int id) -> sentRelease(end, end.exchanges.get(id));
       case DeliveryPacket acknowledgement ->
           acknowledgement.equals(end.due.poll())
               ? null
-              : "sent an acknowledgement that was not the next one due";
+              : ViolationMessage.withSignature(
+                  "sent an acknowledgement that was not the next one due",
+                  "sent an acknowledgement out of order: it does not match the oldest unacknowledged packet");
       default -> null;
     };
   }
 
-  private @Nullable String sentPublish(End end, Publish publish, NodeId node) {
+  private @Nullable ViolationMessage sentPublish(End end, Publish publish, NodeId node) {
     int qos = node.equals(setup.broker()) ? setup.config().deliveryQos() : setup.config().qos();
     if (publish.qos() != qos) {
-      return "sent PUBLISH at QoS " + publish.qos() + " instead of " + qos;
+      return ViolationMessage.of("sent PUBLISH at QoS %s instead of %s", publish.qos(), qos);
     } else if (qos == 0) {
       return null;
     }
@@ -129,27 +141,31 @@ public final class PacketFlowInvariant extends NamedInvariant {
         && earlier.isReleased
         && earlier.message.equals(publish.message())
         && !earlier.isAcknowledged) {
-      return "sent PUBLISH again after PUBREL";
+      return ViolationMessage.of("sent PUBLISH again after PUBREL");
     }
     end.exchanges.put(publish.packetId(), new Exchange(publish.message(), end.connection));
     if (earlier == null || earlier.isAcknowledged) {
-      return ++end.inFlight > setup.config().maxInflight() ? "exceeded maxInflight" : null;
+      return ++end.inFlight > setup.config().maxInflight()
+          ? ViolationMessage.withSignature(
+              "exceeded maxInflight",
+              "has more unacknowledged messages in flight than 'maxInflight' allows")
+          : null;
     } else if (!earlier.message.equals(publish.message())) {
-      return "reused the packet identifier of an unacknowledged message";
+      return ViolationMessage.of("reused the packet identifier of an unacknowledged message");
     } else if (earlier.connection == end.connection) {
-      return "sent PUBLISH again on the same connection";
+      return ViolationMessage.of("sent PUBLISH again on the same connection");
     }
-    return publish.dup() ? null : "sent PUBLISH again without DUP";
+    return publish.dup() ? null : ViolationMessage.of("sent PUBLISH again without DUP");
   }
 
-  private static @Nullable String sentRelease(End end, @Nullable Exchange exchange) {
+  private static @Nullable ViolationMessage sentRelease(End end, @Nullable Exchange exchange) {
     if (exchange == null || !exchange.hasPubRec) {
-      return "sent PUBREL before it had PUBREC";
+      return ViolationMessage.of("sent PUBREL before it had PUBREC");
     }
     boolean isRepeated = exchange.isReleased && exchange.connection == end.connection;
     exchange.isReleased = true;
     exchange.connection = end.connection;
-    return isRepeated ? "sent PUBREL again on the same connection" : null;
+    return isRepeated ? ViolationMessage.of("sent PUBREL again on the same connection") : null;
   }
 
   private static void received(End end, Packet packet) {

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.mqtt.MqttConfig;
 import dev.faultline.protocols.mqtt.MqttFact.BackingOff;
 import dev.faultline.protocols.mqtt.MqttFact.Cause;
@@ -126,11 +127,13 @@ public final class TimeoutsInvariant extends NamedInvariant {
       Sighting seen = verdicts.sighting();
       verdicts.violated(
           List.of(seen),
-          "the %s at %s ended after %s instead of %s",
-          timeout,
-          seen.node(),
-          Durations.format(waited),
-          Durations.format(least));
+          ViolationMessage.withSignature(
+              "the %s at %s ended after %s instead of %s",
+              "the %s timer of %s expired after only %s, but it must last at least %s",
+              timeout,
+              seen.node(),
+              Durations.format(waited),
+              Durations.format(least)));
     }
   }
 

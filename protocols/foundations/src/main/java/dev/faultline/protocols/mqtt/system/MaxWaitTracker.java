@@ -33,7 +33,7 @@ final class MaxWaitTracker {
   /** The value is a lower bound if the longest wait is an unfinished one. */
   MetricValue as(Metric figure, String reasonIfNone) {
     if (unfinished > finished) {
-      return figure.atLeast(unfinished, "the wait outlasted the load");
+      return figure.atLeast(unfinished, "a wait had not ended when the load ended");
     }
     return finished < 0 ? figure.unmeasured(reasonIfNone) : figure.exactly(finished);
   }

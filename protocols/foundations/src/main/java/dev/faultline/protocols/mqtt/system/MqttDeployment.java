@@ -131,7 +131,7 @@ final class MqttDeployment implements DeclaredDeployment<MqttMessage>, MetricCol
               "connectTimeout",
               "a client can wait "
                   + Durations.format(wait)
-                  + " for its handshake, so it may time out again and again; lower backlog or handshakeTime",
+                  + " for its handshake, so it may time out again and again; lower 'backlog' or 'handshakeTime'",
               false));
     }
     return misfits;

@@ -50,7 +50,7 @@ class CoapInvariantsTest {
   @Test
   void aSecondCopyIsAViolationWhileTheFirstMustBeCached() {
     String message =
-        "n1 stored message 5 of c1 as reading 2, its second copy within EXCHANGE_LIFETIME";
+        "n1 stored message 5 of c1 as reading 2, although it had already stored a copy of that request within EXCHANGE_LIFETIME";
     afterOneReading(new DuplicateDetectionInvariant(DEFAULT), stored(2, 246))
         .finds(message, stored(1, 0), stored(2, 246));
     afterOneReading(
@@ -71,7 +71,11 @@ class CoapInvariantsTest {
   void aDuplicateNeedsALiveEntryWithItsClientAndId(String client, int messageId, int atSeconds) {
     Fact copy = new DuplicateDetected(NodeId.of(client), messageId, 10, 1, atSeconds * SECOND);
     afterOneReading(new DuplicateDetectionInvariant(DEFAULT), copy)
-        .finds("n1 " + copy.inWords() + ", but should have had no cache entry for it", copy);
+        .finds(
+            "n1 "
+                + copy.inWords()
+                + ", although no unexpired entry of its deduplication cache should match it",
+            copy);
   }
 
   @Test
@@ -93,7 +97,9 @@ class CoapInvariantsTest {
     Fact failed = new GaveUp(N1, 5, 9, false, 0);
     new InvariantHarness(new RequestOutcomeInvariant())
         .sees("c1", failed)
-        .finds("c1 gave up on message 5 to n1 and reported an outcome that it cannot know", failed);
+        .finds(
+            "c1 gave up on message 5 to n1 and reported a definite outcome, although it cannot know whether the server stored the reading",
+            failed);
   }
 
   private static Fact acknowledgement(int reading) {
@@ -121,18 +127,23 @@ class CoapInvariantsTest {
 
   @Test
   void eachRuleOfCongestionControlIsChecked() {
-    String range = " with a timeout outside the range of ACK_TIMEOUT and ACK_RANDOM_FACTOR";
+    String range =
+        " with an initial timeout that is not between ACK_TIMEOUT and ACK_TIMEOUT times ACK_RANDOM_FACTOR";
     assertCongestion(range, sent(9, 0, 1, 0));
     assertCongestion(range, sent(9, 0, 4, 0));
-    assertCongestion(" while NSTART requests were outstanding", FIRST, sent(10, 0, 2, 1));
-    assertCongestion(" before its timeout", FIRST, sent(9, 1, 4, 1));
+    assertCongestion(
+        ", although it already had NSTART requests outstanding, which is the limit",
+        FIRST,
+        sent(10, 0, 2, 1));
+    assertCongestion(
+        " before the timeout of its previous transmission had expired", FIRST, sent(9, 1, 4, 1));
     assertCongestion(
         " without doubling its timeout and incrementing its counter", FIRST, sent(9, 1, 2, 2));
     assertCongestion(" beyond MAX_RETRANSMIT or MAX_TRANSMIT_SPAN", FIRST, sent(9, 1, 4, 46));
     assertCongestion(" after the exchange had ended", FIRST, ACKNOWLEDGED, sent(9, 1, 4, 2));
     assertCongestion(" before its last timeout", FIRST, new GaveUp(N1, 5, 9, true, 2 * SECOND));
     assertCongestion(
-        ", which first had another ID",
+        ", although the first transmission of that request had a different message ID",
         FIRST,
         new Transmitted(N1, 6, 9, 1, 4 * SECOND, 2 * SECOND));
   }

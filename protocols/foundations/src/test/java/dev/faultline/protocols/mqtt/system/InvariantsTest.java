@@ -202,13 +202,16 @@ class InvariantsTest {
     afterPublish(pubRec, pubRel, RESUMED, resend).finds("after PUBREL");
     afterPublish(pubRec, pubRel, pubRel).finds("PUBREL again");
     afterPublish(pubRel).finds("before it had PUBREC");
-    afterPublish(pubRec, new PublishCompleted(A)).finds("before its last acknowledgement");
+    afterPublish(pubRec, new PublishCompleted(A)).finds("before it had received PUBACK or PUBCOMP");
     afterPublish(sent(new Publish(B, 2, 1, false))).finds("reused the packet identifier");
-    afterPublish(sent(new Publish(B, 2, 2, false))).finds("exceeded maxInflight");
+    afterPublish(sent(new Publish(B, 2, 2, false)))
+        .finds("has more unacknowledged messages in flight than 'maxInflight' allows");
     afterPublish(sent(new Publish(B, 1, 2, false))).finds("QoS 1 instead of 2");
-    afterPublish(sent(new PubAck(1))).finds("not the next one due");
+    afterPublish(sent(new PubAck(1))).finds("acknowledgement out of order");
     afterPublish(new Connected(BROKER, false, 0)).finds("lost its persistent session");
-    new Run("packet-flow", 1, true).at(DEVICE, RESUMED).finds("resumed a clean session");
+    new Run("packet-flow", 1, true)
+        .at(DEVICE, RESUMED)
+        .finds("resumed an earlier session, although 'cleanSession' requires a new one");
   }
 
   @Test
@@ -216,13 +219,13 @@ class InvariantsTest {
     new Run("timeouts", 1).at(BROKER, new Closed(DEVICE, Cause.KEEP_ALIVE, 90 * SECOND)).passes();
     new Run("timeouts", 1)
         .at(BROKER, new Closed(DEVICE, Cause.KEEP_ALIVE, 89 * SECOND))
-        .finds("keep-alive at b1");
+        .finds("keep-alive timer of b1");
     new Run("timeouts", 1)
         .at(DEVICE, new Closed(BROKER, Cause.CONNECT_TIMEOUT, 29 * SECOND))
         .finds("connect timeout");
     new Run("timeouts", 1)
         .at(DEVICE, BROKEN, BROKEN, new Connecting(SECOND))
-        .finds("1s instead of 2s");
+        .finds("only 1s, but it must last at least 2s");
   }
 
   @Test

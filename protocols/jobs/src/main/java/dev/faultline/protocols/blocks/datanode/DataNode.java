@@ -134,7 +134,7 @@ public final class DataNode implements Node<BlockMessage> {
         return link;
       }
     }
-    throw new IllegalArgumentException(nameNode + " is not a name node");
+    throw new IllegalArgumentException("expected one of the name nodes, got " + nameNode);
   }
 
   private record View(long epoch, int copies) {}

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockFact.BlockAcknowledged;
 import dev.faultline.protocols.blocks.BlockFact.BlockCommitted;
@@ -79,16 +80,16 @@ final class BlockDurabilityInvariant {
     BlockHistory block = history.block(version.id());
     int replicas = new HashSet<>(pipeline).size();
     int minimum = cluster.hdfs().minReplication();
-    property.require(
-        replicas >= minimum,
-        () ->
-            "block "
-                + block.id()
-                + " was committed with "
-                + replicas
-                + " of at least "
-                + minimum
-                + " replicas");
+    property.evaluated();
+    if (replicas < minimum) {
+      property.violated(
+          ViolationMessage.withSignature(
+              "block %d was committed with %d of at least %d replicas",
+              "block %d was committed with only %d replicas, but dfs.namenode.replication.min is %d",
+              block.id(),
+              replicas,
+              minimum));
+    }
     property.require(
         !block.exists() || version.stamp() > block.current().stamp(),
         () -> "block " + block.id() + " was committed again without a newer generation stamp");
@@ -108,17 +109,18 @@ final class BlockDurabilityInvariant {
     int[] holders = block.holders();
     int left = holders.length - 1;
     int replication = cluster.hdfs().replication();
-    property.require(
-        !DataNodeSets.contains(holders, cluster.indexOf(node))
-            || left + countedButDestroyed(block, node) >= replication,
-        () ->
-            node
-                + " discarded a valid replica of block "
-                + block.id()
-                + ", which leaves "
-                + left
-                + " of "
-                + replication);
+    property.evaluated();
+    if (DataNodeSets.contains(holders, cluster.indexOf(node))
+        && left + countedButDestroyed(block, node) < replication) {
+      property.violated(
+          ViolationMessage.withSignature(
+              "%s discarded a valid replica of block %d, which leaves %d of %d",
+              "%s discarded a valid replica of block %d, which leaves only %d, but dfs.replication is %d",
+              node,
+              block.id(),
+              left,
+              replication));
+    }
   }
 
   /** A name node cannot know that a fault has just destroyed a replica that it counts. */

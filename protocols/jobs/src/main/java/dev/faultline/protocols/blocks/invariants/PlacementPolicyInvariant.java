@@ -2,6 +2,7 @@ package dev.faultline.protocols.blocks.invariants;
 
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.blocks.BlockFact.ExcessChosen;
 import dev.faultline.protocols.blocks.BlockFact.TargetsChosen;
@@ -59,11 +60,13 @@ final class PlacementPolicyInvariant extends NamedInvariant {
           .ifPresent(problem ->
               violated(
                   verdicts,
-                  "%s chose the replica of block %d on %s as excess, %s",
-                  node,
-                  excess.block(),
-                  excess.node(),
-                  problem));
+                  problem.withPrefix(
+                      node
+                          + " chose the replica of block "
+                          + excess.block()
+                          + " on "
+                          + excess.node()
+                          + " as excess, ")));
     } else if (configured == null && fact instanceof TopologyLoaded(List<Locality> locations)) {
       StorageConfig config = cluster.config();
       configured =
@@ -130,19 +133,23 @@ final class PlacementPolicyInvariant extends NamedInvariant {
         : Optional.empty();
   }
 
-  private Optional<String> problemOf(ExcessChosen excess) {
+  private Optional<ViolationMessage> problemOf(ExcessChosen excess) {
     int[] before = indices(excess.holders());
     int[] after = DataNodeSets.without(before, cluster.indexOf(excess.node()));
     if (after.length < replication) {
-      return Optional.of("which leaves too few");
+      return Optional.of(
+          ViolationMessage.withSignature(
+              "which leaves too few", "which leaves fewer replicas than dfs.replication"));
     }
     if (lacksSecondRack(cluster, racks(), after) && !lacksSecondRack(cluster, racks(), before)) {
-      return Optional.of("which leaves only one rack");
+      return Optional.of(
+          ViolationMessage.withSignature(
+              "which leaves only one rack", "which leaves all its replicas in one rack"));
     }
     return !isInCopyset(after)
             && Arrays.stream(before)
                 .anyMatch(node -> isInCopyset(DataNodeSets.without(before, node)))
-        ? Optional.of("which moves the block out of its copyset")
+        ? Optional.of(ViolationMessage.of("which moves the block out of its copyset"))
         : Optional.empty();
   }
 

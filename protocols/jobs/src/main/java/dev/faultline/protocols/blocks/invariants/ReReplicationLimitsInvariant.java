@@ -57,10 +57,12 @@ final class ReReplicationLimitsInvariant extends NamedInvariant {
         if (copies.size() > hdfs.maxStreams()) {
           violated(
               verdicts,
-              "%s sends %d copies at once, but max-streams is %d",
-              node,
-              copies.size(),
-              hdfs.maxStreams());
+              ViolationMessage.withSignature(
+                  "%s sends %d copies at once, but max-streams is %d",
+                  "%s re-replicates %d blocks at once, but dfs.namenode.replication.max-streams is %d",
+                  node,
+                  copies.size(),
+                  hdfs.maxStreams()));
         }
       }
       case CopyEnded copy -> checkEnd(copy, node, verdicts);
@@ -77,20 +79,24 @@ final class ReReplicationLimitsInvariant extends NamedInvariant {
     if (copy.queuedAtSource() > limit) {
       violated(
           verdicts,
-          "%s queued %d copies for %s, but the limit is %d",
-          node,
-          copy.queuedAtSource(),
-          copy.source(),
-          limit);
+          ViolationMessage.withSignature(
+              "%s queued %d copies for %s, but the limit is %d",
+              "%s queued %d re-replications for the source %s, but the limit is %d",
+              node,
+              copy.queuedAtSource(),
+              copy.source(),
+              limit));
     }
     int maxCopies = config.maxCopies().orElse(Integer.MAX_VALUE);
     if (copy.pendingCopies() > maxCopies) {
       violated(
           verdicts,
-          "%s has %d copies pending, but maxCopies is %d",
-          node,
-          copy.pendingCopies(),
-          maxCopies);
+          ViolationMessage.withSignature(
+              "%s has %d copies pending, but maxCopies is %d",
+              "%s has %d re-replications pending, but 'maxCopies' is %d",
+              node,
+              copy.pendingCopies(),
+              maxCopies));
     }
   }
 

@@ -97,16 +97,23 @@ final class ReReplicationPriorityInvariant extends NamedInvariant {
   private static void consider(NameNodeQueue queue, int live, int block, Verdicts verdicts) {
     queue.waiting[live]--;
     if (--queue.remaining < 0) {
-      violated(verdicts, "block %d exceeds the quota of its round of re-replication", block);
+      violated(
+          verdicts,
+          ViolationMessage.withSignature(
+              "block %d exceeds the quota of its round of re-replication",
+              "block %d was considered for re-replication after the quota of blocks for that round was used up",
+              block));
     }
     for (int fewer = 0; fewer < live; fewer++) {
       if (queue.waiting[fewer] > 0) {
         violated(
             verdicts,
-            "block %d with %d live replicas was considered for repair before a block with %d",
-            block,
-            live,
-            fewer);
+            ViolationMessage.withSignature(
+                "block %d with %d live replicas was considered for repair before a block with %d",
+                "block %d with %d live replicas was considered for re-replication before a block with only %d",
+                block,
+                live,
+                fewer));
       }
     }
   }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.blocks.invariants;
 
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.BlockFact.ExcessChosen;
 import dev.faultline.protocols.blocks.BlockFact.NameNodeStarted;
 import dev.faultline.protocols.blocks.BlockFact.ReplicationScheduled;
@@ -55,12 +56,18 @@ final class SafeModeInvariant extends NamedInvariant {
     if (left.reported() < (long) (left.total() * hdfs.safeModeThreshold().value())) {
       violated(
           verdicts,
-          "%s left safe mode with only %d of %d blocks reported",
-          node,
-          left.reported(),
-          left.total());
+          ViolationMessage.withSignature(
+              "%s left safe mode with only %d of %d blocks reported",
+              "%s left safe mode with only %d of %d blocks reported, which is below the safe mode threshold",
+              node,
+              left.reported(),
+              left.total()));
     } else if (left.extensionNanos() < hdfs.safeModeExtension().toNanos()) {
-      violated(verdicts, "%s left safe mode before the end of the extension", node);
+      violated(
+          verdicts,
+          ViolationMessage.withSignature(
+              "%s left safe mode before the end of the extension",
+              "%s left safe mode before dfs.namenode.safemode.extension had passed", node));
     }
   }
 }

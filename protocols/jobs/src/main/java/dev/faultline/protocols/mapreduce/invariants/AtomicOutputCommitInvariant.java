@@ -3,6 +3,7 @@ package dev.faultline.protocols.mapreduce.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.MetadataFact;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.JobPaths;
@@ -62,25 +63,33 @@ final class AtomicOutputCommitInvariant extends NamedInvariant {
         partitions.add(change.target());
         if (!permittedDirectories.remove(change.source())) {
           violated(
-              verdicts, "%s was committed without the permission of a master", change.source());
+              verdicts,
+              ViolationMessage.withSignature(
+                  "%s was committed without the permission of a master",
+                  "the task output %s was committed without the permission of a job master",
+                  change.source()));
         }
       }
       case JOB_COMMIT -> {
         if (partitions.size() != plan.output().tasks()) {
           violated(
               verdicts,
-              "job %s was committed with %s of %s partitions",
-              change.job(),
-              partitions.size(),
-              plan.output().tasks());
+              ViolationMessage.withSignature(
+                  "job %s was committed with %s of %s partitions",
+                  "job %s was committed with %s output partitions instead of %s",
+                  change.job(),
+                  partitions.size(),
+                  plan.output().tasks()));
         }
       }
       case PARTIAL_COMMIT ->
           violated(
               verdicts,
-              "%s became visible on its own, not by the commit of job %s",
-              change.target(),
-              change.job());
+              ViolationMessage.withSignature(
+                  "%s became visible on its own, not by the commit of job %s",
+                  "the output %s became visible separately, not atomically with the commit of job %s",
+                  change.target(),
+                  change.job()));
       case DELETION -> {}
     }
   }

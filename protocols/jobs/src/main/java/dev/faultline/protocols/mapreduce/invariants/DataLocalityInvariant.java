@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.mapreduce.MapReduceCluster;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
@@ -28,22 +29,24 @@ final class DataLocalityInvariant implements JobMasterDecisionCheck {
   }
 
   @Override
-  public @Nullable String objection(
+  public @Nullable ViolationMessage objection(
       AttemptScheduled scheduled, TaskView task, JobMasterStateModel master) {
     TaskLocality actual = locality(task, scheduled.worker(), master);
     if (actual != scheduled.locality()) {
-      return "its input is not at the distance that the master reports";
+      return ViolationMessage.withSignature(
+          "its input is not at the distance that the master reports",
+          "the locality that the job master reports for it (node-local, rack-local or off-rack) is wrong");
     }
     if (steps(actual) == 0 || scheduled.backup() || task.failures > 0) {
       return null;
     }
     long wait = steps(actual) * cluster.config().localityWait().toNanos();
     if (scheduled.waitedNanos() < wait) {
-      return "it has waited only "
-          + Durations.format(scheduled.waitedNanos())
-          + " of "
-          + Durations.format(wait)
-          + " for a nearer worker";
+      return ViolationMessage.withSignature(
+          "it has waited only %s of %s for a nearer worker",
+          "the task has waited only %s for a worker closer to the input, and must wait %s",
+          Durations.format(scheduled.waitedNanos()),
+          Durations.format(wait));
     }
     // All maps become runnable together, so a nearer one has waited at least as long.
     Stage stage = task.stage.plan;
@@ -54,7 +57,11 @@ final class DataLocalityInvariant implements JobMasterDecisionCheck {
                 .anyMatch(other ->
                     steps(locality(master.task(stage, other), scheduled.worker(), master))
                         < steps(actual));
-    return nearerWaits ? "a task with nearer input is waiting" : null;
+    return nearerWaits
+        ? ViolationMessage.withSignature(
+            "a task with nearer input is waiting",
+            "a waiting task has its input closer to that worker")
+        : null;
   }
 
   private static int steps(TaskLocality locality) {

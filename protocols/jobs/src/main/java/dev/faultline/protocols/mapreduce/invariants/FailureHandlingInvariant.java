@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.mapreduce.MapReduceCluster;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptEnded;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
@@ -23,67 +24,91 @@ final class FailureHandlingInvariant implements JobMasterDecisionCheck {
   }
 
   @Override
-  public @Nullable String objection(
+  public @Nullable ViolationMessage objection(
       AttemptScheduled scheduled, TaskView task, JobMasterStateModel master) {
     if (!master.registered.contains(scheduled.worker())) {
-      return "that worker is not registered";
+      return ViolationMessage.of("that worker is not registered");
     }
     if (!master.obsoleteAttempts.isEmpty()) {
-      return master.obsoleteAttempts.iterator().next()
-          + ", which is superseded or lost, has not been ended";
+      return ViolationMessage.withSignature(
+          "%s, which is superseded or lost, has not been ended",
+          "%s, which is superseded or lost, has not been killed",
+          master.obsoleteAttempts.iterator().next());
     }
     if (!master.obsoleteOutputs.isEmpty()) {
-      return "the output of task "
-          + master.obsoleteOutputs.nextSetBit(0)
-          + " on a lost worker still counts as available";
+      return ViolationMessage.of(
+          "the output of task %s on a lost worker still counts as available",
+          master.obsoleteOutputs.nextSetBit(0));
     }
-    return isExhausted(task) ? "its task has failed " + task.failures + " times" : null;
+    return isExhausted(task)
+        ? ViolationMessage.withSignature(
+            "its task has failed %s times",
+            "its task has failed %s times, and so has no attempts left", task.failures)
+        : null;
   }
 
   @Override
-  public @Nullable String violation(Fact decision, JobMasterStateModel master) {
+  public @Nullable ViolationMessage violation(Fact decision, JobMasterStateModel master) {
     if (decision instanceof WorkerSilent silent) {
       return missedTimeout(silent, master);
     }
     if (decision instanceof AttemptEnded ended && !isJustified(ended, master)) {
-      return ended.attempt() + " was ended as " + ended.outcome() + " without that cause";
+      return ViolationMessage.withSignature(
+          "%s was ended as %s without that cause",
+          "%s was ended with the outcome %s, although the condition for that outcome did not hold",
+          ended.attempt(),
+          ended.outcome());
     }
     if (decision instanceof WorkerLost lost
         && !lost.restarted()
         && lost.silentNanos() < hadoop.workerExpiry().toNanos()) {
-      return lost.suspect() + " expired after only " + Durations.format(lost.silentNanos());
+      return ViolationMessage.withSignature(
+          "%s expired after only %s",
+          "the worker %s was declared lost after only %s without a heartbeat, but the expiry interval is %s",
+          lost.suspect(),
+          Durations.format(lost.silentNanos()),
+          Durations.format(hadoop.workerExpiry()));
     }
     if (decision instanceof OutputLost lost && !master.obsoleteOutputs.get(lost.task())) {
       int failures = Math.min(lost.fetchFailures(), master.tasks.get(lost.task()).fetchFailures);
       if (failures < hadoop.fetchFailures()) {
-        return "the output of task "
-            + lost.task()
-            + " was given up after only "
-            + failures
-            + " failed fetches";
+        return ViolationMessage.withSignature(
+            "the output of task %s was given up after only %s failed fetches",
+            "the output of task %s was declared lost after only %s failed fetches, but that requires %s",
+            lost.task(),
+            failures,
+            hadoop.fetchFailures());
       }
     }
     if (decision instanceof JobFailed failed && !isExhausted(master.tasks.get(failed.task()))) {
-      return "job "
-          + master.id.job()
-          + " failed after only "
-          + master.tasks.get(failed.task()).failures
-          + " failures of task "
-          + failed.task();
+      return ViolationMessage.withSignature(
+          "job %s failed after only %s failures of task %s",
+          "job %s failed after only %s failures of task %s, which still had attempts left",
+          master.id.job(),
+          master.tasks.get(failed.task()).failures,
+          failed.task());
     }
     return null;
   }
 
-  private @Nullable String missedTimeout(WorkerSilent silent, JobMasterStateModel master) {
+  private @Nullable ViolationMessage missedTimeout(
+      WorkerSilent silent, JobMasterStateModel master) {
     if (silent.silentNanos() >= hadoop.workerExpiry().toNanos()) {
-      return silent.worker() + " has not expired after " + Durations.format(silent.silentNanos());
+      return ViolationMessage.withSignature(
+          "%s has not expired after %s",
+          "the worker %s was not declared lost after %s without a heartbeat, although the expiry interval is %s",
+          silent.worker(),
+          Durations.format(silent.silentNanos()),
+          Durations.format(hadoop.workerExpiry()));
     }
     return reachesTaskTimeout(silent.silentNanos())
             && master.attemptsByWorker.getOrDefault(silent.worker(), 0) > 0
-        ? "an attempt on "
-            + silent.worker()
-            + " has not timed out after "
-            + Durations.format(silent.silentNanos())
+        ? ViolationMessage.withSignature(
+            "an attempt on %s has not timed out after %s",
+            "an attempt on %s has not timed out after %s without a heartbeat, although the task timeout is %s",
+            silent.worker(),
+            Durations.format(silent.silentNanos()),
+            Durations.format(hadoop.taskTimeout()))
         : null;
   }
 

@@ -3,6 +3,7 @@ package dev.faultline.protocols.mapreduce.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.mapreduce.MapReduceFact.JobAccepted;
 import dev.faultline.protocols.mapreduce.MapReduceFact.JobFailed;
@@ -65,17 +66,23 @@ final class JobLifecycleInvariant extends NamedInvariant {
       if (!loss.exited() && loss.silentNanos() < hadoop.masterExpiry().toNanos()) {
         violated(
             verdicts,
-            "%s expired after only %s",
-            loss.master(),
-            Durations.format(loss.silentNanos()));
+            ViolationMessage.withSignature(
+                "%s expired after only %s",
+                "%s was declared lost after only %s without a heartbeat, but the expiry interval is %s",
+                loss.master(),
+                Durations.format(loss.silentNanos()),
+                Durations.format(hadoop.masterExpiry())));
       }
     } else if (fact instanceof MasterSilent silent
         && silent.silentNanos() >= hadoop.masterExpiry().toNanos()) {
       violated(
           verdicts,
-          "%s has not expired after %s",
-          silent.master(),
-          Durations.format(silent.silentNanos()));
+          ViolationMessage.withSignature(
+              "%s has not expired after %s",
+              "%s was not declared lost after %s without a heartbeat, although the expiry interval is %s",
+              silent.master(),
+              Durations.format(silent.silentNanos()),
+              Durations.format(hadoop.masterExpiry())));
     } else if (fact instanceof JobFailed failed) {
       withFailedTask.set(failed.master().job());
     } else if (fact instanceof JobFinished job) {
@@ -89,9 +96,11 @@ final class JobLifecycleInvariant extends NamedInvariant {
     } else if (master.attempt() > hadoop.masterAttempts()) {
       violated(
           verdicts,
-          "%s started although the limit of masters is %s",
-          master,
-          hadoop.masterAttempts());
+          ViolationMessage.withSignature(
+              "%s started although the limit of masters is %s",
+              "%s started although mapreduce.am.max-attempts is %s",
+              master,
+              hadoop.masterAttempts()));
     } else if (master.attempt() > 1
         && !lost.contains(new MasterId(master.job(), master.attempt() - 1))) {
       violated(verdicts, "%s started although its predecessor was not declared lost", master);
@@ -111,7 +120,12 @@ final class JobLifecycleInvariant extends NamedInvariant {
       verdicts.violated(
           evidence(earlier, verdicts), "job %s has two different outcomes", job.job());
     } else if (!justified) {
-      violated(verdicts, "the resource manager wrongly %s", job.inWords());
+      violated(
+          verdicts,
+          ViolationMessage.withSignature(
+              "the resource manager wrongly %s",
+              "the resource manager %s, although the condition for that outcome did not hold",
+              job.inWords()));
     }
   }
 }

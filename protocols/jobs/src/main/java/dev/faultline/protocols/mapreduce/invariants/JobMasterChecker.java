@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.blocks.BlockFact;
 import dev.faultline.protocols.kit.CheckedProperty;
@@ -106,7 +107,7 @@ final class JobMasterChecker extends PropertyChecker {
     } else {
       JobMasterStateModel master = Objects.requireNonNull(byHost.get(node));
       for (Check check : checks) {
-        String violation = violation(check, fact, master);
+        ViolationMessage violation = violation(check, fact, master);
         if (violation != null) {
           check.property().violated(violation);
         }
@@ -115,19 +116,16 @@ final class JobMasterChecker extends PropertyChecker {
     }
   }
 
-  private static @Nullable String violation(
+  private static @Nullable ViolationMessage violation(
       Check check, Fact decision, JobMasterStateModel master) {
     if (decision instanceof AttemptScheduled scheduled && check.rule().appliesTo(scheduled)) {
       check.property().evaluated();
-      String objection =
+      ViolationMessage objection =
           check.rule().objection(scheduled, master.task(scheduled.attempt()), master);
       return objection == null
           ? null
-          : scheduled.attempt()
-              + " was scheduled on "
-              + scheduled.worker()
-              + " although "
-              + objection;
+          : objection.withPrefix(
+              scheduled.attempt() + " was scheduled on " + scheduled.worker() + " although ");
     }
     return check.rule().violation(decision, master);
   }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.mapreduce.MapReduceCluster;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
 import dev.faultline.protocols.mapreduce.MapReduceFact.SlotLeftFree;
@@ -30,25 +31,36 @@ final class SpeculativeExecutionInvariant implements JobMasterDecisionCheck {
   }
 
   @Override
-  public @Nullable String objection(
+  public @Nullable ViolationMessage objection(
       AttemptScheduled backup, TaskView task, JobMasterStateModel master) {
     Dependency dependency = task.stage.plan.dependency();
     if (!speculates(task.stage)) {
-      return "speculation is off for its stage";
+      return ViolationMessage.withSignature(
+          "speculation is off for its stage",
+          "it is a speculative attempt, and speculation is off for its stage");
     }
     if (task.running.size() != 1) {
-      return "its task has " + task.running.size() + " running attempts";
+      return ViolationMessage.withSignature(
+          "its task has %s running attempts",
+          "it is a speculative attempt, and its task has %s running attempts instead of one",
+          task.running.size());
     }
     AttemptScheduled original = task.running.getFirst();
     if (original.worker().equals(backup.worker())) {
-      return "the original attempt runs there";
+      return ViolationMessage.withSignature(
+          "the original attempt runs there",
+          "it is a speculative attempt, and the original attempt runs on the same worker");
     }
     if (!master.hasInput(task)
         || (dependency != Dependency.NARROW && !task.stage.unscheduled.isEmpty())) {
-      return "it is a backup in a stage that waits for input or slots";
+      return ViolationMessage.withSignature(
+          "it is a backup in a stage that waits for input or slots",
+          "it is a speculative attempt in a stage that still waits for input or slots");
     }
     return switch (settings.policy()) {
-      case NONE -> "speculation is off";
+      case NONE ->
+          ViolationMessage.withSignature(
+              "speculation is off", "it is a speculative attempt, and speculation is off");
       case HADOOP -> objectionOfHadoop(backup.clockNanos(), task.stage);
       case PROGRESS_GAP -> objectionToAge(backup, original);
       case LATE -> {
@@ -61,18 +73,20 @@ final class SpeculativeExecutionInvariant implements JobMasterDecisionCheck {
   }
 
   @Override
-  public @Nullable String violation(Fact decision, JobMasterStateModel master) {
+  public @Nullable ViolationMessage violation(Fact decision, JobMasterStateModel master) {
     if (decision instanceof StageSearched searched) {
-      String error = new StragglerSelectionOracle(settings, searched.search(), master).error();
+      ViolationMessage error =
+          new StragglerSelectionOracle(settings, searched.search(), master).error();
       return error == null
           ? null
-          : "the search for stragglers of job " + master.id.job() + " " + error;
+          : error.withPrefix("the search for stragglers of job " + master.id.job() + " ");
     }
     return decision instanceof SlotLeftFree slot
             && master.stages.stream().anyMatch(stage -> omitsBackup(slot, stage, master))
-        ? "a slot of "
-            + slot.worker()
-            + " was left free although a backup or a search for stragglers was due"
+        ? ViolationMessage.withSignature(
+            "a slot of %s was left free although a backup or a search for stragglers was due",
+            "a slot of %s was left free although the job master should have started a speculative attempt or scanned for slow tasks",
+            slot.worker())
         : null;
   }
 
@@ -106,13 +120,18 @@ final class SpeculativeExecutionInvariant implements JobMasterDecisionCheck {
         && (stage.plan.dependency() == Dependency.SHUFFLE ? settings.reduces() : settings.maps());
   }
 
-  private @Nullable String objectionOfHadoop(long clockNanos, StageView stage) {
+  private @Nullable ViolationMessage objectionOfHadoop(long clockNanos, StageView stage) {
     if (stage.lastSuccess == 0) {
-      return "no attempt of its stage has finished, so the time of a backup is unknown";
+      return ViolationMessage.withSignature(
+          "no attempt of its stage has finished, so the time of a backup is unknown",
+          "no attempt of its stage has finished, so the run time of a speculative attempt cannot be estimated");
     }
     if (stage.lastBackup != null
         && clockNanos - stage.lastBackup.clockNanos() < settings.pauseMillis() * 1_000_000L) {
-      return "the previous backup started less than " + settings.pauseMillis() + "ms ago";
+      return ViolationMessage.withSignature(
+          "the previous backup started less than %sms ago",
+          "the previous speculative attempt started within the required pause of %sms",
+          settings.pauseMillis());
     }
     int backups = stage.backups() + 1;
     boolean allowed =
@@ -122,14 +141,20 @@ final class SpeculativeExecutionInvariant implements JobMasterDecisionCheck {
     return allowed ? null : limitReached(stage.backups());
   }
 
-  private @Nullable String objectionToAge(AttemptScheduled backup, AttemptScheduled original) {
+  private @Nullable ViolationMessage objectionToAge(
+      AttemptScheduled backup, AttemptScheduled original) {
     long age = backup.clockNanos() - original.clockNanos();
     return age < settings.minRuntime().toNanos()
-        ? "the original attempt has run for only " + Durations.format(age)
+        ? ViolationMessage.withSignature(
+            "the original attempt has run for only %s",
+            "it is a speculative attempt, and the original has run for only %s, less than 'minRuntime'",
+            Durations.format(age))
         : null;
   }
 
-  private static String limitReached(int backups) {
-    return "the " + backups + " running backups have reached the limit";
+  private static ViolationMessage limitReached(int backups) {
+    return ViolationMessage.withSignature(
+        "the %s running backups have reached the limit",
+        "the %s running speculative attempts have reached the limit", backups);
   }
 }

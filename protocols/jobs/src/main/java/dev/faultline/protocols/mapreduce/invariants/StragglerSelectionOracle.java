@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.mapreduce.speculation.SpeculationSettings;
 import dev.faultline.protocols.mapreduce.speculation.StragglerSearch;
 import dev.faultline.protocols.mapreduce.speculation.StragglerSearch.Running;
@@ -23,7 +24,7 @@ record StragglerSelectionOracle(
   private static final long REPORT_REPEATED_NANOS = Duration.ofSeconds(9).toNanos();
 
   /** Returns what is wrong, in words that follow "the search", or null. */
-  @Nullable String error() {
+  @Nullable ViolationMessage error() {
     List<Running> single =
         search.attempts().stream()
             .filter(attempt -> master.tasks.get(attempt.task()).running.size() == 1)
@@ -38,11 +39,13 @@ record StragglerSelectionOracle(
     };
   }
 
-  private @Nullable String errorOfHadoop(List<Running> candidates) {
+  private @Nullable ViolationMessage errorOfHadoop(List<Running> candidates) {
     if (stage().runtimes.isEmpty() || 20 * stage().completeTasks < stage().plan.tasks()) {
       return search.stragglers().isEmpty()
           ? null
-          : "found one before 5% of the tasks were complete";
+          : ViolationMessage.withSignature(
+              "found one before 5%% of the tasks were complete",
+              "selected a task before 5%% of the tasks were complete");
     }
     double mean = stage().runtimeSum / stage().runtimes.size();
     double toBeat =
@@ -58,7 +61,7 @@ record StragglerSelectionOracle(
     return (age(attempt) - sinceReport) / Math.max(0.0001, attempt.score()) - age(attempt);
   }
 
-  private @Nullable String errorOfProgressGap(List<Running> candidates) {
+  private @Nullable ViolationMessage errorOfProgressGap(List<Running> candidates) {
     Map<Integer, Double> scores = new TreeMap<>();
     search.attempts().forEach(attempt -> scores.merge(attempt.task(), attempt.score(), Math::max));
     double mean =
@@ -68,7 +71,7 @@ record StragglerSelectionOracle(
         candidates, attempt -> mean - attempt.score() - settings.progressGap().value());
   }
 
-  private @Nullable String errorOfLate(List<Running> candidates) {
+  private @Nullable ViolationMessage errorOfLate(List<Running> candidates) {
     Map<Integer, Double> timesLeft = new HashMap<>();
     candidates.forEach(
         attempt -> timesLeft.put(attempt.task(), (1 - attempt.score()) / rate(attempt)));
@@ -76,7 +79,10 @@ record StragglerSelectionOracle(
     for (int task : search.stragglers()) {
       double left = timesLeft.getOrDefault(task, previous);
       if (left > previous * (1 + TOLERANCE)) {
-        return "ranked task " + task + " after one with less time left";
+        return ViolationMessage.withSignature(
+            "ranked task %s after one with less time left",
+            "ranked task %s after one with less time left, but the longest time left must come first",
+            task);
       }
       previous = left;
     }
@@ -95,13 +101,19 @@ record StragglerSelectionOracle(
   }
 
   /** Finds a candidate on the wrong side of the threshold; a straggler has a positive excess. */
-  private @Nullable String misclassified(
+  private @Nullable ViolationMessage misclassified(
       List<Running> candidates, ToDoubleFunction<Running> excess) {
     Set<Integer> found = new HashSet<>(search.stragglers());
     for (Running attempt : candidates) {
       boolean isFound = found.contains(attempt.task());
       if (excess.applyAsDouble(attempt) * (isFound ? -1 : 1) > TOLERANCE) {
-        return (isFound ? "wrongly chose task " : "missed task ") + attempt.task();
+        return isFound
+            ? ViolationMessage.withSignature(
+                "wrongly chose task %d",
+                "selected task %d, which is no straggler by the speculation policy", attempt.task())
+            : ViolationMessage.withSignature(
+                "missed task %d",
+                "missed task %d, which is a straggler by the speculation policy", attempt.task());
       }
     }
     return null;

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.mapreduce.AttemptOutcome;
 import dev.faultline.protocols.mapreduce.MapReduceCluster;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptEnded;
@@ -26,24 +27,31 @@ final class TaskSchedulingInvariant implements JobMasterDecisionCheck {
   }
 
   @Override
-  public @Nullable String objection(
+  public @Nullable ViolationMessage objection(
       AttemptScheduled scheduled, TaskView task, JobMasterStateModel master) {
     if (task.complete) {
-      return "its task is complete";
+      return ViolationMessage.of("its task is complete");
     }
     if (scheduled.backup() == task.running.isEmpty()) {
       return scheduled.backup()
-          ? "it is a backup of no running attempt"
-          : "its task is running and it is no backup";
+          ? ViolationMessage.withSignature(
+              "it is a backup of no running attempt",
+              "it is a speculative attempt for a task that is not running")
+          : ViolationMessage.withSignature(
+              "its task is running and it is no backup",
+              "its task is already running and it is not a speculative attempt");
     }
     if (!isNeeded(task, master)) {
-      return "no incomplete task reads its output";
+      return ViolationMessage.of("no incomplete task reads its output");
     }
     if (task.stage.plan.dependency() == Dependency.NARROW) {
-      return master.hasInput(task) ? null : "a task that it reads is incomplete";
+      return master.hasInput(task)
+          ? null
+          : ViolationMessage.withSignature(
+              "a task that it reads is incomplete", "a task whose output it reads is incomplete");
     }
     if (task.failures == 0 && !task.stage.failed.isEmpty()) {
-      return "a failed task of its stage is waiting";
+      return ViolationMessage.of("a failed task of its stage is waiting");
     }
     return task.stage.awaitsShuffle() ? objectionToEarlyStart(task.stage, master) : null;
   }
@@ -63,38 +71,42 @@ final class TaskSchedulingInvariant implements JobMasterDecisionCheck {
     return task.stage.plan == cluster.plan().output();
   }
 
-  private @Nullable String objectionToEarlyStart(StageView stage, JobMasterStateModel master) {
+  private @Nullable ViolationMessage objectionToEarlyStart(
+      StageView stage, JobMasterStateModel master) {
     double completed = (double) stage.completeInputs / stage.inputs;
     if (completed + EPSILON < cluster.hadoop().slowStart().value()) {
-      return "only "
-          + stage.completeInputs
-          + " of its "
-          + stage.inputs
-          + " inputs are complete, and slow start is "
-          + cluster.hadoop().slowStart();
+      return ViolationMessage.withSignature(
+          "only %s of its %s inputs are complete, and slow start is %s",
+          "only %s of its %s inputs are complete, and reduce slow start requires %s",
+          stage.completeInputs,
+          stage.inputs,
+          cluster.hadoop().slowStart());
     }
     boolean mapsWait = !master.stages.getFirst().unscheduled.isEmpty();
     int limit = earlySlots(mapsWait ? completed : 1, master);
     return earlyAttempts(master) < limit
         ? null
-        : "ramp-up allows only " + limit + " attempts with incomplete input";
+        : ViolationMessage.withSignature(
+            "ramp-up allows only %s attempts with incomplete input",
+            "the reduce ramp-up limit allows only %s attempts with incomplete input", limit);
   }
 
   @Override
-  public @Nullable String violation(Fact decision, JobMasterStateModel master) {
+  public @Nullable ViolationMessage violation(Fact decision, JobMasterStateModel master) {
     if (decision instanceof SlotLeftFree slot
         && master.stages.stream().anyMatch(stage -> couldUse(slot, stage, master))) {
-      return "a slot of "
-          + slot.worker()
-          + " was left free although a waiting task of job "
-          + master.id.job()
-          + " may run there";
+      return ViolationMessage.of(
+          "a slot of %s was left free although a waiting task of job %s may run there",
+          slot.worker(), master.id.job());
     }
     if (decision instanceof AttemptEnded ended
         && ended.outcome() == AttemptOutcome.PREEMPTED
         && (!master.task(ended.attempt()).stage.awaitsShuffle()
             || earlyAttempts(master) <= earlySlots(1, master))) {
-      return ended.attempt() + " was preempted although it did not exceed the ramp-up limit";
+      return ViolationMessage.withSignature(
+          "%s was preempted although it did not exceed the ramp-up limit",
+          "%s was preempted although it was not a reduce attempt that waited for input beyond the ramp-up limit",
+          ended.attempt());
     }
     return null;
   }

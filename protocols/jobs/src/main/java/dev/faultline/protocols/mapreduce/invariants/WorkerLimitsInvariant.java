@@ -2,6 +2,7 @@ package dev.faultline.protocols.mapreduce.invariants;
 
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.MapReduceCluster;
@@ -63,9 +64,11 @@ final class WorkerLimitsInvariant extends NamedInvariant {
       if (++slotOf(fetch.attempt(), slots, verdicts).fetches > cluster.hadoop().parallelCopies()) {
         violated(
             verdicts,
-            "%s exceeds its limit of %s parallel copies",
-            fetch.attempt(),
-            cluster.hadoop().parallelCopies());
+            ViolationMessage.withSignature(
+                "%s exceeds its limit of %s parallel copies",
+                "%s exceeds its limit of %s parallel shuffle fetches",
+                fetch.attempt(),
+                cluster.hadoop().parallelCopies()));
       }
     } else if (fact instanceof FetchRepeated fetch) {
       checkTimeout(fetch, verdicts);
@@ -78,10 +81,12 @@ final class WorkerLimitsInvariant extends NamedInvariant {
       if (slots.size() > cluster.config().slots()) {
         violated(
             verdicts,
-            "%s runs %s attempts in %s slots",
-            node,
-            slots.size(),
-            cluster.config().slots());
+            ViolationMessage.withSignature(
+                "%s runs %s attempts in %s slots",
+                "%s runs %s attempts at once, but has only %s slots",
+                node,
+                slots.size(),
+                cluster.config().slots()));
       }
     } else if (fact instanceof AttemptComputed computed) {
       checkBytes(slotOf(computed.attempt(), slots, verdicts), verdicts);
@@ -98,7 +103,11 @@ final class WorkerLimitsInvariant extends NamedInvariant {
         return slot;
       }
     }
-    violated(verdicts, "%s continues without a slot", attempt);
+    violated(
+        verdicts,
+        ViolationMessage.withSignature(
+            "%s continues without a slot",
+            "%s is still active, although it holds no slot on its worker", attempt));
     return new Slot(attempt);
   }
 
@@ -106,9 +115,12 @@ final class WorkerLimitsInvariant extends NamedInvariant {
     if (fetch.waitedNanos() >= cluster.hadoop().fetchTimeout().toNanos()) {
       violated(
           verdicts,
-          "a fetch of %s has not timed out after %s",
-          fetch.attempt(),
-          Durations.format(fetch.waitedNanos()));
+          ViolationMessage.withSignature(
+              "a fetch of %s has not timed out after %s",
+              "a fetch of %s has not timed out after %s, although the fetch timeout is %s",
+              fetch.attempt(),
+              Durations.format(fetch.waitedNanos()),
+              Durations.format(cluster.hadoop().fetchTimeout())));
     }
   }
 
@@ -119,10 +131,12 @@ final class WorkerLimitsInvariant extends NamedInvariant {
         && Math.abs(slot.fetchedBytes - stage.inputBytes()) > stage.firstTask()) {
       violated(
           verdicts,
-          "%s fetched %s bytes of an input of %s",
-          slot.attempt,
-          slot.fetchedBytes,
-          stage.inputBytes());
+          ViolationMessage.withSignature(
+              "%s fetched %s bytes of an input of %s",
+              "%s computed its output after fetching %s bytes, but its input has %s bytes",
+              slot.attempt,
+              slot.fetchedBytes,
+              stage.inputBytes()));
     }
   }
 }

@@ -16,7 +16,7 @@ record ContractCheckedJob(MapReduceJob job) implements MapReduceJob {
   @Override
   public KeyValue generate(RandomGenerator random) {
     try {
-      return Objects.requireNonNull(job.generate(random), "the record is null");
+      return Objects.requireNonNull(job.generate(random), "the generated record must not be null");
     } catch (RuntimeException e) {
       throw new JobFunctionException("the function generate of the job " + name(), e);
     }

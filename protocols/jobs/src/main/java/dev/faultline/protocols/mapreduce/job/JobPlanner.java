@@ -66,8 +66,8 @@ final class JobPlanner {
     declared.forEach(stage -> unread.removeAll(stage.from()));
     if (unread.size() > 1) {
       throw new IllegalArgumentException(
-          "job.stages: expected one final stage, but no stage reads "
-              + String.join(" or ", unread));
+          "job.stages: expected exactly one final stage (one that no other stage reads), got "
+              + String.join(" and ", unread));
     }
     int tasks = planned.values().stream().mapToInt(Stage::tasks).sum();
     if (tasks > 2 * JobSettings.MAX_TASKS) {
@@ -87,7 +87,7 @@ final class JobPlanner {
     if (name.equals(StageSettings.INPUT) || names.indexOf(name) < position) {
       throw new IllegalArgumentException(
           path
-              + ": expected a name that differs from input and from other stages, got '"
+              + ": expected a name that differs from 'input' and from the names of other stages, got '"
               + name
               + "'");
     }
@@ -184,7 +184,10 @@ final class JobPlanner {
       case NARROW -> {
         List<Integer> counts = parents.stream().map(Stage::tasks).distinct().toList();
         if (counts.size() > 1) {
-          throw invalid(stage, "narrow", "expected parents with equally many tasks, got " + counts);
+          throw invalid(
+              stage,
+              "narrow",
+              "a narrow stage must read stages that have the same number of tasks, got " + counts);
         }
         yield counts.getFirst();
       }

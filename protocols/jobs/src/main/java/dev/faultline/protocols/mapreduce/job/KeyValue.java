@@ -7,8 +7,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record KeyValue(String key, String value) {
   public KeyValue {
-    Objects.requireNonNull(key, "the key of a record is null");
-    Objects.requireNonNull(value, "the value of a record is null");
+    Objects.requireNonNull(key, "the key of a record must not be null");
+    Objects.requireNonNull(value, "the value of a record must not be null");
   }
 
   @Override

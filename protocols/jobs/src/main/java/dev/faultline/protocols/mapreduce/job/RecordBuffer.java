@@ -13,7 +13,8 @@ final class RecordBuffer implements BiConsumer<String, String> {
   @Override
   public void accept(String key, String value) {
     if (records.size() == MAX_RECORDS) {
-      throw new IllegalStateException("a task may emit at most " + MAX_RECORDS + " records");
+      throw new IllegalStateException(
+          "a task emitted too many records; the limit is " + MAX_RECORDS);
     }
     records.add(new KeyValue(key, value));
   }

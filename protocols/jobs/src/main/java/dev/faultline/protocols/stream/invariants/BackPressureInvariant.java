@@ -3,6 +3,7 @@ package dev.faultline.protocols.stream.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.stream.StreamFact.BackPressured;
 import dev.faultline.protocols.stream.StreamFact.JobStarted;
 import dev.faultline.protocols.stream.StreamFact.RecordEmitted;
@@ -93,8 +94,10 @@ final class BackPressureInvariant extends RootCauseInvariant {
         .allMatch(subtask -> channel(source, subtask).inBuffers < capacity)) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          "source %d stopped although each of its channels has a free buffer",
-          source);
+          ViolationMessage.withSignature(
+              "source %d stopped although each of its channels has a free buffer",
+              "source %d reports back pressure, although each of its channels has a free buffer",
+              source));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.stream.invariants;
 
 import dev.faultline.check.Sighting;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.stream.StreamFact.JobStarted;
 import dev.faultline.protocols.stream.StreamFact.SourceSnapshot;
 import dev.faultline.protocols.stream.StreamFact.WindowSnapshot;
@@ -56,7 +57,10 @@ final class CheckpointChecker {
     Cut cut = cuts.computeIfAbsent(checkpoint, id -> new Cut(attempt));
     if (!cut.attempt.equals(attempt)) {
       invariants.consistentCheckpoints.violated(
-          "two attempts took part in checkpoint " + checkpoint);
+          ViolationMessage.withSignature(
+              "two attempts took part in checkpoint %s",
+              "tasks of two different execution attempts of the job took part in checkpoint %s",
+              checkpoint));
     }
     return cut;
   }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.stream.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.stream.FailureCause;
 import dev.faultline.protocols.stream.StreamFact.CheckpointAborted;
 import dev.faultline.protocols.stream.StreamFact.CheckpointCompleted;
@@ -76,8 +77,11 @@ final class CheckpointScheduleInvariant extends JobManagerInvariant {
             failed.cause() != FailureCause.CHECKPOINTS_EXPIRED
                 || expiredInARow > config.tolerableFailedCheckpoints(),
             verdicts,
-            "the job failed after a tolerable number of expired checkpoints (%d)",
-            expiredInARow);
+            () ->
+                ViolationMessage.withSignature(
+                    "the job failed after a tolerable number of expired checkpoints (%d)",
+                    "the job failed because of %d expired checkpoints in a row, although tolerable-failed-checkpoints allows that many",
+                    expiredInARow));
         reset();
       }
       default -> {}
@@ -92,9 +96,20 @@ final class CheckpointScheduleInvariant extends JobManagerInvariant {
         verdicts,
         "%d checkpoints are in progress, more than max-concurrent-checkpoints",
         inProgress);
-    require(now - pauseEnd >= 0, verdicts, "a checkpoint began before min-pause had passed");
     require(
-        now - earliestRequest >= 0, verdicts, "a checkpoint began before the interval had passed");
+        now - pauseEnd >= 0,
+        verdicts,
+        () ->
+            ViolationMessage.withSignature(
+                "a checkpoint began before min-pause had passed",
+                "a checkpoint began before execution.checkpointing.min-pause had passed since the previous one"));
+    require(
+        now - earliestRequest >= 0,
+        verdicts,
+        () ->
+            ViolationMessage.withSignature(
+                "a checkpoint began before the interval had passed",
+                "a checkpoint began before execution.checkpointing.interval had passed since the previous one"));
     earliestRequest +=
         Math.max(0, lastBegun - earliestRequest) + config.checkpointPeriod().toNanos();
     lastBegun = now;
@@ -105,8 +120,11 @@ final class CheckpointScheduleInvariant extends JobManagerInvariant {
     require(
         since != null && now - since >= config.checkpointTimeout().toNanos(),
         verdicts,
-        "checkpoint %d expired without having been pending for its timeout",
-        checkpoint);
+        () ->
+            ViolationMessage.withSignature(
+                "checkpoint %d expired without having been pending for its timeout",
+                "checkpoint %d was aborted as expired, although it had not been pending for execution.checkpointing.timeout",
+                checkpoint));
     inProgress--;
     expiredInARow++;
   }
@@ -122,13 +140,19 @@ final class CheckpointScheduleInvariant extends JobManagerInvariant {
     require(
         expiredInARow <= config.tolerableFailedCheckpoints(),
         verdicts,
-        "the job still runs after an intolerable number of expired checkpoints (%d)",
-        expiredInARow);
+        () ->
+            ViolationMessage.withSignature(
+                "the job still runs after an intolerable number of expired checkpoints (%d)",
+                "the job still runs after %d expired checkpoints in a row, more than tolerable-failed-checkpoints allows",
+                expiredInARow));
     boolean mayBegin =
         running && inProgress < config.maxConcurrentCheckpoints() && time - pauseEnd > 0;
     require(
         !mayBegin || time - lastBegun <= config.checkpointPeriod().toNanos(),
         verdicts,
-        "no checkpoint began although the interval had passed");
+        () ->
+            ViolationMessage.withSignature(
+                "no checkpoint began although the interval had passed",
+                "no checkpoint began although execution.checkpointing.interval had passed"));
   }
 }

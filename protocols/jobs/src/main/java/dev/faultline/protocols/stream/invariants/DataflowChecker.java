@@ -95,8 +95,10 @@ final class DataflowChecker {
   void dropped(LateRecord fact) {
     if (!wasLate(fact.event(), fact.windowEnd())) {
       invariants.windowResults.violated(
-          StreamAssertionExtractor.describe(fact.event())
-              + " was dropped before the watermark had passed its window");
+          ViolationMessage.withSignature(
+              "%s was dropped before the watermark had passed its window",
+              "%s was dropped as late before the watermark had passed its window",
+              StreamAssertionExtractor.describe(fact.event())));
     }
   }
 

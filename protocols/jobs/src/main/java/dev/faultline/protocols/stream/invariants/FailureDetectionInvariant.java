@@ -1,6 +1,7 @@
 package dev.faultline.protocols.stream.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.stream.FailureCause;
 import dev.faultline.protocols.stream.StreamFact.JobFailed;
 import dev.faultline.protocols.stream.StreamFact.JobStarted;
@@ -94,8 +95,11 @@ final class FailureDetectionInvariant extends JobManagerInvariant {
         require(
             time - heard.last() <= config.heartbeatTimeout().toNanos() && !isUnreachable(heard),
             verdicts,
-            "%s was kept longer than the heartbeat settings allow",
-            node));
+            () ->
+                ViolationMessage.withSignature(
+                    "%s was kept longer than the heartbeat settings allow",
+                    "the task manager %s was not declared lost, although its heartbeats had timed out or were refused too often",
+                    node)));
     require(
         alive.keySet().containsAll(placement),
         verdicts,

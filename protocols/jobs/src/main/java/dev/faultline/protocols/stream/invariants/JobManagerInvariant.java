@@ -3,6 +3,7 @@ package dev.faultline.protocols.stream.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.stream.StreamFact.JobManagerStarted;
 import dev.faultline.protocols.stream.TimingFact.ClockRead;
 import dev.faultline.protocols.stream.TimingFact.HeartbeatsRequested;
@@ -12,6 +13,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** An invariant on the timing of the job manager, by its own clock, which may drift. */
@@ -72,6 +74,12 @@ abstract class JobManagerInvariant extends RootCauseInvariant {
   static void require(boolean holds, Verdicts verdicts, String format, Object... args) {
     if (!holds) {
       violated(verdicts, format, args);
+    }
+  }
+
+  static void require(boolean holds, Verdicts verdicts, Supplier<ViolationMessage> message) {
+    if (!holds) {
+      violated(verdicts, message.get());
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.stream.invariants;
 
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.stream.FailureCause;
 import dev.faultline.protocols.stream.StreamFact.JobFailed;
 import dev.faultline.protocols.stream.StreamFact.JobStarted;
@@ -52,7 +53,13 @@ final class RestartInvariant extends JobManagerInvariant {
       }
       case JobStarted started -> {
         require(
-            mayStart, verdicts, "attempt %d started without a restart delay", started.attempt());
+            mayStart,
+            verdicts,
+            () ->
+                ViolationMessage.withSignature(
+                    "attempt %d started without a restart delay",
+                    "execution attempt %d of the job started before a restart delay had elapsed",
+                    started.attempt()));
         mayStart = false;
       }
       default -> {}
@@ -103,6 +110,9 @@ final class RestartInvariant extends JobManagerInvariant {
     require(
         delay == null || time - delay.since() <= delay.most() + ROUNDING_NANOS,
         verdicts,
-        "the job waits longer than its restart strategy says");
+        () ->
+            ViolationMessage.withSignature(
+                "the job waits longer than its restart strategy says",
+                "the job has not restarted, although the longest delay of its restart strategy has passed"));
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.stream.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.stream.StreamFact.PartitionIdle;
 import dev.faultline.protocols.stream.StreamFact.StatusEmitted;
 import dev.faultline.protocols.stream.StreamFact.WatermarkAdvanced;
@@ -37,7 +38,9 @@ final class WatermarkChecker {
             ? fact.silentNanos()
             : fact.nanoTime() - split.emittedAt;
     if (silentNanos < idlenessNanos) {
-      violated("input-" + fact.partition() + " was marked idle before its idleness timeout");
+      violated(
+          ViolationMessage.of(
+              "input-%s was marked idle before its idleness timeout", fact.partition()));
     }
   }
 
@@ -46,20 +49,26 @@ final class WatermarkChecker {
     long expected = watermarkAfter(Math.min(own.slowestActive(), own.fastest()));
     if (fact.watermark() != expected) {
       violated(
-          "source "
-              + fact.source()
-              + " emitted the watermark "
-              + fact.watermark()
-              + ", which does not follow from its partitions");
+          ViolationMessage.withSignature(
+              "source %s emitted the watermark %s, which does not follow from its partitions",
+              "source %s emitted the watermark %s, but the timestamps of its partitions imply %s",
+              fact.source(),
+              fact.watermark(),
+              expected));
     } else if (attempt.channel(fact.source(), 0).latest().idle()) {
-      violated("source " + fact.source() + " emitted a watermark without becoming active");
+      violated(
+          ViolationMessage.withSignature(
+              "source %s emitted a watermark without becoming active",
+              "source %s emitted a watermark while it was marked idle", fact.source()));
     }
     broadcast(attempt, fact.source(), fact.watermark(), false);
   }
 
   void emitted(JobAttemptStateModel attempt, StatusEmitted fact) {
     if (fact.idle() && timestamps(attempt, fact.source()).slowestActive() != Long.MAX_VALUE) {
-      violated("source " + fact.source() + " became idle although it has an active partition");
+      violated(
+          ViolationMessage.of(
+              "source %s became idle although it has an active partition", fact.source()));
     }
     broadcast(
         attempt,
@@ -103,14 +112,16 @@ final class WatermarkChecker {
       emitted |= channel.latest().watermark() >= fact.watermark();
     }
     if (fact.watermark() < subtask.watermark) {
-      violated("the watermark of subtask " + fact.subtask() + " went back to " + fact.watermark());
+      violated(
+          ViolationMessage.of(
+              "the watermark of subtask %s went back to %s", fact.subtask(), fact.watermark()));
     } else if (!allowed || !emitted) {
       violated(
-          "the watermark "
-              + fact.watermark()
-              + " of subtask "
-              + fact.subtask()
-              + " is ahead of an input channel");
+          ViolationMessage.withSignature(
+              "the watermark %s of subtask %s is ahead of an input channel",
+              "the watermark %s of subtask %s is ahead of the watermark of one of its input channels",
+              fact.watermark(),
+              fact.subtask()));
     }
   }
 
@@ -157,7 +168,7 @@ final class WatermarkChecker {
     return Math.max(JobAttemptStateModel.NONE, maxTimestamp - outOfOrderness - 1);
   }
 
-  private void violated(String message) {
+  private void violated(ViolationMessage message) {
     invariants.watermarks.violated(message);
   }
 }

@@ -5,6 +5,7 @@ import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Timer;
+import dev.faultline.protocols.kit.UnexpectedMessageException;
 import dev.faultline.protocols.stream.FailureCause;
 import dev.faultline.protocols.stream.StreamFact.JobFailed;
 import dev.faultline.protocols.stream.StreamFact.JobManagerStarted;
@@ -111,12 +112,8 @@ public final class JobManagerNode
       case HeartbeatResponse response -> registry.onResponse(from, response);
       case DisconnectTaskManager(long instance) -> registry.onDisconnect(from, instance);
       case TasksStopped stopped -> onTasksStopped(from, stopped);
-      case ForTaskManager other ->
-          throw new IllegalStateException(
-              "the job manager received an unexpected message: " + other);
-      case KafkaFrame other ->
-          throw new IllegalStateException(
-              "the job manager received an unexpected message: " + other);
+      case ForTaskManager other -> throw new UnexpectedMessageException("the job manager", other);
+      case KafkaFrame other -> throw new UnexpectedMessageException("the job manager", other);
     }
     deployIfPossible();
   }

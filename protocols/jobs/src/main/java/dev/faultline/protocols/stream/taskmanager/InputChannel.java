@@ -32,7 +32,8 @@ final class InputChannel {
 
   void receive(List<StreamElement> buffer) {
     if (senderCredit() == 0) {
-      throw new IllegalStateException("a buffer was sent without credit");
+      throw new IllegalStateException(
+          "a network buffer arrived on an input channel that had granted its sender no flow-control credit");
     }
     queue.addAll(buffer);
     bufferEnds.addLast(polled + queue.size());

@@ -6,6 +6,7 @@ import dev.faultline.node.Node;
 import dev.faultline.node.Shutdown;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
+import dev.faultline.protocols.kit.UnexpectedMessageException;
 import dev.faultline.protocols.stream.FailureCause;
 import dev.faultline.protocols.stream.StreamFact.TaskStopped;
 import dev.faultline.protocols.stream.StreamJobSetup;
@@ -63,9 +64,7 @@ public final class TaskManagerNode
         cancelUpTo(attempt);
         context.send(from, ended);
       }
-      case ForJobManager other ->
-          throw new IllegalStateException(
-              "a task manager received an unexpected message: " + other);
+      case ForJobManager other -> throw new UnexpectedMessageException("a task manager", other);
     }
   }
 

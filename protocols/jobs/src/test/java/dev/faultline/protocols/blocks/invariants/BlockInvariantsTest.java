@@ -65,7 +65,7 @@ class BlockInvariantsTest {
     accepts("n1", new Wiped());
     accepts("n2", STORED);
     accepts("n3", new ReplicaDamaged(0, 0), STORED);
-    finds("n4", new ReplicaDeleted(0), "leaves 2 of 3");
+    finds("n4", new ReplicaDeleted(0), "leaves only 2, but dfs.replication is 3");
   }
 
   @Test
@@ -74,7 +74,7 @@ class BlockInvariantsTest {
     accepts("n1", new Wiped());
     accepts("m1", new ExcessChosen(0, node(5), nodes(1, 3, 4, 5)));
     accepts("n5", new ReplicaDeleted(0), STORED);
-    finds("n5", new ReplicaDeleted(0), "leaves 2 of 3");
+    finds("n5", new ReplicaDeleted(0), "leaves only 2, but dfs.replication is 3");
   }
 
   @Test
@@ -84,7 +84,10 @@ class BlockInvariantsTest {
     finds("m1", new BlockCommitted(1, FIRST, nodes(1, 3)), "not on the disk of n3");
     accepts("m2", new BlockCommitted(1, FIRST, nodes(1, 3)));
     finds("m1", new BlockCommitted(2, FIRST, nodes(1)), "without a newer generation stamp");
-    finds("m1", new BlockCommitted(3, SECOND, nodes()), "0 of at least 1");
+    finds(
+        "m1",
+        new BlockCommitted(3, SECOND, nodes()),
+        "only 0 replicas, but dfs.namenode.replication.min is 1");
   }
 
   @Test
@@ -94,7 +97,7 @@ class BlockInvariantsTest {
     accepts("m1", new ExcessChosen(0, node(5), nodes(1, 3, 4, 5)));
     accepts("n5", new ReplicaDeleted(0));
     accepts("n4", new ReplicaStored(SECOND, Optional.of(FIRST)));
-    finds("n4", new ReplicaDeleted(0), "leaves 1 of 3");
+    finds("n4", new ReplicaDeleted(0), "leaves only 1, but dfs.replication is 3");
     finds("n3", new ReplicaStored(SECOND, Optional.empty()), "leaves 0 of 3");
   }
 
@@ -133,7 +136,7 @@ class BlockInvariantsTest {
     finds("m1", placed(2, 3, 4), "writer's node");
     finds("m1", placed(1, 3, 2), "returns to it");
     finds("m1", placed(1, 3, 5), "different racks");
-    finds("m1", new ExcessChosen(0, node(1), nodes(1, 3, 4)), "leaves too few");
+    finds("m1", new ExcessChosen(0, node(1), nodes(1, 3, 4)), "leaves fewer replicas");
   }
 
   @Test
@@ -157,9 +160,9 @@ class BlockInvariantsTest {
         new ReplicationRound(1),
         new ReplicationDeferred(1),
         scheduled(2, 1, 1));
-    finds("m1", new ReplicationDeferred(2), "exceeds the quota");
+    finds("m1", new ReplicationDeferred(2), "after the quota");
     accepts("m1", new ReplicationRound(1));
-    finds("m1", scheduled(2, 1, 1), "before a block with 1");
+    finds("m1", scheduled(2, 1, 1), "before a block with only 1");
     finds("m1", new ReplicationRound(1), "fewer than its quota");
   }
 
@@ -171,7 +174,7 @@ class BlockInvariantsTest {
     accepts("m1", scheduled(2, 2, 5), scheduled(1, 4, 5));
     finds("m1", scheduled(2, 3, 5), "the limit is 2");
     finds("m1", scheduled(1, 5, 5), "the limit is 4");
-    finds("m1", scheduled(2, 1, 6), "maxCopies is 5");
+    finds("m1", scheduled(2, 1, 6), "'maxCopies' is 5");
     finds("m1", new ReplicationTimedOut(0, 299 * SECOND_NANOS), "before its timeout");
     Fact copy = new CopyStarted(FIRST, nodes(2));
     accepts("n1", copy, new Crashed(), copy, copy);

@@ -120,8 +120,8 @@ class MapReduceInvariantsTest {
     Fact grant = new CommitGranted(id(2, 1));
     Fact commit = rename(JobPaths.attempt(id(2, 1)), JobPaths.partition(COMMITTED, 0));
     finds("without the permission", commit);
-    finds("1 of 2 partitions", grant, commit, rename(COMMITTED, OUTPUT));
-    finds("visible on its own", moveFile(1, 0));
+    finds("1 output partitions instead of 2", grant, commit, rename(COMMITTED, OUTPUT));
+    finds("visible separately", moveFile(1, 0));
     finds(
         "another attempt had that permission",
         grant,
@@ -139,9 +139,12 @@ class MapReduceInvariantsTest {
     finds("a second time", new JobAccepted(1, request), new JobAccepted(2, request));
     finds("not declared lost", second);
     finds("started twice", lost, second, second);
-    finds("limit of masters", new MasterStarted(new MasterId(1, 3)));
-    finds("expired after only", new MasterLost(MASTER, N1, false, 9 * MINUTE));
-    finds("wrongly", lost, new JobFinished(1, JobOutcome.MASTERS_LOST));
+    finds("mapreduce.am.max-attempts is", new MasterStarted(new MasterId(1, 3)));
+    finds("declared lost after only", new MasterLost(MASTER, N1, false, 9 * MINUTE));
+    finds(
+        "the condition for that outcome did not hold",
+        lost,
+        new JobFinished(1, JobOutcome.MASTERS_LOST));
     finds(
         "two different outcomes",
         new JobFailed(MASTER, 0),
@@ -155,14 +158,14 @@ class MapReduceInvariantsTest {
     Fact reduce = new AttemptStarted(id(2, 1));
     Fact fetch = new FetchStarted(id(2, 1), N2);
     finds(
-        "3 attempts in 2 slots",
+        "3 attempts at once, but has only 2 slots",
         reduce,
         new AttemptStarted(id(0, 1)),
         new AttemptStarted(id(1, 1)));
-    finds("5 parallel copies", reduce, fetch, fetch, fetch, fetch, fetch, fetch);
-    finds("without a slot", reduce, new AttemptStopped(id(2, 1), false), fetch);
+    finds("5 parallel shuffle fetches", reduce, fetch, fetch, fetch, fetch, fetch, fetch);
+    finds("holds no slot", reduce, new AttemptStopped(id(2, 1), false), fetch);
     finds(
-        "fetched 9 bytes",
+        "fetching 9 bytes",
         reduce,
         fetch,
         new FetchEnded(id(2, 1), N2, 2, 9),
@@ -173,10 +176,17 @@ class MapReduceInvariantsTest {
   void findsAnAttemptThatMustNotBeScheduled() {
     check = "scheduling";
     finds("its task is complete", run(0, 1), succeed(0), run(0, 2));
-    finds("it is no backup", run(0, 1), run(0, 2));
-    finds("slow start is 5%", run(2, 1));
+    finds("it is not a speculative attempt", run(0, 1), run(0, 2));
+    finds("slow start requires 5%", run(2, 1));
     finds("a failed task", run(0, 1), end(0, 1, AttemptOutcome.FAILED), run(1, 1));
-    finds("ramp-up allows only 1", lose(N2), lose(N3), run(0, 1), succeed(0), run(2, 1), run(3, 1));
+    finds(
+        "ramp-up limit allows only 1",
+        lose(N2),
+        lose(N3),
+        run(0, 1),
+        succeed(0),
+        run(2, 1),
+        run(3, 1));
     finds("was preempted", run(0, 1), succeed(0), run(2, 1), end(2, 1, AttemptOutcome.PREEMPTED));
     finds(
         "no incomplete task reads",
@@ -190,13 +200,13 @@ class MapReduceInvariantsTest {
     check = "locality";
     Fact remote = new AttemptScheduled(id(0, 1), N2, TaskLocality.RACK_LOCAL, false, MINUTE, 0);
     finds(
-        "not at the distance",
+        "locality that the job master reports",
         remote,
         new AttemptScheduled(id(1, 1), N2, TaskLocality.NODE_LOCAL, false, 0, 0));
     finds(
-        "waited only 0s of 3s",
+        "waited only 0s for a worker closer to the input, and must wait 3s",
         new AttemptScheduled(id(0, 1), N2, TaskLocality.RACK_LOCAL, false, 0, 0));
-    finds("nearer input is waiting", input(N1, N2), remote);
+    finds("input closer to that worker", input(N1, N2), remote);
   }
 
   @Test
@@ -207,10 +217,10 @@ class MapReduceInvariantsTest {
     Fact backup = backup(0, 2, N2, MINUTE);
     finds("waits for input or slots", first, backup);
     finds("no attempt of its stage has finished", first, second, backup);
-    finds("original attempt runs there", first, backup(0, 2, N1, MINUTE));
+    finds("original attempt runs on the same worker", first, backup(0, 2, N1, MINUTE));
     finds("2 running attempts", first, second, succeed(1), backup, backup(0, 3, N3, 2 * MINUTE));
     finds(
-        "less than 15000ms ago",
+        "required pause of 15000ms",
         first,
         second,
         succeed(1),
@@ -233,10 +243,10 @@ class MapReduceInvariantsTest {
     Fact back = new WorkerRegistered(MASTER, N1);
     Fact fetch = new FetchFailed(id(2, 1), N1, List.of(0));
     finds("not registered", lose(N1), map);
-    finds("has not been ended", map, lose(N1), back, run(1, 1));
+    finds("has not been killed", map, lose(N1), back, run(1, 1));
     finds("still counts as available", map, succeed(0), lose(N1), back, run(1, 1));
-    finds("expired after only", new WorkerLost(MASTER, N1, false, 9 * MINUTE));
-    finds("TIMED_OUT without that cause", map, end(0, 1, AttemptOutcome.TIMED_OUT));
+    finds("declared lost after only", new WorkerLost(MASTER, N1, false, 9 * MINUTE));
+    finds("TIMED_OUT, although the condition", map, end(0, 1, AttemptOutcome.TIMED_OUT));
     finds("only 2 failed fetches", map, succeed(0), fetch, fetch, new OutputLost(MASTER, 0, N1, 3));
     finds("only 1 failures", map, end(0, 1, AttemptOutcome.FAILED), new JobFailed(MASTER, 0));
     Stream<Fact> failures =
@@ -249,7 +259,7 @@ class MapReduceInvariantsTest {
   void findsTimeoutsThatFireLate() {
     check = "job-lifecycle";
     finds(
-        "has not expired",
+        "was not declared lost after",
         new MasterSilent(MASTER, 10 * MINUTE - 1),
         new MasterSilent(MASTER, 10 * MINUTE));
     check = "worker-limits";
@@ -260,7 +270,7 @@ class MapReduceInvariantsTest {
     check = "failure-handling";
     config = SmallCluster.withHadoop("taskTimeout", Duration.ofMinutes(1));
     Fact silent = new WorkerSilent(MASTER, N1, MINUTE);
-    finds("has not expired", silent, new WorkerSilent(MASTER, N1, 10 * MINUTE));
+    finds("was not declared lost after", silent, new WorkerSilent(MASTER, N1, 10 * MINUTE));
     finds("has not timed out", run(0, 1), succeed(0), silent, run(1, 1), silent);
   }
 
@@ -280,7 +290,7 @@ class MapReduceInvariantsTest {
     speculation(policy, true);
     finds("missed task 0", run(0, 1), run(1, 1), succeed(1), search(0.1, 0), search(0.1));
     finds(
-        "wrongly chose task 0",
+        "selected task 0, which is no straggler",
         run(0, 1),
         run(1, 1),
         new AttemptEnded(id(1, 1), AttemptOutcome.SUCCEEDED, 0, 2 * MINUTE),
@@ -292,9 +302,10 @@ class MapReduceInvariantsTest {
   void findsAnOmittedBackup() {
     check = "backup-limits";
     Fact free = new SlotLeftFree(MASTER, N2, MINUTE);
-    finds("was due", run(0, 1), run(1, 1), free, succeed(1), free);
     finds(
-        "was due",
+        "should have started a speculative attempt", run(0, 1), run(1, 1), free, succeed(1), free);
+    finds(
+        "should have started a speculative attempt",
         run(0, 1),
         run(1, 1),
         succeed(1),

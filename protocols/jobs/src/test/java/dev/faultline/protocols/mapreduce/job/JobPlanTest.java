@@ -69,9 +69,9 @@ class JobPlanTest {
     refused("job.stages[1].from: expected either", load, stage("a", "load", "input"));
     refused("job.stages[1].name: expected a name that differs", load, load);
     refused("job.stages[0].name: expected a letter", stage("", "input"));
-    refused("job.stages: expected one final stage", load, stage("a", "input"));
+    refused("job.stages: expected exactly one final stage", load, stage("a", "input"));
     refused(
-        "job.stages[2].narrow: expected parents with equally many",
+        "job.stages[2].narrow: a narrow stage must read stages that have the same number of tasks",
         load,
         stage("a", "load"),
         narrow("b", "a", "load"));

@@ -83,7 +83,7 @@ class RuntimeInvariantsTest {
         new TaskManagerLost(T1, FailureCause.HEARTBEATS_REFUSED));
     finds(
         afterHeartbeat(),
-        "t1 was kept longer than the heartbeat settings allow",
+        "the task manager t1 was not declared lost, although its heartbeats had timed out or were refused too often",
         ROUND,
         at(51),
         ROUND,
@@ -118,11 +118,14 @@ class RuntimeInvariantsTest {
         elapsed);
     finds(
         afterFailure(),
-        "the job waits longer than its restart strategy says",
+        "the job has not restarted, although the longest delay of its restart strategy has passed",
         at(1.2),
         ROUND,
         ROUND);
-    finds(afterFailure(), "attempt 1 started without a restart delay", STARTED);
+    finds(
+        afterFailure(),
+        "execution attempt 1 of the job started before a restart delay had elapsed",
+        STARTED);
     finds(
         afterFailure(),
         "the job ended after failure 2, although it has restarts left",
@@ -140,20 +143,20 @@ class RuntimeInvariantsTest {
         begun);
     finds(
         afterTrigger(),
-        "a checkpoint began before min-pause had passed",
+        "a checkpoint began before execution.checkpointing.min-pause had passed since the previous one",
         at(6),
         completed,
         at(10),
         begun);
     finds(
         afterTrigger(),
-        "a checkpoint began before the interval had passed",
+        "a checkpoint began before execution.checkpointing.interval had passed since the previous one",
         completed,
         at(9),
         begun);
     finds(
         afterTrigger(),
-        "no checkpoint began although the interval had passed",
+        "no checkpoint began although execution.checkpointing.interval had passed",
         completed,
         at(11),
         ROUND,
@@ -165,20 +168,20 @@ class RuntimeInvariantsTest {
     Fact expired = new CheckpointAborted(1, 1, true);
     finds(
         afterTrigger(),
-        "checkpoint 1 expired without having been pending for its timeout",
+        "checkpoint 1 was aborted as expired, although it had not been pending for execution.checkpointing.timeout",
         at(599),
         expired);
     finds(afterTrigger(), "checkpoint 1 is still pending after its timeout", at(601), ROUND, ROUND);
     finds(
         afterTrigger(),
-        "the job still runs after an intolerable number of expired checkpoints (1)",
+        "the job still runs after 1 expired checkpoints in a row, more than tolerable-failed-checkpoints allows",
         ROUND,
         at(600),
         expired,
         ROUND);
     finds(
         afterTrigger(),
-        "the job failed after a tolerable number of expired checkpoints (0)",
+        "the job failed because of 0 expired checkpoints in a row, although tolerable-failed-checkpoints allows that many",
         new JobFailed(1, FailureCause.CHECKPOINTS_EXPIRED, false));
   }
 
@@ -199,7 +202,7 @@ class RuntimeInvariantsTest {
     Fact emitted = new RecordEmitted(1, 0, 0, TestJobs.event(1), 0);
     finds(
         new InvariantHarness(new BackPressureInvariant(CONFIG)),
-        "source 0 stopped although each of its channels has a free buffer",
+        "source 0 reports back pressure, although each of its channels has a free buffer",
         STARTED,
         emitted,
         new BackPressured(1, 0, true));

@@ -183,7 +183,7 @@ class StreamInvariantsTest {
     alter(
         WatermarkEmitted.class,
         fact -> new WatermarkEmitted(fact.attempt(), fact.source(), fact.watermark() - 1));
-    assertCaught("watermarks", "does not follow from its partitions");
+    assertCaught("watermarks", "the timestamps of its partitions imply");
   }
 
   @Test
@@ -195,7 +195,7 @@ class StreamInvariantsTest {
   @Test
   void aSubtaskIgnoresAnActiveChannel() {
     facts.removeIf(seen -> seen.fact() instanceof WatermarkEmitted fact && fact.source() == 0);
-    assertCaught("watermarks", "ahead of an input channel");
+    assertCaught("watermarks", "ahead of the watermark of one of its input channels");
   }
 
   @Test
@@ -284,7 +284,7 @@ class StreamInvariantsTest {
     RecordProcessed record = RUN.all(RecordProcessed.class).getFirst();
     insertAfter(
         first(RecordProcessed.class), new LateRecord(1, record.subtask(), record.event(), 1_000));
-    assertCaught("window-results", "dropped before");
+    assertCaught("window-results", "dropped as late before");
   }
 
   @Test

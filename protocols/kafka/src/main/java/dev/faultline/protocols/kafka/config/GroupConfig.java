@@ -38,7 +38,7 @@ public record GroupConfig(
   public GroupConfig {
     members.ifPresent(value -> Require.atLeast(1, "members", value));
     if (async && output.isPresent()) {
-      throw new IllegalArgumentException("async: cannot be combined with output");
+      throw new IllegalArgumentException("async: cannot be combined with 'output'");
     }
     if (exactlyOnce && output.isEmpty()) {
       throw new IllegalArgumentException(

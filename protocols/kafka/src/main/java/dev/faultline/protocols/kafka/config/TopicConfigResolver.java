@@ -53,7 +53,7 @@ record TopicConfigResolver(BrokerConfig broker, int brokers) {
     if (name.equals(ResolvedClusterConfig.OFFSETS_TOPIC)
         || name.equals(ResolvedClusterConfig.TRANSACTIONS_TOPIC)) {
       throw new IllegalArgumentException(
-          "topics." + name + ": this topic is internal; its settings are under broker");
+          "topics." + name + ": this topic is internal; set its settings under 'broker' instead");
     }
     int replicas =
         topic

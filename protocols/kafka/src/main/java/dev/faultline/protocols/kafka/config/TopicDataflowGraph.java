@@ -34,7 +34,7 @@ final class TopicDataflowGraph {
   private void requireKnown(String path, String topic) {
     List<String> names = topics.stream().map(ResolvedTopicConfig::name).toList();
     if (!names.contains(topic)) {
-      throw new UnknownWordException(path, topic, names, "add it to topics");
+      throw new UnknownWordException(path, topic, names, "add it to 'topics'");
     }
   }
 
@@ -42,11 +42,14 @@ final class TopicDataflowGraph {
     requireKnown(path, output);
     if (writers.containsKey(output)) {
       throw new IllegalArgumentException(
-          path + ": another group writes to " + output + "; a topic can have one writer");
+          path + ": another group writes to " + output + "; only one group may write to a topic");
     }
     if (readsFrom(group, output) || writers.size() + 1 == topics.size()) {
       throw new IllegalArgumentException(
-          path + ": the records written to " + output + " would return to this group");
+          path
+              + ": the records written to "
+              + output
+              + " would return to this group; groups and topics must not form a cycle");
     }
     writers.put(output, group);
   }

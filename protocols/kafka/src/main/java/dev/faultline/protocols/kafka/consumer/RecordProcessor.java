@@ -76,7 +76,7 @@ final class RecordProcessor implements Jobs<RecordProcessor.Chunk> {
   @Override
   public void shed(Chunk chunk, Shed why) {
     throw new IllegalStateException(
-        "a chunk of records was shed, although the processor has no queue");
+        "a consumer's processing thread rejected records because of overload, although it is given only one batch at a time");
   }
 
   @Override

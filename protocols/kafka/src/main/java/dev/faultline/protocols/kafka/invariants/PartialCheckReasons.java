@@ -21,7 +21,7 @@ record PartialCheckReasons(
         .or(() ->
             when(
                 cluster.hasExcused(RecordOrderClassifier.Arrival.DUPLICATE),
-                "the settings allowed a duplicate"));
+                "a record was duplicated in a way that the settings allow"));
   }
 
   Optional<String> ofOrder() {
@@ -29,7 +29,7 @@ record PartialCheckReasons(
         .or(() ->
             when(
                 cluster.hasExcused(RecordOrderClassifier.Arrival.REORDERED),
-                "the settings allowed a reordering"));
+                "records were reordered in a way that the settings allow"));
   }
 
   Optional<String> ofAtomicity() {
@@ -40,7 +40,9 @@ record PartialCheckReasons(
     return lossIn(topic -> true)
         .or(this::endedEarly)
         .or(() ->
-            when(!cluster.mustEndTransactions(), "a coordinator changed in transaction version 1"));
+            when(
+                !cluster.mustEndTransactions(),
+                "a transaction coordinator changed, which can leave a transaction hanging with transaction.version=1"));
   }
 
   Optional<String> ofGroupState() {
@@ -79,13 +81,15 @@ record PartialCheckReasons(
         .or(this::endedEarly)
         .or(() -> when(cluster.hasOpenTransaction(), "a transaction never ended"))
         .or(() ->
-            when(cluster.hasUncheckedOutputs(), "the settings do not promise a group's outputs"));
+            when(
+                cluster.hasUncheckedOutputs(),
+                "the output records of a consumer group are not guaranteed, so they were not checked"));
   }
 
   private Optional<String> slowPolls() {
     return when(
         !setup.plan().groups().stream().allMatch(ConfiguredGuarantees::makesProgress),
-        "a full poll may outlast a timeout");
+        "processing max.poll.records records may exceed a timeout, so consumers need not make progress");
   }
 
   private Optional<String> endedEarly() {

@@ -163,7 +163,10 @@ final class PartitionChecker {
     if (!excused && arrival == RecordOrderClassifier.Arrival.DUPLICATE) {
       invariants.noDuplicates.violated(batch + " repeats an earlier record");
     } else if (!excused && !producer.isNone()) {
-      invariants.partitionOrder.violated(batch + " follows a later record of its producer");
+      invariants.partitionOrder.violated(
+          ViolationMessage.withSignature(
+              "%s follows a later record of its producer",
+              "%s was written out of order, after a later record of its producer", batch));
     }
   }
 

@@ -118,7 +118,11 @@ final class ReplicationChecker {
       extend(leader, entry.end());
     } else {
       invariants.logMatching.violated(
-          partition + " has two different logs in epoch " + entry.leaderEpoch());
+          ViolationMessage.withSignature(
+              "%s has two different logs in epoch %s",
+              "the log of %s has diverged within leader epoch %s: two different batches were appended at one offset",
+              partition,
+              entry.leaderEpoch()));
     }
   }
 
@@ -146,7 +150,11 @@ final class ReplicationChecker {
     if (hadToFlush && isCommittedProtected() && !tree.contains(replica.end, committed)) {
       invariants.committedIsReplicated.violated(
           lastCommit,
-          replica.broker + " lost committed records of " + partition + " that it had to flush");
+          ViolationMessage.withSignature(
+              "%s lost committed records of %s that it had to flush",
+              "%s lost committed records of %s in a restart, although flush.messages=1 requires them to be on disk",
+              replica.broker,
+              partition));
     }
   }
 
@@ -219,7 +227,10 @@ final class ReplicationChecker {
     }
     if (!continues) {
       invariants.candidateCompleteness.violated(
-          lastCommit, "two different logs of " + partition + " were committed");
+          lastCommit,
+          ViolationMessage.withSignature(
+              "two different logs of %s were committed",
+              "two diverging logs of %s were both committed", partition));
       return;
     }
     tree.forEach(committed.offset(), commit.end(), onCommitted);
@@ -294,11 +305,11 @@ final class ReplicationChecker {
           || !state.isr().contains(replica.broker)
           || !(topic.isInternal() || replica.end.equals(goal))) {
         invariants.catchesUp.violated(
-            "the replica of "
-                + partition
-                + " on "
-                + replica.broker
-                + " is not in sync, or has uncommitted records");
+            ViolationMessage.withSignature(
+                "the replica of %s on %s is not in sync, or has uncommitted records",
+                "after the faults ended, the replica of %s on %s is still not in sync, or still has uncommitted records",
+                partition,
+                replica.broker));
         return;
       }
     }
@@ -310,6 +321,7 @@ final class ReplicationChecker {
         return replica;
       }
     }
-    throw new IllegalArgumentException(broker + " has no replica of " + partition);
+    throw new IllegalArgumentException(
+        "expected a broker with a replica of " + partition + ", got " + broker);
   }
 }

@@ -50,7 +50,10 @@ final class TransactionChecker {
     Boolean earlier = committed.put(transaction, commit);
     if (promised && commit && !commitRequested.contains(transaction)) {
       invariants.atomicTransactions.violated(
-          where + " committed a transaction that its producer did not ask to commit");
+          ViolationMessage.withSignature(
+              "%s committed a transaction that its producer did not ask to commit",
+              "a transaction was committed at %s, although its producer did not ask to commit it",
+              where));
     } else if (promised && earlier != null && earlier != commit) {
       invariants.atomicTransactions.violated(
           ViolationMessage.withSignature(

@@ -49,7 +49,10 @@ public final class PartitionLog {
   public void append(LogEntry entry) {
     if (entry.baseOffset() != end.offset()) {
       throw new IllegalStateException(
-          "the log ends at offset " + end.offset() + ", not at " + entry.baseOffset());
+          "an appended batch must start at the log end offset "
+              + end.offset()
+              + ", not at "
+              + entry.baseOffset());
     }
     checkJournal();
     journal.append(entry);

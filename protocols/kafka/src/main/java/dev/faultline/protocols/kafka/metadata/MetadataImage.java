@@ -22,6 +22,6 @@ public record MetadataImage(
         return registration;
       }
     }
-    throw new IllegalArgumentException(id + " is not a broker");
+    throw new IllegalArgumentException("expected the ID of a broker, got " + id);
   }
 }

@@ -69,7 +69,8 @@ class EndOfRunTest extends InvariantFixture {
     settings.withOutput().producer("acks", Acks.LEADER);
     script.write(batch(0)).process(0, 1);
     assertThat(waiverAtRest("at-least-once"))
-        .contains("waived because the settings do not promise a group's outputs");
+        .contains(
+            "waived because the output records of a consumer group are not guaranteed, so they were not checked");
   }
 
   private boolean isQuiescent() {

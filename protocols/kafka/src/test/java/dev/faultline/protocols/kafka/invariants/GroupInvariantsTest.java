@@ -118,7 +118,8 @@ class GroupInvariantsTest extends InvariantFixture {
     settings.group("processing", new Distribution.Constant(Duration.ofSeconds(1)));
     assertThat(violationsAtRest()).isEmpty();
     assertThat(result("at-least-once").why())
-        .contains("waived because a full poll may outlast a timeout");
+        .contains(
+            "waived because processing max.poll.records records may exceed a timeout, so consumers need not make progress");
   }
 
   @ParameterizedTest

@@ -73,7 +73,7 @@ class PartitionLogTest {
   void aBatchMustStartAtTheEndOfTheLog() {
     assertThatIllegalStateException()
         .isThrownBy(() -> log.append(entryAfter(position(5, 6), 5, batch(6))))
-        .withMessageContaining("the log ends at offset 5");
+        .withMessageContaining("an appended batch must start at the log end offset 5");
   }
 
   @Test

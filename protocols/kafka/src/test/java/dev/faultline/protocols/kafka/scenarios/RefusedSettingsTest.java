@@ -51,7 +51,7 @@ class RefusedSettingsTest {
           groups: { g: { members: 3 } } | system.nodes.consumers is 2
           groups: { g: { members: 1 } } | system.nodes.consumers is 2
           groups: { g: { exactlyOnce: true } } | needs an output
-          groups: { g: { output: events } } | would return to this group
+          groups: { g: { output: events } } | would return to this group; groups and topics must not form a cycle
           groups: { g: { consumer: { max.poll.records: 0 } } } | groups.g.consumer.max.poll.records
           aborts: 51% | at most 50%
           """)
@@ -69,9 +69,9 @@ class RefusedSettingsTest {
       quoteCharacter = '"',
       textBlock =
           """
-          groups.h={ topic: b, output: a } | would return to this group
-          groups.h={ output: b } | one writer
-          groups.g.async=true | cannot be combined with output
+          groups.h={ topic: b, output: a } | would return to this group; groups and topics must not form a cycle
+          groups.h={ output: b } | only one group may write
+          groups.g.async=true | cannot be combined with 'output'
           producer.acks=1 | the producer's acks=1
           consumer.enable.auto.commit=true | enable.auto.commit=true
           groups.g.consumer.isolation.level=read_uncommitted | isolation.level=read_uncommitted

@@ -11,7 +11,9 @@ public record PodCount(int value, boolean isPercent) {
   public static PodCount parse(String text) {
     if (!text.matches(PATTERN)) {
       throw new IllegalArgumentException(
-          "expected a whole number of pods or percent such as 2 or 25%, got '" + text + "'");
+          "expected a number of pods such as 2, or a whole percentage such as 25%, got '"
+              + text
+              + "'");
     }
     return new PodCount(Integer.parseInt(text.replace("%", "")), text.endsWith("%"));
   }

@@ -19,7 +19,7 @@ public record Step(
     parallel = List.copyOf(parallel);
     if (!parallel.isEmpty() && !single.equals(CallSpec.DEFAULT)) {
       throw new IllegalArgumentException(
-          "parallel: expected no other key beside it; set those on each of its calls");
+          "parallel: must be the only key of its step; set the other keys on each call inside it");
     }
   }
 }

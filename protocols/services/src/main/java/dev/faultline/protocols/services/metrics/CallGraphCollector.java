@@ -107,7 +107,9 @@ public final class CallGraphCollector implements MetricCollector, ContainerGroup
       return Optional.empty();
     }
     String rest =
-        lastCall.isPresent() ? " after the fault began" : "; list it in calls or ingress.routes";
+        lastCall.isPresent()
+            ? " after the fault began"
+            : "; list it in 'calls' or 'ingress.routes'";
     return Optional.of("no request called " + String.join(" or ", names) + rest);
   }
 

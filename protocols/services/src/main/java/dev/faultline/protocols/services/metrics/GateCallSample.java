@@ -47,7 +47,7 @@ record GateCallSample(
             .filter(missing -> !holdsWithout(missing.count()))
             .map(missing ->
                 missing.describe()
-                    + ", as when the caller is down; limit the caller's or the clients' availability");
+                    + ", as when the caller is down; set a gate on the availability of the caller or the clients instead");
     return metric.unit() == MetricUnit.NANOSECONDS
         ? gap.or(
             () -> RequiredSampleSize.tooFewSuccesses(calls.succeeded(), calls.calls(), "calls"))

@@ -103,7 +103,7 @@ record MissingCallEstimate(long count, long from, long to) {
   String describe() {
     return "about "
         + count
-        + " calls were not made during faults in "
+        + " fewer calls than expected were made during faults in "
         + ThresholdResultBuilder.span(from, to);
   }
 }

@@ -43,12 +43,18 @@ final class CallCycleCheck {
     int depth = 0;
     for (Reference call : declared.references(endpoint)) {
       requireNoCycle(call);
-      require(path.size() <= MAX_DEPTH, call, "calls nest deeper than " + MAX_DEPTH + " levels");
+      require(
+          path.size() <= MAX_DEPTH,
+          call,
+          "calls must not nest deeper than " + MAX_DEPTH + " levels");
       Extent below = extent(call.callee());
       calls += call.times() * (1 + below.calls());
       depth = Math.max(depth, 1 + below.depth());
-      require(depth <= MAX_DEPTH, call, "calls nest deeper than " + MAX_DEPTH + " levels");
-      require(calls <= MAX_CALLS, call, "one request can cause more than " + MAX_CALLS + " calls");
+      require(depth <= MAX_DEPTH, call, "calls must not nest deeper than " + MAX_DEPTH + " levels");
+      require(
+          calls <= MAX_CALLS,
+          call,
+          "one request must cause at most " + MAX_CALLS + " calls, but can cause more");
     }
     path.removeLast();
     Extent extent = new Extent(calls, depth);
@@ -67,7 +73,7 @@ final class CallCycleCheck {
               + cycle
               + " → "
               + call.callee()
-              + "; call another endpoint that ends it");
+              + "; endpoints must not call each other in a cycle");
     }
   }
 

@@ -96,7 +96,8 @@ record CallGraphValidator(ServicesConfig config, ServiceReferenceResolver declar
 
   private void requireValidRules(MonitoringSpec monitoring) {
     if (monitoring.slo().isEmpty() && monitoring.alerts().isEmpty()) {
-      throw new IllegalArgumentException("monitoring: expected an slo, such as 99.9%, or alerts");
+      throw new IllegalArgumentException(
+          "monitoring: expected the key 'slo', such as 99.9%, or 'alerts'");
     }
     monitoring.slo().ifPresent(slo -> requireScope(slo.service(), "monitoring.slo.service"));
     monitoring

@@ -181,7 +181,7 @@ record ServiceReferenceResolver(SortedMap<String, ServiceSpec> services) {
     }
     if (entries.isEmpty()) {
       throw new IllegalArgumentException(
-          "ingress.routes: every service is called by another; say which endpoints clients request");
+          "ingress.routes: must list the endpoints that clients request, because every service is called by another and none is the default entry point");
     }
     return entries;
   }

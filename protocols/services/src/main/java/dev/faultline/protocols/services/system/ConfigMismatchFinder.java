@@ -43,7 +43,11 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialStat
       }
       SuspiciousValueWarnings.addBytesOfMemory(service, misfits);
       if (run.placement().sites().stream().anyMatch(site -> site.name().equals(service.name()))) {
-        misfits.add(new Misfit(path(service), "a failure domain has this name too", true));
+        misfits.add(
+            new Misfit(
+                path(service),
+                "a region, zone or rack has the same name, so a fault target would be ambiguous; rename one of them",
+                true));
       }
       SuspiciousValueWarnings.addMinutesOfCpu(service, misfits);
       SuspiciousValueWarnings.addReplicasOutsideAutoscaler(service, misfits);
@@ -64,11 +68,15 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialStat
       misfits.add(
           new Misfit(
               "services",
-              "system.serviceTime delays only the kubelets; a request takes the cpu and wait of its endpoint",
+              "system.serviceTime delays only the kubelets; to make requests take time, set 'cpu' and 'wait' of their endpoint",
               false));
     }
     if (!run.network().checksums()) {
-      misfits.add(new Misfit("services", "calls need network.checksums, as TCP has them", true));
+      misfits.add(
+          new Misfit(
+              "services",
+              "network.checksums must be true, because calls between services use TCP, which has checksums",
+              true));
     }
     return misfits;
   }

@@ -102,7 +102,7 @@ final class SuspiciousValueWarnings {
       misfits.add(
           new Misfit(
               "monitoring.slo",
-              "with so low an objective, even a total outage cannot fire slo/FastBurn",
+              "with so low an objective, even a total outage cannot fire the alert slo/FastBurn",
               false));
     }
   }

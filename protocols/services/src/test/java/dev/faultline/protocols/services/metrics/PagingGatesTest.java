@@ -49,7 +49,7 @@ class PagingGatesTest {
     assertJudged(
         timeToPage("< 30s"),
         Verdict.VIOLATION,
-        "the crash fault at 50s never paged, expected < 30s");
+        "the crash fault at 50s triggered no page, expected < 30s");
   }
 
   @Test

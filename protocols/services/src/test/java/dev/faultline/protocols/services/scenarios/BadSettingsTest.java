@@ -68,7 +68,7 @@ class BadSettingsTest {
           monitoring: { slo: { target: 99.9% } }      | slo.target: unknown key; write objective: 99.9%
           monitoring: { alerts: { A: { expr: up } } } | A.expr: unknown key; there is no PromQL
           ingress: { retries: true }                  | it belongs at system.config.ingress.edges.NAME.retries
-          ingress: { edges: { db: { retries: true, hedging: true } } } | ingress.edges.db.hedging: expected either retries or hedging
+          ingress: { edges: { db: { retries: true, hedging: true } } } | ingress.edges.db.hedging: expected either 'retries' or 'hedging'
           cluster: { nodes: 5 }                       | write the number of hosts as system.nodes
           """)
   void aBadSettingBesideTheServicesIsRefusedAtItsLine(String settings, String message) {
@@ -100,6 +100,6 @@ class BadSettingsTest {
         "endpoints: { outer: { calls: [{ call: api/inner, times: 400 }] }, inner: { calls: [{ call: db, times: 400 }] } }",
         "",
         "test:6:",
-        "one request can cause more than 100000 calls");
+        "one request must cause at most 100000 calls");
   }
 }

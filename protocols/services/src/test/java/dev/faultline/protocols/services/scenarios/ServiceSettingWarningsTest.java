@@ -81,7 +81,7 @@ class ServiceSettingWarningsTest {
           .services.api.edges.db.deadlineMargin=5ms | services.api.edges.db.deadlineMargin has no effect: it needs propagateDeadline: true
           .ingress.edges.api.timeout=5s | ingress.edges.api.timeout has no effect: it needs a value below the workload.timeout of 2s
           .ingress.edges.api.hedging.after=3s | ingress.edges.api.hedging.after has no effect: it needs a value below the deadline of 2s
-          .monitoring.slo=90% | monitoring.slo: with so low an objective, even a total outage cannot fire slo/FastBurn
+          .monitoring.slo=90% | monitoring.slo: with so low an objective, even a total outage cannot fire the alert slo/FastBurn
           .monitoring.alerts.A.window=1m | monitoring.alerts.A.window: a window shorter than two scrape intervals
           .monitoring.alerts.A={ metric: targets-down, window: 9m } | monitoring.alerts.A.window has no effect: it needs metric: error-ratio or slow-ratio
           .monitoring={ scrape_interval: 5s, alerts: { A: { metric: unavailable-replicas, service: db } } } | monitoring.scrape_interval has no effect: it needs an slo

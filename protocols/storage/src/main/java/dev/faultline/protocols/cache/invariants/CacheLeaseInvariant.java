@@ -3,6 +3,7 @@ package dev.faultline.protocols.cache.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.cache.CacheFact.EntryInvalidated;
 import dev.faultline.protocols.cache.CacheFact.EntryMissed;
 import dev.faultline.protocols.cache.CacheFact.EntryStored;
@@ -59,10 +60,12 @@ final class CacheLeaseInvariant extends NamedInvariant {
         && miss.uptime() - lease.uptime() < interval.toNanos()) {
       verdicts.violated(
           evidence(before, verdicts),
-          "%s granted a second lease on %s within %s",
-          node,
-          miss.key(),
-          Durations.format(interval));
+          ViolationMessage.withSignature(
+              "%s granted a second lease on %s within %s",
+              "%s granted a second lease on %s less than the lease interval of %s after the first",
+              node,
+              miss.key(),
+              Durations.format(interval)));
     }
   }
 

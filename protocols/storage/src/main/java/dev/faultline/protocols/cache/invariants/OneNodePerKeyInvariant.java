@@ -3,6 +3,7 @@ package dev.faultline.protocols.cache.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.cache.CacheFact.EntryInvalidated;
 import dev.faultline.protocols.cache.CacheFact.EntryStored;
 import dev.faultline.trace.Fact;
@@ -30,7 +31,13 @@ final class OneNodePerKeyInvariant extends NamedInvariant {
     Sighting owner = first.computeIfAbsent(key, any -> verdicts.sighting());
     if (!owner.node().equals(node)) {
       verdicts.violated(
-          evidence(owner, verdicts), "%s was routed to both %s and %s", key, owner.node(), node);
+          evidence(owner, verdicts),
+          ViolationMessage.withSignature(
+              "%s was routed to both %s and %s",
+              "the key %s was routed to both %s and %s, but must belong to one cache node",
+              key,
+              owner.node(),
+              node));
     }
   }
 }

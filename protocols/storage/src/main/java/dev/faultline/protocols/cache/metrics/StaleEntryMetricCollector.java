@@ -50,7 +50,8 @@ public final class StaleEntryMetricCollector implements MetricCollector {
           ? figure.exactly(amount)
           : figure.atLeast(
               amount,
-              "clients cannot tell the order of concurrent writes for " + uncertain + " more");
+              uncertain
+                  + " more may be stale, but the order of their concurrent writes is unknown");
     }
   }
 

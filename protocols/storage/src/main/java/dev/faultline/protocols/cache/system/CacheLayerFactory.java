@@ -55,7 +55,7 @@ public final class CacheLayerFactory {
     }
     if (config.isEmpty()) {
       throw new IllegalArgumentException(
-          "cache: cache nodes need this section; write cache: true in config for its defaults, or caches: 0 in nodes for no cache");
+          "cache: cache nodes need this section; write 'cache: true' under 'config' for its defaults, or 'caches: 0' under 'nodes' for no cache");
     }
     CacheSafetyRules rules = own.map(CacheFlaw::rules).orElseGet(CacheSafetyRules::new);
     return new CachedDeployment(

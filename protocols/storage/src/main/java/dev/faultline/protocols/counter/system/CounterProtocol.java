@@ -83,7 +83,7 @@ public final class CounterProtocol extends DeclaredProtocol<CounterConfig>
         || config.log() != upgraded.log()
         || config.detector() != upgraded.detector()) {
       throw new IllegalArgumentException(
-          "an upgrade cannot change kind, log or detector, because old and new servers would be incompatible");
+          "an upgrade cannot change 'kind', 'log' or 'detector', because old and new servers would be incompatible");
     }
     if (config.kind() == Kind.REPLICATED) {
       config.logSettings().checkUpgrade(upgraded.logSettings());

@@ -43,7 +43,9 @@ public enum ConsistencyLevel {
 
   public void requireReadable(String setting) {
     if (this == ANY) {
-      throw new IllegalArgumentException(setting + ": ANY is only for writes that do not read");
+      throw new IllegalArgumentException(
+          setting
+              + ": the consistency level ANY is allowed only for plain writes, not for operations that read");
     }
   }
 }

@@ -168,9 +168,9 @@ public record QuorumConfig(
     if (size > replicas()) {
       throw new IllegalArgumentException(
           setting
-              + ": a quorum must be at most "
+              + ": a quorum must be at most the replication factor '"
               + replicasSetting()
-              + ", which is "
+              + "', which is "
               + replicas()
               + ", got "
               + size);

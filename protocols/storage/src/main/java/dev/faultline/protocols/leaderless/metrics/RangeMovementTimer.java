@@ -46,7 +46,8 @@ final class RangeMovementTimer {
 
   MetricValue longest(Metric figure, long end) {
     if (blockedChange.outlastedLoad()) {
-      return figure.unmeasured("it was stuck until the recovery phase restarted a dead server");
+      return figure.unmeasured(
+          "a range movement was blocked until the recovery phase restarted a dead server");
     }
     if (movingSince.isPresent()) {
       return figure.atLeast(

@@ -19,7 +19,8 @@ public record MerkleTree(List<Long> digests) {
   public MerkleTree {
     digests = List.copyOf(digests);
     if (digests.isEmpty() || Integer.bitCount(digests.size() + 1) != 1) {
-      throw new IllegalArgumentException("no complete binary tree has size " + digests.size());
+      throw new IllegalArgumentException(
+          "the digests must form a complete binary tree, but their number is " + digests.size());
     }
   }
 
@@ -41,7 +42,11 @@ public record MerkleTree(List<Long> digests) {
   /** Returns the leaves that differ from those of a tree of the same depth, in ascending order. */
   public List<Integer> differingLeaves(MerkleTree other) {
     if (other.depth() != depth()) {
-      throw new IllegalArgumentException("expected depth " + depth() + ", got " + other.depth());
+      throw new IllegalArgumentException(
+          "only Merkle trees of the same depth can be compared: expected depth "
+              + depth()
+              + ", got "
+              + other.depth());
     }
     List<Integer> leaves = new ArrayList<>();
     collectDifferences(other, 0, leaves);

@@ -93,7 +93,9 @@ public final class ReadFreshnessMetricCollector implements MetricCollector {
       }
       if (tally.staleShare() > STALE_TARGET) {
         if (later == null) {
-          return TIME_TO_FRESH.atLeast(tally.delay, "freshnessProbe has no longer delay");
+          return TIME_TO_FRESH.atLeast(
+              tally.delay,
+              "too many reads were still stale at the longest delay of 'freshnessProbe'; add a longer one");
         }
         notes.add(
             "t for 99.9 % is interpolated between "

@@ -161,7 +161,7 @@ final class QuorumConfigWarnings {
       misfits.add(
           new Misfit(
               "require",
-              "lost writes, lost updates and convergence are checked in the recovery phase, and this run has none",
+              "lost writes, lost updates and convergence are checked in the recovery phase, and this run has none; set 'recovery: true'",
               true));
     }
     return misfits;
@@ -221,16 +221,16 @@ final class QuorumConfigWarnings {
       ConsistencyLevel level, QuorumConfig config, int regions) {
     if (level.minReplicas() > config.replicas()) {
       return Optional.of(
-          "an operation has the level "
+          "an operation has the consistency level "
               + level
-              + ", which needs more replicas than "
+              + ", which needs more replicas than the replication factor of "
               + config.replicas());
     }
     return level.dependsOnRegions() && regions > 1 && config.replicasByRegion().isEmpty()
         ? Optional.of(
-            "the level "
+            "the consistency level "
                 + level
-                + " needs a replication factor for each region; set replication in the mode cassandra")
+                + " needs a replication factor for each region; set 'replication' with 'mode: cassandra'")
         : Optional.empty();
   }
 }

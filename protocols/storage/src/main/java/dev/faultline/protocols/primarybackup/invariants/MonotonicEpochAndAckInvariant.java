@@ -69,10 +69,12 @@ final class MonotonicEpochAndAckInvariant extends RootCauseInvariant {
     if (epoch < before.epoch()) {
       verdicts.violated(
           List.of(before.sighting(), verdicts.sighting()),
-          "%s answered in epoch %d after it had answered in epoch %d",
-          responder.node(),
-          epoch,
-          before.epoch());
+          ViolationMessage.withSignature(
+              "%s answered in epoch %d after it had answered in epoch %d",
+              "%s answered in epoch %d after it had answered in the later epoch %d",
+              responder.node(),
+              epoch,
+              before.epoch()));
     } else if (epoch == before.epoch()
         && end.isPresent()
         && before.end().filter(was -> was.compareTo(end.get()) > 0).isPresent()) {

@@ -53,7 +53,7 @@ public final class ConfigValidator {
     if (first.isPresent()) {
       throw invalid(
           "ranges[0].from",
-          "no range holds the keys before '" + first.get() + "'; omit from in the first range");
+          "no range holds the keys before '" + first.get() + "'; omit 'from' in the first range");
     }
     for (int i = 0; i < ranges.size(); i++) {
       KeyRange range = ranges.get(i);
@@ -71,7 +71,7 @@ public final class ConfigValidator {
     if (last.isPresent()) {
       throw invalid(
           "ranges[" + (ranges.size() - 1) + "].to",
-          "no range holds the keys from '" + last.get() + "' on; omit to in the last range");
+          "no range holds the keys from '" + last.get() + "' on; omit 'to' in the last range");
     }
   }
 
@@ -81,7 +81,7 @@ public final class ConfigValidator {
             .to()
             .orElseThrow(() -> invalid(path, "overlaps the previous range, which has no end"));
     String overlap = "overlaps the previous range, which ends at '" + end + "'";
-    String from = range.from().orElseThrow(() -> invalid(path, "has no from, so it " + overlap));
+    String from = range.from().orElseThrow(() -> invalid(path, "has no 'from', so it " + overlap));
     int order = NaturalOrder.compare(from, end);
     if (order != 0) {
       throw invalid(
@@ -108,7 +108,8 @@ public final class ConfigValidator {
     }
     for (String column : config.table().columns()) {
       if (!groups.isEmpty() && !grouped.contains(column)) {
-        throw invalid("columnGroups", "the column '" + column + "' is in no group");
+        throw invalid(
+            "columnGroups", "every column must be in a group, but '" + column + "' is in none");
       }
     }
   }
@@ -142,9 +143,9 @@ public final class ConfigValidator {
     if (config.moves().throttle().nanos(value.bytes()) > Duration.ofHours(1).toNanos()) {
       throw invalid(
           "moves.throttle",
-          "expected at least one value of "
+          "expected a rate that moves at least one value ("
               + value
-              + " per hour, got "
+              + ") per hour, got "
               + config.moves().throttle());
     }
   }

@@ -23,7 +23,7 @@ public record HedgingSettings(
     percentile.ifPresent(percent -> Require.between("percentile", percent, 1, 99.9));
     if (after.isPresent() && percentile.isPresent()) {
       throw new IllegalArgumentException(
-          "percentile: expected either after or percentile, got both");
+          "percentile: expected either 'after' or 'percentile', got both");
     }
   }
 }

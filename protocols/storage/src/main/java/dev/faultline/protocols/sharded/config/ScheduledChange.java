@@ -19,7 +19,8 @@ public record ScheduledChange(
   public ScheduledChange {
     Require.withinADay("at", at);
     if (move.isPresent() == split.isPresent() || move.isPresent() != to.isPresent()) {
-      throw new IllegalArgumentException("expected either move and to, or split");
+      throw new IllegalArgumentException(
+          "expected either the keys 'move' and 'to', or the key 'split'");
     }
     to = to.map(List::copyOf);
   }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.sharded.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.network.Domain.Extent;
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.hashing.Member;
@@ -8,12 +9,13 @@ import dev.faultline.protocols.sharded.config.Partitioning;
 import dev.faultline.protocols.sharded.placement.Shard;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
-import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** States what a balanced placement is, independently of the planner that has to find one. */
 final class BalancedPlacementOracle {
@@ -35,8 +37,8 @@ final class BalancedPlacementOracle {
   }
 
   /** Describes the first shard that a single step would place better. */
-  Optional<String> defect(Partitioning partitioning) {
-    Function<Shard, Optional<String>> leaderRule =
+  Optional<ViolationMessage> defect(Partitioning partitioning) {
+    Function<Shard, Optional<ViolationMessage>> leaderRule =
         switch (partitioning) {
           case RANGE, COLUMN_GROUP -> shard -> betterLeader(shard, shard.replicas());
           case HASH -> shard -> betterLeader(shard, members);
@@ -46,12 +48,12 @@ final class BalancedPlacementOracle {
         .flatMap(shard ->
             betterReplica(shard, partitioning.isOrdered())
                 .or(() -> leaderRule.apply(shard))
-                .map(problem -> shard + " is misplaced: " + problem)
+                .map(problem -> problem.withPrefix(shard + " is misplaced: "))
                 .stream())
         .findFirst();
   }
 
-  private Optional<String> betterReplica(Shard shard, boolean balancesReplicas) {
+  private Optional<ViolationMessage> betterReplica(Shard shard, boolean balancesReplicas) {
     List<NodeId> candidates =
         members.stream().filter(server -> !shard.replicas().contains(server)).toList();
     for (NodeId replica : shard.replicas()) {
@@ -60,42 +62,46 @@ final class BalancedPlacementOracle {
               .filter(other -> !other.equals(replica))
               .map(localities)
               .toList();
-      int[] sharing = sharing(replica, others);
+      Map<Extent, Integer> sharing = sharing(replica, others);
       for (NodeId candidate : candidates) {
-        int[] wouldShare = sharing(candidate, others);
-        int level = Arrays.mismatch(wouldShare, sharing);
-        if (level >= 0 && wouldShare[level] < sharing[level]) {
+        Map<Extent, Integer> wouldShare = sharing(candidate, others);
+        Extent widest = widestDifference(wouldShare, sharing);
+        if (widest != null
+            && wouldShare.getOrDefault(widest, 0) < sharing.getOrDefault(widest, 0)) {
           return Optional.of(
-              candidate
-                  + " in place of "
-                  + replica
-                  + " would spread it better over the "
-                  + List.of(Extent.values()).get(level).plural());
+              ViolationMessage.of(
+                  "%s in place of %s would spread it better over the %s",
+                  candidate, replica, widest.plural()));
         }
-        if (balancesReplicas && level < 0 && isUneven(held, replica, candidate)) {
-          return Optional.of(replica + " holds at least two shards more than " + candidate);
+        if (balancesReplicas && widest == null && isUneven(held, replica, candidate)) {
+          return Optional.of(
+              ViolationMessage.of("%s holds at least two shards more than %s", replica, candidate));
         }
       }
     }
     return Optional.empty();
   }
 
-  private Optional<String> betterLeader(Shard shard, List<NodeId> candidates) {
+  private Optional<ViolationMessage> betterLeader(Shard shard, List<NodeId> candidates) {
     NodeId leader = shard.replicas().getFirst();
     return candidates.stream()
         .filter(other -> isUneven(led, leader, other))
         .findFirst()
-        .map(other -> leader + " leads at least two shards more than " + other);
+        .map(other ->
+            ViolationMessage.of("%s leads at least two shards more than %s", leader, other));
   }
 
-  private Function<Shard, Optional<String>> ringRule() {
+  private Function<Shard, Optional<ViolationMessage>> ringRule() {
     Ring ring =
         new Ring(
             members.stream().map(server -> new Member(server, 1)).toList(), Ring.KETAMA_POINTS);
     return shard ->
         Optional.of(members.get(ring.first(Hash.mix(shard.id()), any -> true)))
             .filter(owner -> !owner.equals(shard.replicas().getFirst()))
-            .map(owner -> owner + " follows it on the ring");
+            .map(owner ->
+                ViolationMessage.withSignature(
+                    "%s follows it on the ring",
+                    "%s is next on the hash ring, and so must be its leader", owner));
   }
 
   private static boolean isUneven(Map<NodeId, Integer> counts, NodeId more, NodeId fewer) {
@@ -103,16 +109,26 @@ final class BalancedPlacementOracle {
   }
 
   /** Counts the locations that share a server's region, its zone, and its rack. */
-  private int[] sharing(NodeId server, List<Locality> others) {
+  private Map<Extent, Integer> sharing(NodeId server, List<Locality> others) {
     Locality at = localities.apply(server);
-    int[] counts = new int[Extent.values().length];
+    Map<Extent, Integer> counts = new EnumMap<>(Extent.class);
     for (Locality other : others) {
       if (other.region().equals(at.region())) {
-        counts[0]++;
-        counts[1] += other.zone().equals(at.zone()) ? 1 : 0;
-        counts[2] += other.equals(at) ? 1 : 0;
+        counts.merge(Extent.REGION, 1, Integer::sum);
+        counts.merge(Extent.ZONE, other.zone().equals(at.zone()) ? 1 : 0, Integer::sum);
+        counts.merge(Extent.RACK, other.equals(at) ? 1 : 0, Integer::sum);
       }
     }
     return counts;
+  }
+
+  private static @Nullable Extent widestDifference(
+      Map<Extent, Integer> one, Map<Extent, Integer> other) {
+    for (Extent extent : Extent.values()) {
+      if (!one.getOrDefault(extent, 0).equals(other.getOrDefault(extent, 0))) {
+        return extent;
+      }
+    }
+    return null;
   }
 }

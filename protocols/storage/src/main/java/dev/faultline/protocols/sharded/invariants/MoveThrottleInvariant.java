@@ -3,6 +3,7 @@ package dev.faultline.protocols.sharded.invariants;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.sharded.ShardFact.ChunkSent;
 import dev.faultline.protocols.sharded.ShardFact.MoveFinished;
 import dev.faultline.protocols.sharded.ShardFact.MoveStarted;
@@ -65,10 +66,12 @@ final class MoveThrottleInvariant extends NamedInvariant {
             < limits.throttle().nanos(chunk.bytes())) {
       verdicts.violated(
           List.of(last, verdicts.sighting()),
-          "%s sends the chunks of move %d faster than %s",
-          node,
-          chunk.move(),
-          limits.throttle());
+          ViolationMessage.withSignature(
+              "%s sends the chunks of move %d faster than %s",
+              "%s sends the chunks of move %d faster than the 'moves.throttle' of %s",
+              node,
+              chunk.move(),
+              limits.throttle()));
     }
   }
 }

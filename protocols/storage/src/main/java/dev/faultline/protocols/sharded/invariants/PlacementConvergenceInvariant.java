@@ -1,6 +1,7 @@
 package dev.faultline.protocols.sharded.invariants;
 
 import dev.faultline.check.Sighting;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.kit.CheckedProperty;
 import dev.faultline.protocols.kit.PropertyChecker;
@@ -115,27 +116,35 @@ final class PlacementConvergenceInvariant extends PropertyChecker {
     } else {
       property.violated(
           unfinished.firstEntry().getValue(),
-          "change " + unfinished.firstKey() + " has not finished");
+          ViolationMessage.withSignature(
+              "change %s has not finished",
+              "the shard move, split or merge with the number %s has not finished, although the faults have ended",
+              unfinished.firstKey()));
     }
   }
 
-  private Optional<String> misplacement() {
+  private Optional<ViolationMessage> misplacement() {
     return routes.shards().stream()
         .filter(shard -> !Collections.disjoint(removed, shard.replicas()))
         .findFirst()
-        .map(shard -> shard + " is still on a removed server")
+        .map(shard -> ViolationMessage.of("%s is still on a removed server", shard))
         .or(this::wrongReplicaCount)
         .or(this::imbalance);
   }
 
-  private Optional<String> wrongReplicaCount() {
+  private Optional<ViolationMessage> wrongReplicaCount() {
     return routes.shards().stream()
         .filter(shard -> shard.replicas().stream().distinct().count() != config.replicas())
         .findFirst()
-        .map(shard -> shard + " should be on " + config.replicas() + " servers");
+        .map(shard ->
+            ViolationMessage.withSignature(
+                "%s should be on %s servers",
+                "%s is not on exactly %s different servers, as 'replicas' requires",
+                shard,
+                config.replicas()));
   }
 
-  private Optional<String> imbalance() {
+  private Optional<ViolationMessage> imbalance() {
     return mustBalance
         ? new BalancedPlacementOracle(
                 routes.shards(),

@@ -122,7 +122,8 @@ final class ShardMoveHistory {
             .max();
     return longest.isPresent()
         ? figure.soFar(longest.getAsLong(), running == 0)
-        : figure.unmeasured(moves.isEmpty() ? "no shard moved" : "no move got that far");
+        : figure.unmeasured(
+            moves.isEmpty() ? "no shard moved" : "no shard move reached that phase");
   }
 
   Optional<Panel> timeline(long end) {

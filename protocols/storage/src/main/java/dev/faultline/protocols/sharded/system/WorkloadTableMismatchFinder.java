@@ -38,7 +38,7 @@ final class WorkloadTableMismatchFinder {
     return List.of(
         new Misfit(
             "table.rows",
-            "the ranges divide "
+            "the key ranges are sized for "
                 + rows
                 + " rows, so the workload's other keys are all in the last range; set it to "
                 + keys,

@@ -200,7 +200,7 @@ class ClusterTest {
   @Test
   void quorumsMustFitTheReplicasAndThoseTheServers() {
     assertThatThrownBy(() -> Configs.with("mode", QuorumConfig.Mode.DYNAMO, "w", 4).requireFits(5))
-        .hasMessage("w: a quorum must be at most n, which is 3, got 4");
+        .hasMessage("w: a quorum must be at most the replication factor 'n', which is 3, got 4");
     assertThatThrownBy(() -> QuorumConfig.DEFAULT.requireFits(2))
         .hasMessageStartingWith("replication_factor: 3 replicas");
   }

@@ -31,7 +31,7 @@ class CauseRulesTest {
     rule("promises-kept")
         .sends("n2", new Stopped(3, END), "n3")
         .sends("n2", new Confirm(2, 1, END), "n1")
-        .finds("n2 answered in epoch 2 after it had answered in epoch 3");
+        .finds("n2 answered in epoch 2 after it had answered in the later epoch 3");
   }
 
   @Test

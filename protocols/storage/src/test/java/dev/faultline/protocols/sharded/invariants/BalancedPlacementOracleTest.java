@@ -72,7 +72,7 @@ class BalancedPlacementOracleTest {
     "RANGE, 0, holds at least two",
     "RANGE, 1, over the zones",
     "HASH, 0, leads at least two",
-    "CONSISTENT_HASH, 0, on the ring"
+    "CONSISTENT_HASH, 0, on the hash ring"
   })
   void anUnusedServerIsADefect(Partitioning partitioning, int zone, String message) {
     Zones zones = new Zones(List.of(0, 0, 0, zone));
@@ -82,7 +82,8 @@ class BalancedPlacementOracleTest {
     assertThat(
             new BalancedPlacementOracle(shards, Tier.SERVERS.numbered(4), zones::locality)
                 .defect(partitioning)
-                .orElseThrow())
+                .orElseThrow()
+                .text())
         .contains(message);
   }
 }

@@ -68,9 +68,12 @@ class ShardInvariantsTest {
   @Test
   void changesFinish() {
     assertThat(violations()).isEmpty();
-    assertThat(violations(new MoveStarted(1, first, NODES))).isEqualTo("change 1 has not finished");
+    assertThat(violations(new MoveStarted(1, first, NODES)))
+        .isEqualTo(
+            "the shard move, split or merge with the number 1 has not finished, although the faults have ended");
     assertThat(violations(new ReshapeStarted(1, List.of(first))))
-        .isEqualTo("change 1 has not finished");
+        .isEqualTo(
+            "the shard move, split or merge with the number 1 has not finished, although the faults have ended");
   }
 
   @Test
@@ -80,7 +83,7 @@ class ShardInvariantsTest {
     assertThat(violations(new PlacementRequested(1, Tier.SERVERS.numbered(5))))
         .contains("holds at least two shards more than n5");
     assertThat(violations(new RoutesUpdated(1, List.of(first.movedTo(NODES)))))
-        .endsWith("should be on 3 servers");
+        .endsWith("is not on exactly 3 different servers, as 'replicas' requires");
   }
 
   @Test

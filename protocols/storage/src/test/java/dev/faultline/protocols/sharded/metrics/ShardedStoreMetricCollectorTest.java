@@ -73,7 +73,8 @@ class ShardedStoreMetricCollectorTest {
     meter.onOperation(90, 140, true);
     commit(1_100, new ShardFenced(1, SHARD));
     assertThat(meter.measure(2_000).values())
-        .contains(ShardedStoreMetric.UNAVAILABLE_TIME.unmeasured("no move got that far"));
+        .contains(
+            ShardedStoreMetric.UNAVAILABLE_TIME.unmeasured("no shard move reached that phase"));
     assertThat(String.join(" ", meter.measure(2_000).notes()))
         .contains("1 of 1 started moves unfinished", "Raise duration", "a sample of only 1.");
   }

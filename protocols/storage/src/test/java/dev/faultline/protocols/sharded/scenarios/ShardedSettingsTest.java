@@ -46,7 +46,7 @@ class ShardedSettingsTest {
           ranges: [{ to: ^k5 }]                               | no range holds the keys from 'k5' on
           ranges: [{ to: k5 }, { from: k5, to: ^k5 }]         | expected a key after 'k5'
           replicas: ^5                                        | at most the number of servers, 4, got 5
-          columnGroups: ^[[a]]                                | the column 'b' is in no group
+          columnGroups: ^[[a]]                                | every column must be in a group, but 'b' is in none
           columnGroups: [[a, b], [^a]]                        | the column 'a' is already in a group
           columnGroups: [[a, b, ^c]]                          | got 'c'
           columnGroups: [[a, b], ^[]]                         | at least one column
@@ -57,9 +57,9 @@ class ShardedSettingsTest {
           splitSize: ^1B                                      | at least 20B
           splitSize: 1MB, mergeSize: ^2MB                     | at most splitSize
           moves: { chunkSize: ^0B }                           | at least 1B
-          table: { valueSize: 1GB }, moves: { throttle: ^1B/s } | one value of 1GB per hour
-          hedging: { after: 1ms, percentile: ^90 }            | either after or percentile
-          schedule: [^{ at: 0s, move: k1 }]                   | either move and to, or split
+          table: { valueSize: 1GB }, moves: { throttle: ^1B/s } | one value (1GB) per hour
+          hedging: { after: 1ms, percentile: ^90 }            | either 'after' or 'percentile'
+          schedule: [^{ at: 0s, move: k1 }]                   | either the keys 'move' and 'to', or the key 'split'
           schedule: [{ at: 0s, move: k1, to: ^[n1] }]         | as many different servers as replicas
           schedule: [{ at: 0s, move: k1, to: ^[n1, n2, d1] }] | expected storage servers
           """)

@@ -3,6 +3,7 @@ package dev.faultline.protocols.transactions.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
@@ -49,10 +50,12 @@ final class UnanimousVoteInvariant extends NamedInvariant {
               .ifPresent(participant ->
                   verdicts.violated(
                       List.of(verdicts.sighting()),
-                      "%s decided to commit %s, for which %s did not vote",
-                      node,
-                      id,
-                      participant));
+                      ViolationMessage.withSignature(
+                          "%s decided to commit %s, for which %s did not vote",
+                          "%s decided to commit %s, although the participant %s had not voted to commit",
+                          node,
+                          id,
+                          participant)));
       default -> {}
     }
   }

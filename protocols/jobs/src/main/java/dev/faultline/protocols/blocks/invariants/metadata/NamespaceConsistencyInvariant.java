@@ -91,17 +91,21 @@ final class NamespaceConsistencyInvariant extends NamedInvariant {
     } else if (mutation instanceof Call.Commit commit && commit.block().length() > blockBytes) {
       violated(
           verdicts,
-          "%s committed block %d with more than dfs.blocksize",
-          node,
-          commit.block().id());
+          ViolationMessage.withSignature(
+              "%s committed block %d with more than dfs.blocksize",
+              "%s committed block %d with more bytes than dfs.blocksize",
+              node,
+              commit.block().id()));
     } else if (result instanceof Allocated allocated) {
       if (allocated.stamp() <= newestStamp) {
         violated(
             verdicts,
-            "%s issued the generation stamp %d after %d",
-            node,
-            allocated.stamp(),
-            newestStamp);
+            ViolationMessage.withSignature(
+                "%s issued the generation stamp %d after %d",
+                "%s issued the generation stamp %d after %d, but generation stamps must increase",
+                node,
+                allocated.stamp(),
+                newestStamp));
       }
       newestStamp = allocated.stamp();
     }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.blocks.invariants.metadata;
 
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.BlockFact.PipelineRecovered;
 import dev.faultline.protocols.blocks.config.HdfsConfig;
 import dev.faultline.trace.Fact;
@@ -43,9 +44,11 @@ final class PipelineRecoveryInvariant extends NamedInvariant {
     } else if (!replaced && recovered.survivors() < enough && !config.replacementBestEffort()) {
       violated(
           verdicts,
-          "%s continued block %d without the replacement that the policy requires",
-          node,
-          recovered.block());
+          ViolationMessage.withSignature(
+              "%s continued block %d without the replacement that the policy requires",
+              "%s continued to write block %d without adding the replacement data node that the replacement policy requires",
+              node,
+              recovered.block()));
     }
   }
 }
