@@ -231,7 +231,7 @@ class CallsTest {
           clients: { retries: {}, hedging: {} }               | either 'retries' or 'hedging'
           clients: { breaker: { threshold: 0% } }             | opens without any failure
           clients: { attemptTimeout: 1s, deadlineMargin: 1s } | less than the attemptTimeout
-          shedding: { background: 5, normal: 2 }              | at least the 5 of background
+          shedding: { background: 5, normal: 2 }              | at least the limit of 'background' (5)
           """,
       quoteCharacter = '"')
   void settingsThatCannotWorkAreRefused(String config, String complaint) {

@@ -127,7 +127,7 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
           node,
           ViolationMessage.withSignature(
               "and nobody confirmed that it still leads",
-              "without a quorum's confirmation that it is still the leader"),
+              "without confirming its leadership with a quorum"),
           verdicts);
     }
   }

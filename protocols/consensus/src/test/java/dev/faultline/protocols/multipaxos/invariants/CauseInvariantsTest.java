@@ -155,7 +155,7 @@ class CauseInvariantsTest {
     void findsAReadWithoutConfirmedLeadership() {
       harness.sees("n1", new BecameLeader(ONE, 1), new ReadsBegan(ONE, 0, true));
       harness.finds(
-          "n1, leader with ballot 1.n1, answers reads without a quorum's confirmation that it is still the leader",
+          "n1, leader with ballot 1.n1, answers reads without confirming its leadership with a quorum",
           new ReadsBegan(ONE, 0, true));
     }
 

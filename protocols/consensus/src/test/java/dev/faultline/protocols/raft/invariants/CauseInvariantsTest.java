@@ -262,7 +262,7 @@ class CauseInvariantsTest {
     void findsAReadWithoutConfirmedLeadership() {
       harness.sees("n1", new Committed(5, 2, 2, true), new ReadsBegan(2, true));
       harness.finds(
-          "n1, leader of term 2, answers reads without a quorum's confirmation that it is still the leader",
+          "n1, leader of term 2, answers reads without confirming its leadership with a quorum",
           new ReadsBegan(2, true));
     }
 

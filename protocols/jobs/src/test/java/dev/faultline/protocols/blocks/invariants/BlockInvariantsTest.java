@@ -98,7 +98,10 @@ class BlockInvariantsTest {
     accepts("n5", new ReplicaDeleted(0));
     accepts("n4", new ReplicaStored(SECOND, Optional.of(FIRST)));
     finds("n4", new ReplicaDeleted(0), "leaves only 1, but dfs.replication is 3");
-    finds("n3", new ReplicaStored(SECOND, Optional.empty()), "leaves 0 of 3");
+    finds(
+        "n3",
+        new ReplicaStored(SECOND, Optional.empty()),
+        "leaves only 0, but dfs.replication is 3");
   }
 
   @Test
