@@ -14,13 +14,9 @@
   <description>Fakes, harnesses and small protocols that the tests of several modules share, and the conformance test for protocols.</description>
 
   <properties>
-    <!-- Test code: it is checked as such, and is skipped with the tests. -->
+    <!-- Test code, and checked as such. Users depend on it, so it is built even without tests. -->
     <faultline.mainChecks>${faultline.testChecks}</faultline.mainChecks>
     <forbiddenapis.skip>true</forbiddenapis.skip>
-    <maven.test.skip>false</maven.test.skip>
-    <maven.main.skip>${maven.test.skip}</maven.main.skip>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.source.skip>true</maven.source.skip>
   </properties>
 
   <dependencies>

@@ -106,7 +106,7 @@ final class DeclaredApi {
     List<String> names = new ArrayList<>();
     try {
       for (Path module : Modules.ofDefaultBuild()) {
-        if (!module.endsWith("testkit")) {
+        if (!module.endsWith("scenarios/testkit")) {
           Path folder = Release.ROOT.resolve(module).resolve(root);
           for (Path file : files(folder, ".java")) {
             String path = folder.relativize(file).toString();

@@ -103,7 +103,7 @@ class DeprecatedTypesTest {
   void luckDrawsWhatSeededRandomDraws() {
     Luck luck = Luck.of("test", 7).at("a").at("b", 2);
 
-    assertThat(luck.unit()).isEqualTo(SeededRandom.of("test", 7).at("a").at("b", 2).unit());
+    assertThat(luck.unit()).isEqualTo(SeededRandom.of("test", 7).at("a").at("b", 2).uniform());
   }
 
   @Test

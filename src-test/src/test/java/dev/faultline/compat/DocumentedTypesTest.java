@@ -51,6 +51,14 @@ class DocumentedTypesTest {
   }
 
   @Test
+  void theProtocolsThatStandForThoseOfUsersUseOnlyStableTypes() throws IOException {
+    Path tests = Release.ROOT.resolve("scenarios/junit/src/test/java/dev/faultline/junit");
+    assertNone(
+        List.of(tests.resolve("Beacon.java"), tests.resolve("Leases.java")),
+        DocumentedTypesTest::internalInCode);
+  }
+
+  @Test
   void theTemplateUsesOnlyStableTypes() throws IOException {
     Path resources = Release.ROOT.resolve("scenarios/cli/src/main/resources");
     assertNone(DeclaredApi.files(resources, ".java.txt"), DocumentedTypesTest::internalInCode);

@@ -3,11 +3,15 @@ package dev.faultline.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.network.Locality;
+import dev.faultline.network.Placement;
 import dev.faultline.network.Topology;
 import dev.faultline.protocols.hashing.Modulo;
 import dev.faultline.protocols.kit.FailureDomains;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.ForwardingDeployment;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.testkit.ProbeProtocol;
 import dev.faultline.testkit.VocabularyConformance;
@@ -21,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -68,20 +73,43 @@ class VocabularyConformanceTest {
     return VocabularyConformance.violations(new Own<>(config));
   }
 
+  /** Places one item by the locations as it sees them, and warns of the runs that it is told to. */
+  private record Placing<M>(
+      Deployment<M> delegate,
+      List<NodeId> nodes,
+      UnaryOperator<Locality> seen,
+      Predicate<Placement> warnsOf)
+      implements ForwardingDeployment<M> {
+    @Override
+    public List<List<NodeId>> initialPlacement(Topology topology) {
+      return List.of(
+          FailureDomains.of(nodes.stream().map(topology::locality).map(seen).toList())
+              .choose(3, eligible -> new Modulo(nodes.size()).first(0, eligible))
+              .stream()
+              .map(nodes::get)
+              .toList());
+    }
+
+    @Override
+    public List<Misfit> misfits(RunSettings run) {
+      return warnsOf.test(run.placement())
+          ? List.of(new Misfit("replicationFactor", "a warning", false))
+          : List.of();
+    }
+  }
+
   private static List<String> violationsOfPlacementBy(UnaryOperator<Locality> seen) {
+    return violationsOfPlacementBy(seen, placement -> false);
+  }
+
+  private static List<String> violationsOfPlacementBy(
+      UnaryOperator<Locality> seen, Predicate<Placement> warnsOf) {
     return VocabularyConformance.violations(
         new Own<>(new Replicated(3)) {
           @Override
-          public List<List<NodeId>> replicaSets(
-              Replicated config, List<NodeId> nodes, Topology topology) {
-            return List.of(
-                FailureDomains.of(nodes.stream().map(topology::locality).map(seen).toList())
-                    .choose(
-                        config.replicationFactor(),
-                        eligible -> new Modulo(nodes.size()).first(0, eligible))
-                    .stream()
-                    .map(nodes::get)
-                    .toList());
+          public Deployment<?> deploy(
+              Replicated config, List<NodeId> nodes, Optional<String> flaw) {
+            return new Placing<>(super.deploy(config, nodes, flaw), nodes, seen, warnsOf);
           }
         });
   }
@@ -136,7 +164,7 @@ class VocabularyConformanceTest {
     assertThat(violations(new Replicated(3)))
         .singleElement()
         .asString()
-        .contains("Protocol.replicaSets");
+        .contains("ServerTraits.initialPlacement");
   }
 
   @Test
@@ -151,6 +179,40 @@ class VocabularyConformanceTest {
         .singleElement()
         .asString()
         .contains("in one rack");
+  }
+
+  @Test
+  void aProtocolThatRefusesManyServersIsCheckedWithFewer() {
+    Protocol<Replicated> small =
+        new Own<>(new Replicated(3)) {
+          @Override
+          public Deployment<?> deploy(
+              Replicated config, List<NodeId> nodes, Optional<String> flaw) {
+            if (nodes.size() > 10) {
+              throw new IllegalArgumentException("nodes must be at most 10");
+            }
+            return new Placing<>(
+                super.deploy(config, nodes, flaw),
+                nodes,
+                at -> Locality.NOWHERE,
+                placement -> false);
+          }
+        };
+
+    assertThat(VocabularyConformance.violations(small)).hasSize(3);
+  }
+
+  @Test
+  void onlyAWarningAboutThePlacementExcusesAFixedOne() {
+    Predicate<Placement> hasDomains = placement -> !placement.sites().isEmpty();
+    Predicate<Placement> firstTwoShareADomain =
+        placement ->
+            placement.sites().stream()
+                .anyMatch(
+                    site -> site.servers().containsAll(List.of(NodeId.of("n1"), NodeId.of("n2"))));
+
+    assertThat(violationsOfPlacementBy(at -> Locality.NOWHERE, hasDomains)).hasSize(3);
+    assertThat(violationsOfPlacementBy(at -> Locality.NOWHERE, firstTwoShareADomain)).isEmpty();
   }
 
   @Test

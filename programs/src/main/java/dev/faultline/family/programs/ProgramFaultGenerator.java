@@ -83,7 +83,7 @@ record ProgramFaultGenerator(
                 Collections.nCopies(Math.max(1, Collections.frequency(DEFAULT_KINDS, kind)), kind)
                     .stream())
             .toList();
-    int count = kinds.isEmpty() ? 0 : random.at("count").whole(2, isLimited() ? 3 : 5);
+    int count = kinds.isEmpty() ? 0 : random.at("count").between(2, isLimited() ? 3 : 5);
     List<Fault> faults = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       Optional<Fault> fault = Optional.empty();
@@ -113,7 +113,7 @@ record ProgramFaultGenerator(
     Effect error =
         random.at("full").chance(0.5) ? new Effect.FullDisk(target) : new Effect.FailSyncs(target);
     double length = 0.05;
-    double from = random.at("at").unit() * (1 - 2 * length);
+    double from = random.at("at").uniform() * (1 - 2 * length);
     return List.of(
         window.once("disk-" + number, from, length, error),
         window.once(
@@ -154,20 +154,20 @@ record ProgramFaultGenerator(
     double length =
         random
             .at("for")
-            .magnitude(
+            .logUniform(
                 longest / (random.at("brief").chance(kind.descriptor().brief()) ? 100 : 4),
                 longest);
     return window.once(
         id,
-        random.at("at").unit() * (1 - length),
+        random.at("at").uniform() * (1 - length),
         length,
         kind.descriptor().draw(parameters, random.at("effect")));
   }
 
   /** Draws a series of restarts, in which a server is likely to be hit again while it recovers. */
   private Fault restarts(String id, Effect effect, Window window, SeededRandom random) {
-    double down = random.at("for").magnitude(0.02, 1.0 / (MAX_RESTARTS + 2));
-    double from = random.at("from").unit() * (1 - (MAX_RESTARTS + 2) * down);
+    double down = random.at("for").logUniform(0.02, 1.0 / (MAX_RESTARTS + 2));
+    double from = random.at("from").uniform() * (1 - (MAX_RESTARTS + 2) * down);
     Scene scene = parameters.scene();
     FaultRule.Schedule schedule;
     Optional<Duration> until =
@@ -194,7 +194,7 @@ record ProgramFaultGenerator(
               : random.at("fact").pick(scene.facts());
       DurationRange after =
           new DurationRange(
-              Duration.ZERO, window.share(random.at("after").magnitude(down / 200, down)));
+              Duration.ZERO, window.share(random.at("after").logUniform(down / 200, down)));
       schedule =
           new FaultRule.Each(
               new FaultRule.FactReported(fact, Optional.empty(), after),

@@ -150,7 +150,7 @@ record ProgramScenarioGenerator(
         new Rate(
             seeksRaces(draft.system.config())
                 ? maxRate
-                : ValueRangeSampler.rounded(random.at("rate").magnitude(maxRate / 4, maxRate)));
+                : ValueRangeSampler.rounded(random.at("rate").logUniform(maxRate / 4, maxRate)));
     // With few keys, a lost or stale value is likely to be read.
     int keys =
         Math.min(written.keys().count(), random.at("keys").pick(List.of(1, 4, Integer.MAX_VALUE)));

@@ -12,30 +12,34 @@ import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.Placement;
 import dev.faultline.network.Topology;
 import dev.faultline.random.Chance;
+import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.ServerTraits;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.CommonKey;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
  * Checks that the loss of one region, or else of one zone or rack, takes no item's replicas all at
- * once, unless the system warns of it.
+ * once, unless the system warns of exactly that.
  */
 final class PlacementConformance {
   /** The number of domains at the widest level, and of parts in each domain. */
   private static final int FAN_OUT = 3;
 
-  private static final int SERVERS = FAN_OUT * FAN_OUT * FAN_OUT;
+  /** The numbers of servers to try, of which the first that the protocol accepts is checked. */
+  private static final List<Integer> SIZES =
+      List.of(FAN_OUT * FAN_OUT * FAN_OUT, FAN_OUT * FAN_OUT, FAN_OUT);
 
   private PlacementConformance() {}
 
@@ -52,48 +56,70 @@ final class PlacementConformance {
   }
 
   static <C extends Record> List<String> violations(Protocol<C> protocol) {
-    C config = protocol.defaults();
-    List<NodeId> nodes = new ArrayList<>();
-    for (Tier tier : protocol.tiers()) {
-      nodes.addAll(
-          tier.numbered(tier.equals(protocol.tiers().getFirst()) ? SERVERS : tier.usual()));
+    for (int size : SIZES) {
+      List<NodeId> nodes = new ArrayList<>();
+      for (Tier tier : protocol.tiers()) {
+        nodes.addAll(tier.numbered(tier.equals(protocol.tiers().getFirst()) ? size : tier.usual()));
+      }
+      Deployment<?> system;
+      try {
+        system = protocol.deploy(protocol.defaults(), nodes, Optional.empty());
+      } catch (IllegalArgumentException refused) {
+        continue;
+      }
+      return violations(protocol, system, nodes);
     }
-    if (protocol.replicaSets(config, nodes, Topology.FLAT).isEmpty()) {
-      return AcceptedConfigKeys.of(config.getClass()).accepts(CommonKey.REPLICAS.key())
+    return List.of();
+  }
+
+  private static List<String> violations(
+      Protocol<?> protocol, Deployment<?> system, List<NodeId> nodes) {
+    ServerTraits traits = ServerTraits.of(system);
+    if (traits.initialPlacement(Topology.FLAT).isEmpty()) {
+      return AcceptedConfigKeys.of(protocol.defaults().getClass()).accepts(CommonKey.REPLICAS.key())
           ? List.of(
-              "it has a replication factor, so Protocol.replicaSets must say where replicas go")
+              "it has a replication factor, so ServerTraits.initialPlacement must say where replicas go")
           : List.of();
     }
     List<NodeId> servers = protocol.tiers().getFirst().among(nodes);
     List<String> violations = new ArrayList<>();
     for (Extent widest : Extent.values()) {
-      RunSettings run = run(nodes, consecutive(servers, widest));
-      Placement placement = run.placement();
-      placement.sites().stream()
-          .filter(site -> site.extent() == widest)
-          .filter(site ->
-              protocol.replicaSets(config, nodes, new Located(placement)).stream()
-                  .anyMatch(
-                      set -> set.size() > 1 && new HashSet<>(site.servers()).containsAll(set)))
-          .findFirst()
-          .filter(site -> !warns(protocol, nodes, run))
-          .ifPresent(site ->
-              violations.add(
-                  "all replicas of an item are in one "
-                      + widest.word()
-                      + " of three; place them with FailureDomains"));
+      RunSettings worst = run(nodes, consecutive(servers, widest));
+      RunSettings best = run(nodes, consecutive(interleaved(servers), widest));
+      if (hasItemInOneDomain(traits, worst.placement(), widest) && !warns(system, worst, best)) {
+        violations.add(
+            "all replicas of an item are in one "
+                + widest.word()
+                + " of three; place them with FailureDomains");
+      }
     }
     return violations;
   }
 
-  private static <C extends Record> boolean warns(
-      Protocol<C> protocol, List<NodeId> nodes, RunSettings run) {
-    List<Misfit> flat =
-        protocol
-            .deploy(protocol.defaults(), nodes, Optional.empty())
-            .misfits(run(nodes, Domains.NONE));
-    return !flat.containsAll(
-        protocol.deploy(protocol.defaults(), nodes, Optional.empty()).misfits(run));
+  private static boolean hasItemInOneDomain(
+      ServerTraits traits, Placement placement, Extent extent) {
+    List<List<NodeId>> items = traits.initialPlacement(new Located(placement));
+    return placement.sites().stream()
+        .filter(site -> site.extent() == extent)
+        .anyMatch(site ->
+            items.stream().anyMatch(item -> item.size() > 1 && site.servers().containsAll(item)));
+  }
+
+  /** Both runs have the same domains, so a warning that both give is not about the placement. */
+  private static boolean warns(Deployment<?> system, RunSettings worst, RunSettings best) {
+    List<String> unrelated = system.misfits(best).stream().map(Misfit::setting).toList();
+    return system.misfits(worst).stream().anyMatch(misfit -> !unrelated.contains(misfit.setting()));
+  }
+
+  /**
+   * Reorders the servers so that {@link #consecutive} deals them to the domains of each level in
+   * turn, which is the best case for a fixed placement.
+   */
+  private static List<NodeId> interleaved(List<NodeId> servers) {
+    Comparator<Integer> byDomain =
+        Comparator.<Integer>comparingInt(i -> i % FAN_OUT)
+            .thenComparingInt(i -> i / FAN_OUT % FAN_OUT);
+    return IntStream.range(0, servers.size()).boxed().sorted(byDomain).map(servers::get).toList();
   }
 
   /** Puts consecutive servers into one domain, which is the worst case for a fixed placement. */
@@ -101,8 +127,8 @@ final class PlacementConformance {
     List<List<Domain>> levels = new ArrayList<>();
     int count = 1;
     for (Extent extent : Extent.values()) {
-      count *= extent.compareTo(widest) < 0 ? 1 : FAN_OUT;
-      int size = SERVERS / count;
+      count = extent.compareTo(widest) < 0 ? 1 : Math.min(count * FAN_OUT, servers.size());
+      int size = servers.size() / count;
       levels.add(
           IntStream.range(0, extent.compareTo(widest) < 0 ? 0 : count)
               .mapToObj(i ->

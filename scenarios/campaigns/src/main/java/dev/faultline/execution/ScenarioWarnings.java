@@ -14,8 +14,8 @@ import dev.faultline.scenario.budget.ByzantineBudgetCheck;
 import dev.faultline.scenario.budget.FaultBudgetPrecheck;
 import dev.faultline.scenario.budget.RestartTimingPrecheck;
 import dev.faultline.scenario.budget.TimeoutPrecheck;
-import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.Retention;
+import dev.faultline.simulation.ServerTraits;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class ScenarioWarnings {
         isSafetyCounterexample(scenario)
             ? FaultBudgetPrecheck.excuses(run.settings(), protocol, budgets)
             : FaultBudgetPrecheck.warnings(
-                run.settings(), protocol, budgets, ReplicaSet.of(run.deployment()));
+                run.settings(), protocol, budgets, ServerTraits.of(run.deployment()).replicaSets());
     List<String> network = TimeoutPrecheck.warnings(run.settings(), run.deployment());
     Optional<WorkloadSettings> drawn =
         scenario

@@ -101,7 +101,8 @@ final class PreparedRunBuilder {
     return applicable.stream()
         .filter(invariant ->
             isNamed(invariant, checks)
-                || (invariant instanceof CheckerBackedInvariant shared && shared.isRequired())
+                || (SameRule.unwrap(invariant) instanceof CheckerBackedInvariant shared
+                    && shared.isRequired())
                 || (all
                     && scenario.semantics().isAtLeast(invariant.since())
                     && !scenario.expect().isForestalledBy(invariant)

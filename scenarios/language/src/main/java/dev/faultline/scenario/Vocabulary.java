@@ -2,6 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.Invariant;
+import dev.faultline.check.SameRule;
 import dev.faultline.fault.TriggerDefinitions;
 import dev.faultline.network.Envelope;
 import dev.faultline.scenario.form.Codec;
@@ -125,7 +126,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
     }
     families.forEach(family -> facts.addAll((withSilent ? MEMBERS : TRACED_MEMBERS).get(family)));
     for (Invariant invariant : invariants) {
-      if (invariant instanceof CheckerBackedInvariant shared) {
+      if (SameRule.unwrap(invariant) instanceof CheckerBackedInvariant shared) {
         shared.checker().untraced().forEach(family -> MEMBERS.get(family).forEach(facts::remove));
       }
     }

@@ -23,5 +23,5 @@ public interface CheckerBackedInvariant extends Invariant {
   boolean isRequired();
 
   /** Returns what limits the verdict of a run without a violation; empty if nothing does. */
-  Optional<? extends PropertyStatus> status();
+  Optional<PropertyStatus> status();
 }

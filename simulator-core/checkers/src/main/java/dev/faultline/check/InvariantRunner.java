@@ -23,8 +23,7 @@ public class InvariantRunner implements Verdicts {
     private int violations;
 
     InvariantState(Invariant invariant) {
-      // Unwrapped, which saves a call for each fact.
-      this.invariant = invariant instanceof SameRule same ? same.rule() : invariant;
+      this.invariant = SameRule.unwrap(invariant);
       this.mayBeIdle = invariant.mayBeIdle();
       this.judgesRest = invariant.judgesRest();
     }
@@ -116,7 +115,7 @@ public class InvariantRunner implements Verdicts {
   public void detectQuiescenceWith(Supplier<List<Invariant>> all) {
     if (shared.isEmpty()) {
       for (Invariant invariant : all.get()) {
-        if (invariant instanceof CheckerBackedInvariant member) {
+        if (SameRule.unwrap(invariant) instanceof CheckerBackedInvariant member) {
           dispatcherOf(member);
         }
       }
@@ -326,14 +325,18 @@ public class InvariantRunner implements Verdicts {
         state.invariant instanceof CheckerBackedInvariant member
             ? member.status().orElse(null)
             : null;
-    return switch (status) {
-      case null -> passed(state, Optional.empty());
-      case PropertyStatus.Waived(String reason) -> passed(state, Optional.of(reason));
-      case PropertyStatus.NotEnforced(String reason, String waiver) ->
-          state.mayBeIdle ? passed(state, Optional.of(waiver)) : undecided(state, reason);
-      case PropertyStatus.Undecided(String reason) ->
+    if (status == null) {
+      return passed(state, Optional.empty());
+    }
+    return switch (status.kind) {
+      case WAIVED -> passed(state, Optional.of(status.waiver));
+      case NOT_ENFORCED ->
+          state.mayBeIdle
+              ? passed(state, Optional.of(status.waiver))
+              : undecided(state, status.reason);
+      case UNDECIDED ->
           new CheckResult(
-              state.invariant.name(), Verdict.UNDECIDED, evaluations, Optional.of(reason));
+              state.invariant.name(), Verdict.UNDECIDED, evaluations, Optional.of(status.reason));
     };
   }
 

@@ -8,6 +8,15 @@ import java.util.Optional;
 
 /** Wraps an invariant to override {@link Invariant#mayBeIdle}, which depends on the system. */
 public record SameRule(Invariant rule, boolean mayBeIdle) implements Invariant {
+  public SameRule {
+    rule = unwrap(rule);
+  }
+
+  /** Returns an invariant without this wrapper, which hides the other interfaces that it has. */
+  public static Invariant unwrap(Invariant invariant) {
+    return invariant instanceof SameRule same ? same.rule() : invariant;
+  }
+
   @Override
   public String name() {
     return rule.name();

@@ -3,7 +3,10 @@ package dev.faultline.check;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** A check that runs once at the end of a run, such as a history check or a threshold. */
+/**
+ * A check that runs once at the end of a run, such as a history check or a threshold. One that also
+ * implements {@link FactObserver} sees each fact during the run.
+ */
 @API(status = API.Status.STABLE)
 public interface Validation {
   /** The name that verdicts and {@code expect} use: {@code linearizable}, {@code latency.p99}. */

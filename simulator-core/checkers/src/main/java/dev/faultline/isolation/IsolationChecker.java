@@ -90,6 +90,7 @@ public final class IsolationChecker implements HistoryChecker {
    * @param otherwise the initial value of the keys that are not in the map; empty if they are
    *     absent
    */
+  @API(status = API.Status.INTERNAL)
   public IsolationChecker withInitialValues(Map<?, ?> byKey, Optional<?> otherwise) {
     if (type != KeyDataType.REGISTER) {
       throw new IllegalStateException("only registers have initial values; lists start empty");

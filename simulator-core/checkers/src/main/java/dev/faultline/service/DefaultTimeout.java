@@ -7,12 +7,14 @@ import org.apiguardian.api.API;
 /** A {@link Service} for which the usual timeout of an operation is too short. */
 @API(status = API.Status.STABLE)
 public interface DefaultTimeout {
+  @API(status = API.Status.INTERNAL)
   Duration USUAL = Duration.ofSeconds(1);
 
   /** Returns the default of {@code workload.timeout}. */
   Duration defaultTimeout();
 
   /** Returns the first version that has this default; earlier ones have the usual timeout. */
+  @API(status = API.Status.INTERNAL)
   default Semantics defaultTimeoutSince() {
     return Semantics.V1;
   }
@@ -26,11 +28,13 @@ public interface DefaultTimeout {
   }
 
   /** Returns {@link #isLongRunning()} for any service. */
+  @API(status = API.Status.INTERNAL)
   static boolean isLongRunning(Service service) {
     return service instanceof DefaultTimeout slow && slow.isLongRunning();
   }
 
   /** Returns the default of {@code workload.timeout} for any service. */
+  @API(status = API.Status.INTERNAL)
   static Duration of(Service service, Semantics semantics) {
     return service instanceof DefaultTimeout slow && semantics.isAtLeast(slow.defaultTimeoutSince())
         ? slow.defaultTimeout()

@@ -22,4 +22,16 @@ public final class Luck extends SeededRandom {
   public Luck at(String name, int number) {
     return new Luck(super.at(name, number));
   }
+
+  public double unit() {
+    return uniform();
+  }
+
+  public int whole(int least, int most) {
+    return between(least, most);
+  }
+
+  public double magnitude(double least, double most) {
+    return logUniform(least, most);
+  }
 }

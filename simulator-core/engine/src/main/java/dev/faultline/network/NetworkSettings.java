@@ -94,6 +94,7 @@ public record NetworkSettings(
   }
 
   /** Returns a copy whose links keep the order of messages. With TCP they do so already. */
+  @API(status = API.Status.INTERNAL)
   public NetworkSettings withFifoLinks() {
     if (tcp.isPresent()) {
       return this;

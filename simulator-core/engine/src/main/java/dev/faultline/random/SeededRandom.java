@@ -6,11 +6,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /**
  * A source of seeded random values for use before a run starts. Each value has a name and is a pure
- * function of the seed and that name, so adding a value does not change the others.
+ * function of the seed and that name, so adding a value does not change the others. A source has
+ * one value: calling it again gives the same result, so take each value from its own {@link #at}.
  */
+@API(status = API.Status.STABLE)
 public class SeededRandom {
   private final long key;
 
@@ -37,34 +40,37 @@ public class SeededRandom {
     return new SeededRandom(Hash.combine(Hash.combine(key, Hash.of(name)), number));
   }
 
-  /** Returns a number in [0, 1). */
-  public double unit() {
+  /** Returns a uniformly distributed number in [0, 1). */
+  public double uniform() {
     return RandomValues.unit(Hash.mix(key));
   }
 
   /** Returns true with the given probability. */
   public boolean chance(double probability) {
-    return unit() < probability;
+    return uniform() < probability;
   }
 
   /** Returns a uniformly distributed integer; both bounds are inclusive. */
-  public int whole(int least, int most) {
-    return least + RandomValues.below(Hash.mix(key), most - least + 1);
+  public int between(int min, int max) {
+    return min + RandomValues.below(Hash.mix(key), max - min + 1);
   }
 
   /** Returns a log-uniformly distributed number; both bounds must be positive. */
-  public double magnitude(double least, double most) {
-    double low = StrictMath.log(least);
-    return StrictMath.exp(low + unit() * (StrictMath.log(Math.max(least, most)) - low));
+  public double logUniform(double min, double max) {
+    double low = StrictMath.log(min);
+    return StrictMath.exp(low + uniform() * (StrictMath.log(Math.max(min, max)) - low));
   }
 
   /** Returns a log-uniform multiple of a time, in whole milliseconds from 1 ms to a day. */
-  public Duration multipleOf(Duration time, double least, double most) {
-    long millis = Math.round((double) time.toMillis() * magnitude(least, most));
+  public Duration multipleOf(Duration time, double min, double max) {
+    long millis = Math.round((double) time.toMillis() * logUniform(min, max));
     return Duration.ofMillis(Math.clamp(millis, 1, Duration.ofDays(1).toMillis()));
   }
 
-  /** Picks one of the values; a value that is listed twice is twice as likely. */
+  /**
+   * Picks one of the values, which must have the same {@code toString} in every JVM. A value that
+   * is listed twice is twice as likely.
+   */
   public <T> T pick(List<T> values) {
     // An element's key is its text and the number of equal elements before it.
     Map<T, Integer> occurrences = new HashMap<>();

@@ -70,7 +70,14 @@ public final class AcceptedConfigKeys {
   }
 
   private void add(Alias alias, String setting) {
+    if (!alias.inScenario().isEmpty()) {
+      aliases.add(new Spelling(TOP + alias.inScenario(), setting, alias.unit()));
+    }
     for (String name : alias.value()) {
+      if (name.startsWith(TOP)) {
+        throw new IllegalArgumentException(
+            "the alias " + name + " of " + setting + " must be a key of the configuration");
+      }
       if (!components.containsKey(name)) {
         aliases.add(new Spelling(name, setting, alias.unit()));
       }

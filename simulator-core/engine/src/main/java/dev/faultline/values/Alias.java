@@ -23,7 +23,7 @@ import org.apiguardian.api.API;
 public @interface Alias {
   /**
    * The further keys. One may be a path into a map of the same record, such as {@code
-   * replication.class}, or from the top of the scenario, such as {@code /workload.work}.
+   * replication.class}.
    */
   String[] value();
 
@@ -32,6 +32,10 @@ public @interface Alias {
 
   /** The unit that a plain number has under these keys, such as {@code KiB}. */
   String unit() default "";
+
+  /** A further key outside the configuration, such as {@code workload.work}. */
+  @API(status = API.Status.INTERNAL)
+  String inScenario() default "";
 
   /** The container of several aliases. */
   @Retention(RetentionPolicy.RUNTIME)

@@ -2,9 +2,11 @@ package dev.faultline.values;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /** A number of bytes, from 0B to 1PB. */
 @AsText(what = DataSize.WHAT, pattern = DataSize.PATTERN)
+@API(status = API.Status.STABLE)
 public record DataSize(long bytes) {
   static final String WHAT = "a size such as 100B, 1kB or 64MiB";
   static final String PATTERN = "^([0-9]{0,18}\\.?[0-9]{1,18}) *(?:([kKMGTP])(i?))?B$";

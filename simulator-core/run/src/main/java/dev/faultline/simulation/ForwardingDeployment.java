@@ -5,6 +5,7 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.LostWrites;
 import dev.faultline.check.Sometimes;
 import dev.faultline.disk.Disk;
+import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.order.Administrator;
@@ -12,6 +13,7 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,13 +23,14 @@ import org.apiguardian.api.API;
 
 /**
  * A deployment that wraps another, and forwards every method and capability that it does not
- * override or implement itself. An optional interface that it implements replaces that of the
- * wrapped deployment as a whole.
+ * override or implement itself. An optional interface that it adds replaces that of the wrapped
+ * deployment as a whole.
  *
  * @param <M> the messages of the protocol
  */
 @API(status = API.Status.STABLE)
-public interface ForwardingDeployment<M> extends Deployment<M>, ConsistencyGuarantees {
+public interface ForwardingDeployment<M>
+    extends Deployment<M>, ConsistencyGuarantees, ServerTraits {
 
   /** Returns the wrapped deployment. */
   Deployment<M> delegate();
@@ -149,5 +152,30 @@ public interface ForwardingDeployment<M> extends Deployment<M>, ConsistencyGuara
   default Recovery recovery(Semantics semantics) {
     Recovery own = recovery();
     return Objects.equals(own, delegate().recovery()) ? delegate().recovery(semantics) : own;
+  }
+
+  @Override
+  default List<NodeId> standaloneServers() {
+    return ServerTraits.of(delegate()).standaloneServers();
+  }
+
+  @Override
+  default List<ReplicaSet> replicaSets() {
+    return ServerTraits.of(delegate()).replicaSets();
+  }
+
+  @Override
+  default List<List<NodeId>> initialPlacement(Topology topology) {
+    return ServerTraits.of(delegate()).initialPlacement(topology);
+  }
+
+  @Override
+  default Duration nominalServiceTime(NodeId server) {
+    return ServerTraits.of(delegate()).nominalServiceTime(server);
+  }
+
+  @Override
+  default void formatSpare(Disk disk) {
+    ServerTraits.of(delegate()).formatSpare(disk);
   }
 }

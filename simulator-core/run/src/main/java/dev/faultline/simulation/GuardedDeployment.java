@@ -8,6 +8,7 @@ import dev.faultline.check.LostWrites;
 import dev.faultline.check.Sometimes;
 import dev.faultline.check.Violation;
 import dev.faultline.disk.Disk;
+import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.ThreadGuard;
@@ -385,5 +386,37 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
   @Override
   public Recovery recovery(Semantics semantics) {
     return violations.call(system, "recovery", () -> system.recovery(semantics), FALLBACK_RECOVERY);
+  }
+
+  @Override
+  public List<NodeId> standaloneServers() {
+    return violations.call(
+        system, "standaloneServers", () -> copy(traits().standaloneServers()), List.of());
+  }
+
+  @Override
+  public List<ReplicaSet> replicaSets() {
+    return violations.call(system, "replicaSets", () -> copy(traits().replicaSets()), List.of());
+  }
+
+  @Override
+  public List<List<NodeId>> initialPlacement(Topology topology) {
+    return violations.call(
+        system, "initialPlacement", () -> copy(traits().initialPlacement(topology)), List.of());
+  }
+
+  @Override
+  public Duration nominalServiceTime(NodeId server) {
+    return violations.call(
+        system, "nominalServiceTime", () -> traits().nominalServiceTime(server), Duration.ZERO);
+  }
+
+  @Override
+  public void formatSpare(Disk disk) {
+    violations.call(system, "formatSpare", ofVoid(() -> traits().formatSpare(disk)), false);
+  }
+
+  private ServerTraits traits() {
+    return ServerTraits.of(system);
   }
 }

@@ -2,7 +2,6 @@ package dev.faultline.simulation;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Violation;
-import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.OwnThread;
@@ -132,11 +131,6 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   @Override
   public Map<String, Tier> tierAliases() {
     return call("tierAliases", protocol::tierAliases, Map.of());
-  }
-
-  @Override
-  public List<List<NodeId>> replicaSets(C config, List<NodeId> nodes, Topology topology) {
-    return call("replicaSets", () -> protocol.replicaSets(config, nodes, topology), List.of());
   }
 
   @Override

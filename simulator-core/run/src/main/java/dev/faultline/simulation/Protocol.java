@@ -1,6 +1,5 @@
 package dev.faultline.simulation;
 
-import dev.faultline.network.Topology;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -60,15 +59,6 @@ public interface Protocol<C extends Record> {
    */
   default Map<String, Tier> tierAliases() {
     return Map.of();
-  }
-
-  /**
-   * Returns the servers that hold each replicated item at the start of a run, or a sample of the
-   * items; empty if the system does not choose among its servers. The conformance test of the
-   * testkit checks that they are spread over failure domains.
-   */
-  default List<List<NodeId>> replicaSets(C config, List<NodeId> nodes, Topology topology) {
-    return List.of();
   }
 
   /** Returns the published bugs that can be enabled to show that the checks catch them. */

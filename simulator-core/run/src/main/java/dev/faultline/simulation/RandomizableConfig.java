@@ -5,11 +5,14 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A configuration record whose settings depend on each other too much to be varied one by one.
- * Campaigns ask it for a whole configuration instead, and draw no upgrade.
+ * Campaigns ask it for a whole configuration instead, and draw no upgrade. Its methods are called
+ * from several threads, and must depend only on the record and their arguments.
  */
+@API(status = API.Status.STABLE)
 public interface RandomizableConfig {
   /** Returns the timeout to which campaigns scale latencies, faults, load and duration. */
   Duration timeScale();
@@ -19,11 +22,13 @@ public interface RandomizableConfig {
 
   /**
    * Draws a record of the same class that is valid for these servers. It keeps the names that a
-   * scenario's faults may refer to.
+   * scenario's faults may refer to. If the protocol rejects it, the campaign draws again, and after
+   * many attempts keeps the scenario's own configuration.
    */
   Record draw(List<NodeId> servers, SeededRandom random);
 
   /** Returns the numbers of keys to draw from, if the few that cause conflicts are too few. */
+  @API(status = API.Status.INTERNAL)
   default List<Integer> keyCounts() {
     return List.of();
   }
@@ -50,6 +55,7 @@ public interface RandomizableConfig {
   }
 
   /** Returns the share of the usual run length that campaigns draw; less for costly systems. */
+  @API(status = API.Status.INTERNAL)
   default double runLengthShare() {
     return 1;
   }
@@ -57,6 +63,7 @@ public interface RandomizableConfig {
   /**
    * Returns whether an operation takes about the whole time scale, so that runs need few of them.
    */
+  @API(status = API.Status.INTERNAL)
   default boolean hasLongOperations() {
     return false;
   }

@@ -26,6 +26,7 @@ public interface RunRequirements {
    * Returns whether the probes of the recovery phase must use the workload's mix and timeout,
    * because clients may support no other operations and never retry by themselves.
    */
+  @API(status = API.Status.INTERNAL)
   default boolean needsProbesLikeLoad() {
     return false;
   }

@@ -1,11 +1,9 @@
 package dev.faultline.simulation;
 
 import dev.faultline.check.FactObserver;
-import dev.faultline.check.FactObservingValidation;
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessage;
-import dev.faultline.disk.Disk;
 import dev.faultline.engine.Engine;
 import dev.faultline.fault.ByzantineFaultInjector;
 import dev.faultline.fault.Cluster;
@@ -46,7 +44,6 @@ import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.SessionPool;
 import dev.faultline.workload.Workload;
 import dev.faultline.workload.WorkloadSettings;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -320,9 +317,7 @@ final class SimulationAssembler {
       if (member) {
         machine.format(disk -> system.format(id, disk));
       } else {
-        system
-            .capability(SpareFormatter.class)
-            .ifPresent(formatter -> machine.format(this::formatSpare));
+        machine.format(ServerTraits.of(system)::formatSpare);
       }
       cluster.addServer(machine, member);
       onSetUpStep.run();
@@ -330,15 +325,6 @@ final class SimulationAssembler {
     ServerGroupValidator.checked(system.groups(), settings.nodes())
         .forEach((name, servers) ->
             cluster.addGroup(name, servers, servers.size() - system.budget(name).stopped()));
-  }
-
-  private void formatSpare(Disk disk) {
-    GuardedDeployment.call(
-        deployment,
-        SpareFormatter.class,
-        "formatSpare",
-        formatter -> ContractViolations.ofVoid(() -> formatter.formatSpare(disk)).get(),
-        false);
   }
 
   /** A system that names no possible leader has whichever its facts report. */
@@ -351,26 +337,13 @@ final class SimulationAssembler {
   private void declareStandaloneServers() {
     List<NodeId> servers = settings.servers();
     cluster.declareStandalone(
-        servers.size() == 1
-            ? servers
-            : GuardedDeployment.call(
-                deployment,
-                StandaloneServers.class,
-                "standaloneServers",
-                StandaloneServers::standaloneServers,
-                List.of()));
+        servers.size() == 1 ? servers : ServerTraits.of(deployment).standaloneServers());
   }
 
   private void declareNominalServiceTimes() {
+    ServerTraits traits = ServerTraits.of(deployment);
     for (Machine<?> server : cluster.servers()) {
-      Duration time =
-          GuardedDeployment.call(
-              deployment,
-              NominalServiceTime.class,
-              "nominalServiceTime",
-              system -> system.nominalServiceTime(server.id()),
-              Duration.ZERO);
-      server.assumeServiceTime(time.toNanos());
+      server.assumeServiceTime(traits.nominalServiceTime(server.id()).toNanos());
     }
   }
 
@@ -446,8 +419,9 @@ final class SimulationAssembler {
   private static Stream<FactObserver> observersOf(Options options) {
     Stream<FactObserver> checks =
         options.validations().stream()
-            .filter(FactObservingValidation.class::isInstance)
-            .map(FactObserver.class::cast);
+            .filter(FactObserver.class::isInstance)
+            .map(FactObserver.class::cast)
+            .filter(check -> !options.observers().contains(check));
     return Stream.concat(options.observers().stream(), checks);
   }
 }

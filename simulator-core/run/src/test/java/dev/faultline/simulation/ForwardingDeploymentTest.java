@@ -9,6 +9,7 @@ import dev.faultline.values.Semantics;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,10 +63,10 @@ class ForwardingDeploymentTest {
 
   @Test
   void aCapabilityIsFoundBehindEveryWrapper() {
-    Deployment<Object> system = withDefaults(SpareFormatter.class);
+    Deployment<Object> system = withDefaults(RunRequirements.class);
     Deployment<Object> wrapped = Upgradable.of(guarded(new Wrapper(system)), withDefaults());
 
-    assertThat(wrapped.capability(SpareFormatter.class).filter(found -> found == system))
+    assertThat(wrapped.capability(RunRequirements.class).filter(found -> found == system))
         .isPresent();
     assertThat(wrapped.capability(ByzantineFaults.class)).isEmpty();
   }
@@ -76,6 +77,47 @@ class ForwardingDeploymentTest {
 
     assertThat(RequiredFeatures.of(new Wrapper(system)).fifo()).isFalse();
     assertThat(RequiredFeatures.of(new Ordered(system)).fifo()).isTrue();
+  }
+
+  @Test
+  void everyServerTraitReachesTheDelegateBehindEveryWrapper() throws ReflectiveOperationException {
+    List<Method> called = new ArrayList<>();
+    Deployment<Object> system =
+        deployment(
+            (proxy, method, arguments) -> {
+              called.add(method);
+              return InvocationHandler.invokeDefault(proxy, method, arguments);
+            },
+            ServerTraits.class);
+    ServerTraits traits =
+        ServerTraits.of(Upgradable.of(guarded(new Wrapper(system)), withDefaults()));
+
+    for (Method method : ServerTraits.class.getMethods()) {
+      if (!Modifier.isStatic(method.getModifiers())) {
+        called.clear();
+        method.invoke(traits, new Object[method.getParameterCount()]);
+        assertThat(called).contains(method);
+      }
+    }
+  }
+
+  @Test
+  void aServerTraitThatReturnsNullIsAViolation() {
+    Deployment<Object> system =
+        guarded(
+            deployment(
+                (proxy, method, arguments) ->
+                    method.getName().equals("standaloneServers")
+                        ? null
+                        : InvocationHandler.invokeDefault(proxy, method, arguments),
+                ServerTraits.class));
+
+    assertThat(ServerTraits.of(system).standaloneServers()).isEmpty();
+    assertThat(GuardedDeployment.violations(system))
+        .singleElement()
+        .extracting(Violation::message)
+        .asString()
+        .contains("standaloneServers");
   }
 
   @Test

@@ -190,7 +190,7 @@ class SharedCheckerTest {
 
     @Override
     public Optional<PropertyStatus> status() {
-      return Optional.of(new PropertyStatus.NotEnforced("not promised", "waived"));
+      return Optional.of(PropertyStatus.notEnforced("not promised", "waived"));
     }
   }
 
@@ -218,6 +218,12 @@ class SharedCheckerTest {
     assertThat(invariantRunner.results())
         .extracting(CheckResult::verdict)
         .containsExactly(Verdict.VIOLATION);
+  }
+
+  @Test
+  void aNamedInvariantOfAnEmbeddedProtocolKeepsItsStatus() {
+    assertThat(resultsAfterOneFact(new SameRule(new NeverTested(), true), false))
+        .isEqualTo(resultsAfterOneFact(new NeverTested(), false));
   }
 
   @Test

@@ -68,9 +68,10 @@ public record ClocksConfig(
 
   @Override
   public ClocksConfig draw(List<NodeId> servers, SeededRandom random) {
-    Duration tick = MICROSECOND.multipliedBy(Math.round(random.at("resolution").magnitude(1, 1e6)));
+    Duration tick =
+        MICROSECOND.multipliedBy(Math.round(random.at("resolution").logUniform(1, 1e6)));
     // A whole number of ticks, so that some messages are exactly at the limit.
-    Duration offset = tick.multipliedBy((long) random.at("maxOffset").magnitude(0.5, 1e4));
+    Duration offset = tick.multipliedBy((long) random.at("maxOffset").logUniform(0.5, 1e4));
     return new ClocksConfig(
         tick,
         random.at("limited").chance(0.25) ? Optional.of(offset) : Optional.empty(),

@@ -89,7 +89,7 @@ public record GeneralsConfig(
         signed ? Algorithm.SIGNED : Algorithm.ORAL,
         random.at("most").chance(0.6)
             ? most
-            : random.at("maxTraitors").whole(0, Math.min(most + 1, generals - 2)),
+            : random.at("maxTraitors").between(0, Math.min(most + 1, generals - 2)),
         Collections.min(List.of(MAX_ROUND, random.at("round").multipleOf(round, 1, 4))));
   }
 }

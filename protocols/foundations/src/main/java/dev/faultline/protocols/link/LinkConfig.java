@@ -137,7 +137,7 @@ public record LinkConfig(
   @Override
   public Record draw(List<NodeId> servers, SeededRandom random) {
     int bits = random.at("sequenceBits").pick(List.of(1, 1, 2, 2, 3, 4, 7, 16, 30));
-    int frames = random.at("window").whole(1, Math.min(1 << (bits - 1), 32));
+    int frames = random.at("window").between(1, Math.min(1 << (bits - 1), 32));
     Duration wait = random.at("timeout").multipleOf(timeout, 0.5, 4);
     ChecksumKind kind = random.at("checksum").pick(List.of(ChecksumKind.values()));
     return new LinkConfig(
@@ -150,7 +150,7 @@ public record LinkConfig(
         random.at("frameLifetime").multipleOf(wait, 1, 3),
         kind,
         random.at("modulus").pick(List.of(3, 7, 251, 65_521)),
-        kind == ChecksumKind.CRC32C ? random.at("bitErrors").whole(1, 3) : 1,
+        kind == ChecksumKind.CRC32C ? random.at("bitErrors").between(1, 3) : 1,
         Optional.empty());
   }
 }

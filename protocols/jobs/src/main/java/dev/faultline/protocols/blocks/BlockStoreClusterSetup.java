@@ -156,7 +156,7 @@ public final class BlockStoreClusterSetup {
   }
 
   /** Returns the data nodes of each preloaded block. */
-  public List<List<NodeId>> replicaSets(Topology topology) {
+  public List<List<NodeId>> initialPlacement(Topology topology) {
     InitialBlockPlacement layout = layout(topology, Semantics.CURRENT);
     return IntStream.range(0, preloadedBlocks())
         .mapToObj(block -> nodesAt(layout.holders(block)))

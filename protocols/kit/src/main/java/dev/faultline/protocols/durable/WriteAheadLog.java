@@ -83,9 +83,9 @@ public final class WriteAheadLog<C> implements StableLog<C> {
   }
 
   /** Compacts the log: appends a snapshot, and drops the earlier records once it is durable. */
-  public void compact(C change) {
+  public void compact(C snapshot) {
     long start = journal.size();
-    append(change);
+    append(snapshot);
     Runnable drop = () -> journal.dropBefore(start);
     sync(background == null ? drop : new BackgroundSync(background.setting(), drop));
   }

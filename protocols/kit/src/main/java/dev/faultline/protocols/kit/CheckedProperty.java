@@ -37,7 +37,7 @@ public final class CheckedProperty {
   private boolean rootCause;
   private boolean required;
   private BiFunction<Fact, NodeId, Optional<Claim>> claims = (fact, node) -> Optional.empty();
-  private Supplier<Optional<? extends PropertyStatus>> status = Optional::empty;
+  private Supplier<Optional<PropertyStatus>> status = Optional::empty;
   private long evaluations;
   private LongSupplier count = () -> evaluations;
   private @Nullable Finding finding;
@@ -84,7 +84,7 @@ public final class CheckedProperty {
   }
 
   /** Sets what limits the verdict, if anything. It is asked after a run without a violation. */
-  public CheckedProperty status(Supplier<Optional<? extends PropertyStatus>> afterRun) {
+  public CheckedProperty status(Supplier<Optional<PropertyStatus>> afterRun) {
     status = afterRun;
     return this;
   }
@@ -92,6 +92,7 @@ public final class CheckedProperty {
   /**
    * Takes the number of evaluations from a counter of the checker instead of {@link #evaluated}.
    */
+  @API(status = API.Status.INTERNAL)
   public CheckedProperty countedBy(LongSupplier counter) {
     count = counter;
     return this;
@@ -243,7 +244,7 @@ public final class CheckedProperty {
     }
 
     @Override
-    public Optional<? extends PropertyStatus> status() {
+    public Optional<PropertyStatus> status() {
       return status.get();
     }
   }

@@ -11,7 +11,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Recovery;
-import dev.faultline.simulation.StandaloneServers;
+import dev.faultline.simulation.ServerTraits;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -35,8 +35,7 @@ import org.apiguardian.api.API;
  * @param <M> the protocol's messages
  */
 @API(status = API.Status.STABLE)
-public interface DeclaredDeployment<M>
-    extends Deployment<M>, ConsistencyGuarantees, StandaloneServers {
+public interface DeclaredDeployment<M> extends Deployment<M>, ConsistencyGuarantees, ServerTraits {
   /** Returns the spec that describes this deployment. It must not be modified afterwards. */
   DeploymentSpec<M> spec();
 

@@ -11,7 +11,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Recovery;
-import dev.faultline.simulation.StandaloneServers;
+import dev.faultline.simulation.ServerTraits;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -92,7 +92,7 @@ public final class DeploymentSpec<M> {
     return this;
   }
 
-  /** Declares servers that are not replicas; see {@link StandaloneServers}. */
+  /** Declares servers that are not replicas; see {@link ServerTraits#standaloneServers}. */
   public DeploymentSpec<M> standalone(List<NodeId> servers) {
     standalone.addAll(servers);
     return this;

@@ -1,17 +1,13 @@
 package dev.faultline.protocols.kit;
 
 import dev.faultline.network.Locality;
-import dev.faultline.network.Placement;
-import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
@@ -119,36 +115,12 @@ public final class FailureDomains {
    * domain at the widest level at which the servers differ. Replicas that such a rule separates are
    * then separated at all narrower levels too.
    */
+  @API(status = API.Status.INTERNAL)
   public static List<Locality> asRacks(List<Locality> servers) {
     return LEVELS.stream()
         .map(level -> servers.stream().map(level).toList())
         .filter(domains -> domains.stream().distinct().count() > 1)
         .findFirst()
         .orElse(servers);
-  }
-
-  /**
-   * Returns the domains that have any of these servers, for a system whose placement is fixed and
-   * has to be checked with {@link #crowded}.
-   */
-  public static List<Placement.Site> sitesOf(List<NodeId> servers, List<Placement.Site> all) {
-    return all.stream().filter(site -> !Collections.disjoint(site.servers(), servers)).toList();
-  }
-
-  /**
-   * Describes the widest domain that has more than an even share of some replicas, as in {@code 2
-   * replicas in eu}; empty if they are spread evenly.
-   *
-   * @param sites the domains that could hold them, from {@link #sitesOf}
-   */
-  public static Optional<String> crowded(List<NodeId> replicas, List<Placement.Site> sites) {
-    for (Placement.Site site : sites) {
-      long peers = sites.stream().filter(other -> other.extent() == site.extent()).count();
-      long inSite = replicas.stream().filter(site.servers()::contains).count();
-      if (inSite > Math.ceilDiv(replicas.size(), peers)) {
-        return Optional.of(inSite + " replicas in " + site.name());
-      }
-    }
-    return Optional.empty();
   }
 }

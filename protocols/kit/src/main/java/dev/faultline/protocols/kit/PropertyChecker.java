@@ -88,6 +88,7 @@ public abstract class PropertyChecker {
    * Returns the members of the observed fact families that no trace of this system contains. They
    * are no fault triggers, and no gaps in a campaign's coverage.
    */
+  @API(status = API.Status.INTERNAL)
   protected List<Class<? extends Fact>> untraced() {
     return List.of();
   }

@@ -8,9 +8,6 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.PropertyStatus;
-import dev.faultline.check.PropertyStatus.NotEnforced;
-import dev.faultline.check.PropertyStatus.Undecided;
-import dev.faultline.check.PropertyStatus.Waived;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Verdicts;
@@ -176,13 +173,13 @@ class PropertyCheckerTest {
 
   @Test
   void aWaivedPropertyPassesWithItsReason() {
-    assertThat(resultWith(new Waived("of a loss"), 2))
+    assertThat(resultWith(PropertyStatus.waived("of a loss"), 2))
         .isEqualTo(result(Verdict.PASS, 1, "waived because of a loss"));
   }
 
   @Test
   void aPropertyThatWasNotEnforcedIsUndecided() {
-    assertThat(resultWith(new NotEnforced("not promised", "of a loss"), 2))
+    assertThat(resultWith(PropertyStatus.notEnforced("not promised", "of a loss"), 2))
         .isEqualTo(result(Verdict.UNDECIDED, 0, "not promised"));
   }
 
@@ -190,13 +187,13 @@ class PropertyCheckerTest {
   void aPropertyThatWasNotEnforcedButMayBeIdleIsWaived() {
     account.even.mayBeIdle();
 
-    assertThat(resultWith(new NotEnforced("not promised", "of a loss"), 2))
+    assertThat(resultWith(PropertyStatus.notEnforced("not promised", "of a loss"), 2))
         .isEqualTo(result(Verdict.PASS, 1, "waived because of a loss"));
   }
 
   @Test
   void aCheckThatGaveUpIsUndecidedAndKeepsItsEvaluations() {
-    assertThat(resultWith(new Undecided("too long"), 2))
+    assertThat(resultWith(PropertyStatus.undecided("too long"), 2))
         .isEqualTo(result(Verdict.UNDECIDED, 1, "too long"));
   }
 
@@ -216,6 +213,7 @@ class PropertyCheckerTest {
 
   @Test
   void noStatusHidesAViolation() {
-    assertThat(resultWith(new Undecided("too long"), 3).verdict()).isEqualTo(Verdict.VIOLATION);
+    assertThat(resultWith(PropertyStatus.undecided("too long"), 3).verdict())
+        .isEqualTo(Verdict.VIOLATION);
   }
 }

@@ -97,7 +97,7 @@ public record DefaultFuzzRanges(
 
   /** Draws a log-uniform duration between {@code least} and {@code most} time scales. */
   Duration drawn(double least, double most, SeededRandom random) {
-    return times(random.magnitude(least, most));
+    return times(random.logUniform(least, most));
   }
 
   DefaultFuzzRanges withHighContention(boolean enabled) {

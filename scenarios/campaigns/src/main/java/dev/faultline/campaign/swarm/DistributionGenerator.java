@@ -15,7 +15,7 @@ final class DistributionGenerator {
   /** Draws a constant, uniform, exponential or lognormal distribution with about this median. */
   static Distribution around(Duration median, SeededRandom random) {
     double nanos = (double) median.toNanos();
-    return switch (random.at("kind").whole(0, 3)) {
+    return switch (random.at("kind").between(0, 3)) {
       case 0 -> new Distribution.Constant(median);
       case 1 ->
           new Distribution.Uniform(

@@ -60,8 +60,8 @@ final class ExplicitFaultRescheduler {
             ? List.of(stated)
             : stated.stream()
                 .sorted(
-                    Comparator.comparingDouble(fault -> seeded.at("rank").at(fault.id()).unit()))
-                .limit(mayOverlap ? seeded.at("count").whole(1, MAX_INDEPENDENT) : 1)
+                    Comparator.comparingDouble(fault -> seeded.at("rank").at(fault.id()).uniform()))
+                .limit(mayOverlap ? seeded.at("count").between(1, MAX_INDEPENDENT) : 1)
                 .map(fault -> List.of(perhapsRepeated(fault)))
                 .toList();
   }
@@ -77,7 +77,7 @@ final class ExplicitFaultRescheduler {
     if (faultDuration.isEmpty() || !isRepeatable(fault) || own.chance(0.5)) {
       return fault;
     }
-    double wait = own.at("wait").magnitude(0.1, 1) * (double) faultDuration.get().max().toNanos();
+    double wait = own.at("wait").logUniform(0.1, 1) * (double) faultDuration.get().max().toNanos();
     Duration half = ValueRangeSampler.duration(wait / 2);
     Rate rate = new Rate(ValueRangeSampler.rounded(1e9 / (double) half.toNanos()));
     Schedule schedule = new AtRandom(rate, half, Duration.ZERO, Optional.empty());
@@ -121,7 +121,7 @@ final class ExplicitFaultRescheduler {
 
   private List<Fault> placed(List<Fault> sequence, Duration duration) {
     long free = Math.max(0, duration.toNanos() - spanNanos(sequence));
-    double unit = seeded.at("start").at(sequence.getFirst().id()).unit();
+    double unit = seeded.at("start").at(sequence.getFirst().id()).uniform();
     double share = EARLIEST_START + (LATEST_START - EARLIEST_START) * unit;
     Duration start = free == 0 ? Duration.ZERO : ValueRangeSampler.duration(share * (double) free);
     Duration shift = start.minus(start(sequence));

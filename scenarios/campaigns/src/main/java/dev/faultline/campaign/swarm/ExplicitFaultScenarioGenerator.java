@@ -57,7 +57,7 @@ final class ExplicitFaultScenarioGenerator {
 
   /** Returns the seed's scenario; empty if the seed gets no stated fault, or none fits it. */
   Optional<Scenario> scenario() {
-    if (random.at("present").unit() >= statedFaults.share()) {
+    if (random.at("present").uniform() >= statedFaults.share()) {
       return Optional.empty();
     }
     boolean isBeyondBudget = statedFaults.isBeyondBudget();

@@ -215,7 +215,7 @@ public record FaultGenerator(
 
   /** Draws a time that is before the end of the fault phase even after rounding. */
   private Duration randomTime(SeededRandom random) {
-    return ValueRangeSampler.duration(random.unit() * scene.duration().toNanos() * 0.95);
+    return ValueRangeSampler.duration(random.uniform() * scene.duration().toNanos() * 0.95);
   }
 
   /**

@@ -104,7 +104,7 @@ public record FaultParameterGenerator(
 
   @Override
   public double size(double least, double most, SeededRandom random) {
-    return ValueRangeSampler.rounded(random.magnitude(least, most));
+    return ValueRangeSampler.rounded(random.logUniform(least, most));
   }
 
   @Override

@@ -92,14 +92,14 @@ final class FaultScheduleGenerator {
     SeededRandom own = random.at("for");
     double least =
         brief
-            ? own.magnitude(MIN_BRIEF_NANOS, MAX_BRIEF_NANOS)
-            : own.magnitude(MAX_BRIEF_NANOS, longest);
+            ? own.logUniform(MIN_BRIEF_NANOS, MAX_BRIEF_NANOS)
+            : own.logUniform(MAX_BRIEF_NANOS, longest);
     double most = least * random.at("width").pick(WIDTHS);
     return new DurationRange(ValueRangeSampler.duration(least), ValueRangeSampler.duration(most));
   }
 
   Schedule schedule() {
-    return switch (random.at("when").whole(0, 9)) {
+    return switch (random.at("when").between(0, 9)) {
       case 0 -> every();
       case 1, 2, 3 -> random();
       case 4, 5 -> each(new DiskReached(point(), triggerServer()));
@@ -120,11 +120,11 @@ final class FaultScheduleGenerator {
   private double intervalNanos() {
     double longest = brief ? MAX_BRIEF_INTERVAL_NANOS : 3.0 * scene.duration().toNanos();
     double shortest = Math.min(MIN_INTERVAL_NANOS, usual.timeScaleNanos() / 10);
-    return Math.max(minInterval(), random.at("wait").magnitude(shortest, longest));
+    return Math.max(minInterval(), random.at("wait").logUniform(shortest, longest));
   }
 
   private Schedule each(Trigger trigger) {
-    double chance = Math.min(1, random.at("chance").magnitude(0.03, 5));
+    double chance = Math.min(1, random.at("chance").logUniform(0.03, 5));
     boolean stable = chance > NEARLY_ALWAYS || random.at("stable").chance(0.5);
     return new Each(
         trigger,

@@ -139,7 +139,7 @@ final class OptionalSettingGenerator {
     if (held.equals(List.of(NodeId.class, Share.class))) {
       drawn.put(random.at("server").pick(servers), random.at("share").pick(SHARES));
     } else if (held.equals(List.of(NodeId.class, Integer.class))) {
-      servers.forEach(server -> drawn.put(server, random.at(server.toString()).whole(1, 4)));
+      servers.forEach(server -> drawn.put(server, random.at(server.toString()).between(1, 4)));
     }
     return drawn.isEmpty() ? Optional.empty() : Optional.of(drawn);
   }

@@ -58,7 +58,7 @@ final class RunLengthLimiter {
             .flatMap(WorkloadSettings::rate)
             .map(rate -> timeout / rate.meanNanos())
             .orElse(0.0);
-    double work = random.at("work").magnitude(MIN_WORK, MAX_WORK);
+    double work = random.at("work").logUniform(MIN_WORK, MAX_WORK);
     double affordable = timeout * work / (operationsPerTimeout + WORK_PER_TIMEOUT);
     // The time scale is capped, and ignores nested settings and the clients' timeout.
     double clients =

@@ -77,8 +77,8 @@ final class SettingValueGenerator {
     if (isUnchanged(random)) {
       return listed;
     }
-    int first = random.at("first").whole(0, servers.size() - 1);
-    return IntStream.range(0, random.at("count").whole(1, servers.size()))
+    int first = random.at("first").between(0, servers.size() - 1);
+    return IntStream.range(0, random.at("count").between(1, servers.size()))
         .map(place -> (first + place) % servers.size())
         .sorted()
         .mapToObj(servers::get)
@@ -102,6 +102,6 @@ final class SettingValueGenerator {
 
   private static long count(long usual, SeededRandom random) {
     long most = usual > 1 ? Math.min(usual, MAX_COUNT) : MAX_COUNT;
-    return random.at("least").chance(0.5) ? 1 : random.whole(1, (int) most);
+    return random.at("least").chance(0.5) ? 1 : random.between(1, (int) most);
   }
 }

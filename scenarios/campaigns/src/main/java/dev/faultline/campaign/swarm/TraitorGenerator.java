@@ -34,7 +34,7 @@ record TraitorGenerator(Scene scene, ByzantineFaultSupport support, DefaultFuzzR
     int count =
         random.at("all").chance(0.75)
             ? support.tolerated()
-            : random.at("count").whole(1, support.tolerated());
+            : random.at("count").between(1, support.tolerated());
     return someOf(scene.members(), count, random.at("who")).stream()
         .map(server -> fault(server, random.at("traitor").at(server.name())))
         .toList();
@@ -42,7 +42,7 @@ record TraitorGenerator(Scene scene, ByzantineFaultSupport support, DefaultFuzzR
 
   private static List<NodeId> someOf(List<NodeId> servers, int count, SeededRandom random) {
     return servers.stream()
-        .sorted(Comparator.comparingDouble(server -> random.at(server.name()).unit()))
+        .sorted(Comparator.comparingDouble(server -> random.at(server.name()).uniform()))
         .limit(count)
         .sorted()
         .toList();
@@ -51,11 +51,11 @@ record TraitorGenerator(Scene scene, ByzantineFaultSupport support, DefaultFuzzR
   private Fault fault(NodeId server, SeededRandom random) {
     Duration start =
         random.at("later").chance(0.3)
-            ? ValueRangeSampler.duration(random.at("at").unit() * scene.duration().toNanos() / 2)
+            ? ValueRangeSampler.duration(random.at("at").uniform() * scene.duration().toNanos() / 2)
             : Duration.ZERO;
     List<NodeId> others = scene.members().stream().filter(each -> !each.equals(server)).toList();
     List<Lie> lies =
-        IntStream.range(0, random.at("lies").whole(1, MAX_LIES))
+        IntStream.range(0, random.at("lies").between(1, MAX_LIES))
             .mapToObj(i -> lie(others, random.at("lie", i)))
             .toList();
     Effect effect = new Effect.Traitor(new Target.Named(List.of(server)), lies);
@@ -69,7 +69,7 @@ record TraitorGenerator(Scene scene, ByzantineFaultSupport support, DefaultFuzzR
         send.equals(Lie.ORIGINAL) || (!send.equals(Lie.NOTHING) && random.at("late").chance(0.3));
     boolean anyMessage = scene.messages().isEmpty() || random.at("anyMessage").chance(0.8);
     // No receiver stands for all, clients included.
-    int receivers = random.at("receivers").whole(0, others.size());
+    int receivers = random.at("receivers").between(0, others.size());
     return new Lie(
         send,
         someOf(others, receivers, random.at("to")),

@@ -42,14 +42,14 @@ public final class ValueRangeSampler {
 
   private static double size(double low, double high, SeededRandom random) {
     if (low < 0) {
-      return low + random.unit() * (high - low);
+      return low + random.uniform() * (high - low);
     }
     if (low > 0) {
-      return random.magnitude(low, high);
+      return random.logUniform(low, high);
     }
     return high == 0 || random.at("nothing").chance(ZERO_PROBABILITY)
         ? 0
-        : random.magnitude(high / RANGE_RATIO, high);
+        : random.logUniform(high / RANGE_RATIO, high);
   }
 
   /**
@@ -58,7 +58,7 @@ public final class ValueRangeSampler {
    */
   private static double drawInteger(double low, double high, SeededRandom random) {
     double shift = Math.min(0, low - 1);
-    double size = random.magnitude(low - shift, high - shift + 1);
+    double size = random.logUniform(low - shift, high - shift + 1);
     return Math.min(high, Math.floor(size) + shift);
   }
 

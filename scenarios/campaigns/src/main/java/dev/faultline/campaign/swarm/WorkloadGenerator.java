@@ -84,7 +84,8 @@ public record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
    * many servers with one worker each can normally keep up.
    */
   static WorkloadSettings withWork(WorkloadSettings drawn, int servers, SeededRandom random) {
-    double carried = random.magnitude(0.05, 0.6) * servers * drawn.rate().orElseThrow().meanNanos();
+    double carried =
+        random.logUniform(0.05, 0.6) * servers * drawn.rate().orElseThrow().meanNanos();
     double awaited = (double) drawn.timeout().toNanos() / WORKS_PER_TIMEOUT;
     return drawn.withWork(
         DistributionGenerator.around(
@@ -132,8 +133,8 @@ public record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
    */
   static WorkloadSettings withLongWork(
       WorkloadSettings drawn, DefaultFuzzRanges pace, SeededRandom random) {
-    Duration work = pace.times(0.2 + 0.8 * random.at("length").unit());
-    double load = random.at("load").magnitude(0.5, 4);
+    Duration work = pace.times(0.2 + 0.8 * random.at("length").uniform());
+    double load = random.at("load").logUniform(0.5, 4);
     Rate rate = new Rate(ValueRangeSampler.rounded(load * 1e9 / (double) work.toNanos()));
     return new WorkloadSettings(
             drawn.service(),

@@ -97,8 +97,6 @@ class BreachTest {
             method.getDeclaringClass() != Protocol.class
                 || !NEEDED_TO_READ.contains(method.getName()))
         .filter(method -> !method.getName().equals("deployComparing"))
-        // Only the conformance test asks; no run depends on it.
-        .filter(method -> !method.getName().equals("replicaSets"))
         // Asked by those who tell of a violation, who do without an answer.
         .filter(method -> !method.getName().equals("claim"))
         .flatMap(method ->

@@ -77,7 +77,7 @@ record AdminCommandDescriptor(
   private static Target randomMembers(Scene scene, SeededRandom random) {
     return new Target.Named(
         scene.servers().stream()
-            .sorted(Comparator.comparingDouble(server -> random.at(server.name()).unit()))
+            .sorted(Comparator.comparingDouble(server -> random.at(server.name()).uniform()))
             .limit(scene.members().size())
             .sorted()
             .toList());

@@ -37,7 +37,7 @@ record DiskFaultDescriptor() implements FaultDescriptor<Effect> {
       return new CorruptDisk(
           damageable(parameters.scene(), target, random), parameters.share(random.at("share")));
     }
-    return switch (random.at("disk").whole(1, 3)) {
+    return switch (random.at("disk").between(1, 3)) {
       case 1 -> new SlowDisk(target, parameters.factor(random.at("factor")));
       case 2 -> new FailSyncs(target);
       default -> new FullDisk(target);

@@ -69,7 +69,7 @@ record MessageFaultDescriptor(
         parameters.someOrAny(random.at("from")),
         parameters.someOrAny(random.at("to")),
         anyMessage ? Optional.empty() : Optional.of(random.at("message").pick(messages)),
-        (int) random.at("count").magnitude(1, 300));
+        (int) random.at("count").logUniform(1, 300));
   }
 
   @Override

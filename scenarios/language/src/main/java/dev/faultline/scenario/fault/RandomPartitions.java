@@ -25,7 +25,7 @@ public final class RandomPartitions {
     if (parameters.scene().servers().size() == 1) {
       return groups(parameters.scene(), random);
     }
-    return switch (random.at("shape").whole(0, 9)) {
+    return switch (random.at("shape").between(0, 9)) {
       case 0, 1, 2 -> new Cut.Isolate(parameters.one(random));
       case 3 -> new Cut.Isolate(parameters.target(random));
       case 4 -> new Cut.Split(parameters.target(random));
@@ -42,7 +42,7 @@ public final class RandomPartitions {
     if (parameters.scene().servers().size() == 1) {
       return groups(parameters.scene(), random);
     }
-    return switch (random.at("shape").whole(0, 9)) {
+    return switch (random.at("shape").between(0, 9)) {
       case 0 -> new Cut.Isolate(parameters.one(random));
       case 1, 2 -> new Cut.Bridge(parameters.one(random));
       case 3 -> new Cut.Ring();
@@ -65,7 +65,7 @@ public final class RandomPartitions {
   private static Cut aroundClients(Scene scene, SeededRandom random) {
     List<NodeId> clients = scene.clients();
     int half = Math.ceilDiv(clients.size(), 2);
-    int first = random.at("first").whole(0, clients.size() - half);
+    int first = random.at("first").between(0, clients.size() - half);
     return new Cut.Groups(List.of(clients.subList(first, first + half), scene.servers()));
   }
 

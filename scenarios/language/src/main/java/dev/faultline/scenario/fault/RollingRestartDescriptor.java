@@ -77,7 +77,7 @@ record RollingRestartDescriptor() implements FaultDescriptor<RollingRestart> {
   @Override
   public RollingRestart draw(FaultParameterSource parameters, SeededRandom random) {
     Duration down = parameters.time(0.01, 1, random.at("down"));
-    Duration every = down.multipliedBy(random.at("every").whole(1, 3));
+    Duration every = down.multipliedBy(random.at("every").between(1, 3));
     return new RestartKeys(
             new Target.All(), down, every, 1, random.at("by").pick(STOP_MODES), Optional.empty())
         .effect();

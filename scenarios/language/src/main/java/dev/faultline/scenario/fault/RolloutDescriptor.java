@@ -70,7 +70,7 @@ record RolloutDescriptor() implements ContainerFaultDescriptor<Effect.Rollout> {
   /** Half of the versions are healthy, and the others have one defect. */
   private static Release release(FaultParameterSource parameters, SeededRandom random) {
     SeededRandom size = random.at("size");
-    return switch (random.at("defect").whole(0, 7)) {
+    return switch (random.at("defect").between(0, 7)) {
       case 0 -> new Release(false, parameters.share(size), 1, Optional.empty(), false);
       case 1 ->
           new Release(false, Share.NONE, parameters.size(2, 100, size), Optional.empty(), false);

@@ -22,7 +22,7 @@ import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
-import dev.faultline.simulation.StandaloneServers;
+import dev.faultline.simulation.ServerTraits;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 
 /** The servers, any balancers in front of them, and the route to the servers. */
 record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route route)
-    implements Deployment<BalancerMessage>, StandaloneServers {
+    implements Deployment<BalancerMessage>, ServerTraits {
   private static final Duration MIN_RECOVERY_TIME = Duration.ofSeconds(5);
 
   /** The recovery time allowed for load reports, latency averages and breakers, in periods. */

@@ -3,10 +3,11 @@ package dev.faultline.protocols.coordination.service;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.ConsistencyValidation;
 import dev.faultline.check.Ending;
-import dev.faultline.check.FactObservingValidation;
+import dev.faultline.check.FactObserver;
 import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryChecker;
 import dev.faultline.check.HistoryReport;
+import dev.faultline.check.Validation;
 import dev.faultline.history.Operation;
 import dev.faultline.protocols.coordination.CoordinationFact.Step;
 import dev.faultline.trace.Fact;
@@ -19,7 +20,7 @@ import java.util.Optional;
  * The check {@code linearizable} of the service {@code tree}. It collects the changes that leaders
  * report, which include those of expiring sessions, and checks the history against their order.
  */
-final class DataTreeLinearizabilityCheck implements FactObservingValidation {
+final class DataTreeLinearizabilityCheck implements Validation, FactObserver {
   /** The first report of each revision, from revision 1. */
   private final List<AppliedTreeChange> changes = new ArrayList<>();
 

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.coordination.service;
 
-import dev.faultline.check.FactObservingValidation;
 import dev.faultline.check.Model;
+import dev.faultline.check.Validation;
 import dev.faultline.protocols.coordination.EntryPath;
 import dev.faultline.protocols.coordination.service.TreeOperation.Await;
 import dev.faultline.protocols.coordination.service.TreeOperation.Children;
@@ -121,7 +121,7 @@ public class DataTreeService implements Service, FactAwareService {
   }
 
   @Override
-  public FactObservingValidation linearizability() {
+  public Validation linearizability() {
     return new DataTreeLinearizabilityCheck();
   }
 

@@ -49,7 +49,7 @@ public final class CausalityChecker extends PropertyChecker {
           property(each.checkName(), each.reason)
               .claims((fact, node) -> each.claim(fact))
               .countedBy(() -> each == ClockInvariantKind.MAX_OFFSET ? deliveries : events)
-              .status(() -> history.whyIncomplete().map(PropertyStatus.Undecided::new)));
+              .status(() -> history.whyIncomplete().map(PropertyStatus::undecided)));
     }
     checked(ClockInvariantKind.MAX_OFFSET).mayBeIdle();
   }

@@ -296,8 +296,8 @@ public final class AgreementChecker extends PropertyChecker {
     // The agreements of the recovery phase alone say nothing about the scenario's faults.
     return Optional.of(
         load.waived > 0 && load.waived == load.withDecision
-            ? new PropertyStatus.NotEnforced("in every agreement of the load" + cause, waiver)
-            : new PropertyStatus.Waived(waiver));
+            ? PropertyStatus.notEnforced("in every agreement of the load" + cause, waiver)
+            : PropertyStatus.waived(waiver));
   }
 
   @Override

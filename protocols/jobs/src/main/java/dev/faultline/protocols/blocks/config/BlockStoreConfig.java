@@ -115,7 +115,7 @@ public record BlockStoreConfig(
   public List<Effect> drawLongFaults(List<NodeId> servers, SeededRandom random) {
     List<NodeId> dataNodes = BlockStoreServerRoles.DATA_NODES.among(servers);
     List<Effect> effects = new ArrayList<>();
-    int count = random.at("count").whole(0, 5);
+    int count = random.at("count").between(0, 5);
     for (int i = 0; i < count; i++) {
       SeededRandom own = random.at("effect", i);
       Target dataNode = new Target.Named(List.of(own.at("node").pick(dataNodes)));

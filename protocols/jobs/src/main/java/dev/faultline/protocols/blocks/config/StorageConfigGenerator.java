@@ -24,14 +24,14 @@ public record StorageConfigGenerator(Duration timeScale, int dataNodes, SeededRa
     Placement placement = random.at("placement").pick(List.of(Placement.values()));
     boolean scatters = placement == Placement.COPYSETS && hdfs.replication() > 1;
     int scatterWidth =
-        Math.min(dataNodes - 1, (hdfs.replication() - 1) * random.at("permutations").whole(1, 2));
+        Math.min(dataNodes - 1, (hdfs.replication() - 1) * random.at("permutations").between(1, 2));
     return new StorageConfig(
         hdfs,
         placement,
         maybe("scatterWidth", scatters ? 0.5 : 0, scatterWidth),
         blockPer(time("diskTime", 0.002, 0.1)),
         maybe("copyBandwidth", 0.4, blockPer(time("copyTime", 0.05, 0.8))),
-        maybe("maxCopies", 0.3, random.at("copies").whole(1, 4)),
+        maybe("maxCopies", 0.3, random.at("copies").between(1, 4)),
         timeScale,
         time("leaseSoftLimit", 0.5, 2),
         time("leaveSafeModeAfter", 4, 12),
@@ -52,9 +52,9 @@ public record StorageConfigGenerator(Duration timeScale, int dataNodes, SeededRa
         random.at("avoidStaleForWrites").chance(0.3),
         time("blockReport", 5, 100),
         time("redundancy", 0.15, 0.6),
-        random.at("workMultiplier").whole(1, 3),
-        random.at("maxStreams").whole(1, 3),
-        random.at("hardLimit").whole(2, 5),
+        random.at("workMultiplier").between(1, 3),
+        random.at("maxStreams").between(1, 3),
+        random.at("hardLimit").between(2, 5),
         time("pendingTimeout", 1.5, 4),
         new HadoopFraction(random.at("threshold").pick(List.of(0.0, 0.5, 0.9, 0.999, 0.999, 1.0))),
         random.at("extends").chance(0.8) ? time("extension", 0.1, 2) : Duration.ZERO,

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.blocks.system;
 
 import dev.faultline.figures.MetricCollector;
+import dev.faultline.network.Topology;
 import dev.faultline.protocols.blocks.BlockFact.BecameStandby;
 import dev.faultline.protocols.blocks.BlockFact.BlockAcknowledged;
 import dev.faultline.protocols.blocks.BlockFact.BlockRead;
@@ -26,6 +27,7 @@ import dev.faultline.protocols.blocks.namenode.NameNode;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.simulation.FaultBudget;
+import dev.faultline.values.NodeId;
 import java.util.List;
 
 /**
@@ -101,6 +103,11 @@ record BlockStoreDeployment(
   @Override
   public boolean detectsFailures() {
     return true;
+  }
+
+  @Override
+  public List<List<NodeId>> initialPlacement(Topology topology) {
+    return cluster.initialPlacement(topology);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.blocks.system;
 
-import dev.faultline.network.Topology;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
 import dev.faultline.protocols.blocks.PreloadedFile;
@@ -118,13 +117,5 @@ public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
     return preloadedBytes == 0
         ? List.of()
         : List.of(new PreloadedFile(BlockStoreConfig.PRELOADED_PATH, preloadedBytes));
-  }
-
-  @Override
-  public List<List<NodeId>> replicaSets(
-      BlockStoreConfig config, List<NodeId> nodes, Topology topology) {
-    return ((BlockStoreDeployment) deploy(config, nodes, Optional.empty()))
-        .cluster()
-        .replicaSets(topology);
   }
 }

@@ -19,7 +19,7 @@ record MapReduceConfigGenerator(Duration timeScale, SeededRandom random) {
     return new MapReduceConfig(
         JobGenerator.draw(stated, StorageConfigGenerator.BLOCK_BYTES, taskTime, random.at("job")),
         SpeculationSettings.draw(taskTime, random.at("speculation")),
-        random.at("slots").whole(1, 3),
+        random.at("slots").between(1, 3),
         random.at("waits").chance(0.6) ? time("localityWait", 0.02, 0.2) : Duration.ZERO,
         time("heartbeat", 0.05, 0.15),
         random.at("filesPerTask").pick(List.of(1, 1, 2, 3)),
@@ -41,7 +41,7 @@ record MapReduceConfigGenerator(Duration timeScale, SeededRandom random) {
         random.at("parallelCopies").pick(List.of(1, 2, 5)),
         time("fetchTimeout", 0.1, 0.8),
         time("maxFetchDelay", 0.05, 2),
-        random.at("fetchFailures").whole(1, 3),
+        random.at("fetchFailures").between(1, 3),
         fraction("fetchFailureShare", 0.0, 0.5, 1.0));
   }
 

@@ -42,9 +42,9 @@ public final class JobGenerator {
         stages.isEmpty() && (keep ? stated.reduces() == 0 : random.at("mapOnly").chance(0.1));
     return new JobSettings(
         keep ? stated.function() : random.at("function").pick(FUNCTIONS),
-        Optional.of(new DataSize(blockBytes * random.at("blocks").whole(1, 8))),
-        keep ? stated.recordsPerBlock() : random.at("records").whole(1, 5),
-        mapOnly ? 0 : random.at("reduces").whole(1, 4),
+        Optional.of(new DataSize(blockBytes * random.at("blocks").between(1, 8))),
+        keep ? stated.recordsPerBlock() : random.at("records").between(1, 5),
+        mapOnly ? 0 : random.at("reduces").between(1, 4),
         stages.isEmpty() ? cost(random.at("map")) : TaskCost.DEFAULT,
         stages.isEmpty() && !mapOnly ? cost(random.at("reduce")) : TaskCost.DEFAULT,
         stages);
@@ -59,7 +59,7 @@ public final class JobGenerator {
         stage.from(),
         stage.narrow(),
         stage.dependency() == Dependency.SHUFFLE
-            ? Optional.of(random.at("blocks").whole(1, 8))
+            ? Optional.of(random.at("blocks").between(1, 8))
             : Optional.empty(),
         stage.function(),
         cost(random.at("stages").at(stage.name())));
@@ -82,7 +82,7 @@ public final class JobGenerator {
               "stage" + (i + 1),
               from,
               i > 0 && !shuffles,
-              shuffles ? Optional.of(own.at("tasks").whole(1, 3)) : Optional.empty(),
+              shuffles ? Optional.of(own.at("tasks").between(1, 3)) : Optional.empty(),
               i == 0 ? Optional.empty() : Optional.of(own.at("function").pick(FUNCTIONS)),
               cost(own)));
     }
@@ -90,7 +90,7 @@ public final class JobGenerator {
   }
 
   private TaskCost cost(SeededRandom random) {
-    double secondsPerBlock = taskTime.toNanos() / 1e9 * random.at("rate").magnitude(0.1, 0.6);
+    double secondsPerBlock = taskTime.toNanos() / 1e9 * random.at("rate").logUniform(0.1, 0.6);
     return new TaskCost(
         new Bandwidth(8_000 * (long) Math.ceil(blockBytes / secondsPerBlock / 1_000)),
         upTo(taskTime, random.at("work")),

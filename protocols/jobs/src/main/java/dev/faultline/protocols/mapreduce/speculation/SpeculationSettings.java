@@ -87,12 +87,12 @@ public record SpeculationSettings(
         random.at("policy").pick(List.of(SpeculationPolicy.values())),
         random.at("maps").chance(0.85),
         random.at("reduces").chance(0.85),
-        random.at("scan").whole(1, millis / 4),
-        random.at("pause").whole(1, millis),
+        random.at("scan").between(1, millis / 4),
+        random.at("pause").between(1, millis),
         random.at("minimum").pick(List.of(0, 1, 1, 10)),
         upTo(40, random.at("total")),
         upTo(60, random.at("running")),
-        Duration.ofMillis(random.at("minRuntime").whole(0, millis)),
+        Duration.ofMillis(random.at("minRuntime").between(0, millis)),
         upTo(40, random.at("gap")),
         upTo(40, random.at("cap")),
         upTo(100, random.at("slowTask")),
@@ -100,7 +100,7 @@ public record SpeculationSettings(
   }
 
   private static Share upTo(int percent, SeededRandom random) {
-    return new Share(random.whole(0, percent) / 100.0);
+    return new Share(random.between(0, percent) / 100.0);
   }
 
   /** Returns whether the tasks of a stage may get backups. */

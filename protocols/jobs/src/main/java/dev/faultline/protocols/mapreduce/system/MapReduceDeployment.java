@@ -3,6 +3,7 @@ package dev.faultline.protocols.mapreduce.system;
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.figures.MetricCollector;
+import dev.faultline.network.Topology;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.DiskStateAtStart;
 import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
@@ -44,6 +45,7 @@ import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.DataSize;
+import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -160,6 +162,11 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
     return group.equals(MapReduceServerRoles.WORKERS.name())
         ? declared
         : new FaultBudget(declared.stopped(), 0, declared.clocks(), false);
+  }
+
+  @Override
+  public List<List<NodeId>> initialPlacement(Topology topology) {
+    return cluster.storage().initialPlacement(topology);
   }
 
   @Override

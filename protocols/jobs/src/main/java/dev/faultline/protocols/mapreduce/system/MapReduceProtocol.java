@@ -1,6 +1,5 @@
 package dev.faultline.protocols.mapreduce.system;
 
-import dev.faultline.network.Topology;
 import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -123,14 +122,5 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
         MapReduceServerRoles.WORKERS.among(nodes).size(),
         jobs,
         rules::functions);
-  }
-
-  @Override
-  public List<List<NodeId>> replicaSets(
-      MapReduceConfig config, List<NodeId> nodes, Topology topology) {
-    return ((MapReduceDeployment) deploy(config, nodes, Optional.empty()))
-        .cluster()
-        .storage()
-        .replicaSets(topology);
   }
 }

@@ -42,7 +42,7 @@ final class StreamConfigGenerator {
     drawFailover();
     drawChannels();
     Duration size = time("window", 0.1, 1.5);
-    Duration slide = Duration.ofMillis(size.toMillis() / random.at("overlap").whole(2, 3));
+    Duration slide = Duration.ofMillis(size.toMillis() / random.at("overlap").between(2, 3));
     FlinkConfig options = flink.build();
     return new StreamConfig(
         options,
@@ -117,7 +117,9 @@ final class StreamConfigGenerator {
           .set("restart-strategy.type", RestartStrategy.FIXED_DELAY)
           .set(
               FIXED_DELAY + "attempts",
-              chance("fewAttempts", 0.005) ? random.at("attempts").whole(1, 3) : Integer.MAX_VALUE)
+              chance("fewAttempts", 0.005)
+                  ? random.at("attempts").between(1, 3)
+                  : Integer.MAX_VALUE)
           .set(FIXED_DELAY + "delay", timeOrZero("delay", 0.9, 0.02, 1));
     } else {
       flink
@@ -129,7 +131,8 @@ final class StreamConfigGenerator {
           .set(EXPONENTIAL_DELAY + "reset-backoff-threshold", time("reset", 1, 20));
       if (chance("fewAttempts", 0.005)) {
         flink.set(
-            EXPONENTIAL_DELAY + "attempts-before-reset-backoff", random.at("attempts").whole(1, 3));
+            EXPONENTIAL_DELAY + "attempts-before-reset-backoff",
+            random.at("attempts").between(1, 3));
       }
     }
   }
@@ -140,7 +143,7 @@ final class StreamConfigGenerator {
         .set("pipeline.auto-watermark-interval", time("watermarks", 0.05, 0.4))
         .set("execution.buffer-timeout.interval", timeOrZero("flush", 0.85, 0.02, 0.3))
         .set("taskmanager.memory.segment-size", new DataSize(records * connector.recordBytes()))
-        .set(NETWORK_MEMORY + "buffers-per-channel", random.at("exclusive").whole(1, 2))
+        .set(NETWORK_MEMORY + "buffers-per-channel", random.at("exclusive").between(1, 2))
         .set(NETWORK_MEMORY + "floating-buffers-per-gate", pick("floating", List.of(0, 2, 8)));
   }
 

@@ -41,7 +41,7 @@ final class ConnectorConfigGenerator {
         eventDelay(random.at("eventDelay")),
         ConnectorConfig.DEFAULT.recordBytes(),
         new ConnectorConfig.Topics(
-            topic(random.at("input").whole(1, 4)), topic(random.at("output").whole(1, 2))),
+            topic(random.at("input").between(1, 4)), topic(random.at("output").between(1, 2))),
         broker(kafka.broker(), random),
         producer(kafka.producer(false, transactional), random),
         consumer(kafka.consumer(false, false)));
@@ -71,7 +71,8 @@ final class ConnectorConfigGenerator {
     return random.chance(0.3)
         ? ConnectorConfig.DEFAULT.eventDelay()
         : new Distribution.Uniform(
-            new DurationRange(Duration.ZERO, Duration.ofMillis(random.at("most").whole(10, 300))));
+            new DurationRange(
+                Duration.ZERO, Duration.ofMillis(random.at("most").between(10, 300))));
   }
 
   private static TopicConfig topic(int partitions) {

@@ -101,7 +101,7 @@ public final class StreamInvariants extends PropertyChecker {
     transactionRecovery.onlyIf(isTransactional).status(this::undecidedByKafkaLoss);
     noDuplicates.onlyIf(promises.noDuplicates()).status(this::undecidedByKafkaLoss);
     noLoss.onlyIf(promises.noLoss()).checkedAtRest().status(this::statusOfNoLoss);
-    catchesUp.checkedAtRest().status(() -> job.whyIncomplete().map(PropertyStatus.Undecided::new));
+    catchesUp.checkedAtRest().status(() -> job.whyIncomplete().map(PropertyStatus::undecided));
   }
 
   /** Creates the invariants for the properties that the settings promise. */
@@ -166,13 +166,13 @@ public final class StreamInvariants extends PropertyChecker {
   }
 
   private Optional<PropertyStatus> undecidedByKafkaLoss() {
-    return job.kafkaLoss().map(PropertyStatus.Undecided::new);
+    return job.kafkaLoss().map(PropertyStatus::undecided);
   }
 
   private Optional<PropertyStatus> statusOfNoLoss() {
     Optional<String> incomplete = job.whyIncomplete().or(job::backlog);
     return incomplete.isEmpty() && job.hasRefusedOutput()
-        ? Optional.of(new PropertyStatus.NotEnforced(REFUSED, REFUSED))
-        : incomplete.map(PropertyStatus.Undecided::new);
+        ? Optional.of(PropertyStatus.notEnforced(REFUSED, REFUSED))
+        : incomplete.map(PropertyStatus::undecided);
   }
 }

@@ -28,7 +28,6 @@ import dev.faultline.protocols.stream.rpc.StreamMessage;
 import dev.faultline.protocols.stream.rpc.StreamMessage.KafkaFrame;
 import dev.faultline.protocols.stream.taskmanager.TaskManagerNode;
 import dev.faultline.simulation.Misfit;
-import dev.faultline.simulation.NominalServiceTime;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
@@ -42,10 +41,7 @@ import java.util.stream.Stream;
 
 /** The job manager and task managers of one job, with its Kafka cluster. */
 final class StreamDeployment
-    implements DeclaredDeployment<StreamMessage>,
-        ReplicaSet.Provider,
-        MetricCollector.Provider,
-        NominalServiceTime {
+    implements DeclaredDeployment<StreamMessage>, MetricCollector.Provider {
   /** How often the job may restart in the recovery phase, as earlier faults are detected. */
   private static final int RECOVERY_ROUNDS = 4;
 

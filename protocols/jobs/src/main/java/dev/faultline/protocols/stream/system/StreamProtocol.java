@@ -1,6 +1,5 @@
 package dev.faultline.protocols.stream.system;
 
-import dev.faultline.network.Topology;
 import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.producer.RecordsService;
 import dev.faultline.protocols.kit.DeclaredProtocol;
@@ -14,7 +13,6 @@ import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.flawed.StreamFlaws;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -109,13 +107,5 @@ public final class StreamProtocol extends DeclaredProtocol<StreamConfig> {
   public Deployment<?> deploy(StreamConfig config, List<NodeId> nodes, Optional<String> flaw) {
     return new StreamDeployment(
         StreamJobSetup.of(config, nodes, rules(flaw, StreamProcessingRules::new)));
-  }
-
-  @Override
-  public List<List<NodeId>> replicaSets(
-      StreamConfig config, List<NodeId> nodes, Topology topology) {
-    return ReplicaSet.of(deploy(config, nodes, Optional.empty())).stream()
-        .map(ReplicaSet::servers)
-        .toList();
   }
 }

@@ -33,7 +33,7 @@ public final class KafkaConfigGenerator {
     this.brokers = ResolvedClusterConfig.BROKERS.among(servers).size();
     this.consumers = ResolvedClusterConfig.CONSUMERS.among(servers).size();
     this.random = random;
-    this.scaleMillis = random.at("scale").magnitude(700, 1_400);
+    this.scaleMillis = random.at("scale").logUniform(700, 1_400);
   }
 
   KafkaConfig draw() {
@@ -90,14 +90,14 @@ public final class KafkaConfigGenerator {
 
   private TopicConfig topic(String name) {
     return SettingsBuilder.from(TopicConfig.DEFAULT)
-        .set("partitions", random.at("partitions").at(name).whole(1, 4))
+        .set("partitions", random.at("partitions").at(name).between(1, 4))
         .build();
   }
 
   /** Keeps the topics and size of a group. One member can process 500 records per time scale. */
   private GroupConfig group(String name, GroupConfig written) {
     SeededRandom own = random.at("group").at(name);
-    long micros = Math.round(1_000 * scaleMillis * own.at("processing").magnitude(0.0001, 0.002));
+    long micros = Math.round(1_000 * scaleMillis * own.at("processing").logUniform(0.0001, 0.002));
     boolean writes = written.output().isPresent();
     return new GroupConfig(
         written.topic(),
@@ -127,7 +127,7 @@ public final class KafkaConfigGenerator {
     int minInSync =
         Math.min(replicas, chance("twoInSync", 0.8) ? 2 : pick("minInSync", List.of(1, 1, 3)));
     broker
-        .set("num.partitions", random.at("partitions").whole(1, 4))
+        .set("num.partitions", random.at("partitions").between(1, 4))
         .set("default.replication.factor", replicas)
         .set("offsets.topic.replication.factor", replicas)
         .set("transaction.state.log.replication.factor", replicas)
@@ -196,7 +196,7 @@ public final class KafkaConfigGenerator {
             : pick("acks", List.of(Acks.ALL, Acks.ALL, Acks.LEADER, Acks.LEADER, Acks.NONE)),
         idempotent ? Optional.empty() : Optional.of(false),
         chance("fewRetries", 0.15)
-            ? random.at("retries").whole(idempotent ? 1 : 0, 3)
+            ? random.at("retries").between(idempotent ? 1 : 0, 3)
             : Integer.MAX_VALUE,
         pick("inFlight", List.of(1, 2, 5, 5, 5)),
         linger,
@@ -269,7 +269,7 @@ public final class KafkaConfigGenerator {
 
   /** Draws a log-uniform time between two multiples of the time scale. */
   private Duration time(String name, double least, double most) {
-    return scaled(random.at(name).magnitude(least, most));
+    return scaled(random.at(name).logUniform(least, most));
   }
 
   private Duration scaled(double factor) {

@@ -155,12 +155,12 @@ public final class KafkaInvariants extends PropertyChecker {
         .claims(KafkaAssertionExtractor::ofCommits);
   }
 
-  private Supplier<Optional<? extends PropertyStatus>> waiver(
+  private Supplier<Optional<PropertyStatus>> waiver(
       Function<PartialCheckReasons, Optional<String>> reason) {
     return () ->
         reason
             .apply(new PartialCheckReasons(setup, cluster(), wasCheckedAtRest()))
-            .map(PropertyStatus.Waived::new);
+            .map(PropertyStatus::waived);
   }
 
   /** The checker is created on demand, because invariants are often created just to be listed. */

@@ -38,7 +38,6 @@ import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.RandomValues;
 import dev.faultline.simulation.Misfit;
-import dev.faultline.simulation.NominalServiceTime;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
@@ -51,10 +50,7 @@ import java.util.stream.Stream;
 
 /** The brokers, controllers, consumers and producers of one cluster. */
 public final class KafkaDeployment
-    implements DeclaredDeployment<KafkaMessage>,
-        MetricCollector.Provider,
-        ReplicaSet.Provider,
-        NominalServiceTime {
+    implements DeclaredDeployment<KafkaMessage>, MetricCollector.Provider {
   /** An assumed time for a broker to handle a request that it serves from the page cache. */
   private static final Duration BROKER_SERVICE_TIME = Duration.ofNanos(100_000);
 

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.kafka.system;
 
-import dev.faultline.network.Topology;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaSafetyRules;
 import dev.faultline.protocols.kafka.config.KafkaConfig;
@@ -15,7 +14,6 @@ import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
-import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -99,12 +97,5 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
       KafkaConfig config, List<NodeId> nodes, KafkaSafetyRules rules) {
     return new KafkaDeployment(
         new KafkaClusterSetup(new ClusterLayout(ResolvedClusterConfig.of(config, nodes)), rules));
-  }
-
-  @Override
-  public List<List<NodeId>> replicaSets(KafkaConfig config, List<NodeId> nodes, Topology topology) {
-    return ReplicaSet.of(deploy(config, nodes, Optional.empty())).stream()
-        .map(ReplicaSet::servers)
-        .toList();
   }
 }

@@ -2,7 +2,7 @@ package dev.faultline.protocols.kafka.system;
 
 import dev.faultline.network.Placement;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
-import dev.faultline.protocols.kit.FailureDomains;
+import dev.faultline.protocols.kit.UnevenPlacement;
 import dev.faultline.simulation.Misfit;
 import java.util.List;
 import java.util.Optional;
@@ -12,11 +12,12 @@ final class ReplicaPlacementCheck {
   private ReplicaPlacementCheck() {}
 
   static Optional<Misfit> of(ClusterLayout layout, List<Placement.Site> all) {
-    List<Placement.Site> sites = FailureDomains.sitesOf(layout.plan().brokers(), all);
+    UnevenPlacement uneven = new UnevenPlacement(layout.plan().brokers(), all);
     return layout.partitions().stream()
         .flatMap(partition ->
-            FailureDomains.crowded(layout.replicas(partition), sites)
-                .map(crowded -> partition + " has " + crowded)
+            uneven
+                .describe(layout.replicas(partition))
+                .map(excess -> partition + " has " + excess)
                 .stream())
         .findFirst()
         .map(problem ->

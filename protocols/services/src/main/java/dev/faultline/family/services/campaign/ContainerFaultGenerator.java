@@ -88,7 +88,7 @@ record ContainerFaultGenerator(FaultParameterGenerator sizes, Orchestration part
   private FaultRule.Schedule onFact(Duration from, SeededRandom random) {
     Duration after =
         random.at("later").chance(0.5)
-            ? ValueRangeSampler.duration(random.at("after").magnitude(1e7, 1e10))
+            ? ValueRangeSampler.duration(random.at("after").logUniform(1e7, 1e10))
             : Duration.ZERO;
     return new FaultRule.Each(
         new FaultRule.FactReported(
@@ -96,7 +96,7 @@ record ContainerFaultGenerator(FaultParameterGenerator sizes, Orchestration part
             Optional.empty(),
             DurationRange.of(after)),
         random.at("chance").pick(List.of(Share.ALL, Share.ALL, new Share(0.3))),
-        ValueRangeSampler.duration(random.at("stability").magnitude(1e10, 3e11)),
+        ValueRangeSampler.duration(random.at("stability").logUniform(1e10, 3e11)),
         from,
         Optional.empty());
   }
@@ -130,8 +130,8 @@ record ContainerFaultGenerator(FaultParameterGenerator sizes, Orchestration part
       SeededRandom own = random.at("start", i);
       double nanos =
           i > 0 && own.at("overlap").chance(OVERLAP_PROBABILITY)
-              ? starts.getLast().toNanos() + own.magnitude(1e9, 2e10)
-              : latest * (0.05 + 0.95 * own.unit());
+              ? starts.getLast().toNanos() + own.logUniform(1e9, 2e10)
+              : latest * (0.05 + 0.95 * own.uniform());
       starts.add(ValueRangeSampler.duration(Math.min(latest, nanos)));
     }
     return starts.stream().sorted().toList();
@@ -140,8 +140,8 @@ record ContainerFaultGenerator(FaultParameterGenerator sizes, Orchestration part
   private static Duration length(SeededRandom random) {
     return ValueRangeSampler.duration(
         random.at("brief").chance(BRIEF_PROBABILITY)
-            ? random.magnitude(1e8, 1e10)
-            : random.magnitude(1e10, 4e11));
+            ? random.logUniform(1e8, 1e10)
+            : random.logUniform(1e10, 4e11));
   }
 
   private Effect effect(FaultKind kind, boolean isTriggered, SeededRandom random) {

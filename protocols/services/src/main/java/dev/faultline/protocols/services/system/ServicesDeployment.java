@@ -35,7 +35,7 @@ import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
-import dev.faultline.simulation.StandaloneServers;
+import dev.faultline.simulation.ServerTraits;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -54,7 +54,7 @@ final class ServicesDeployment
     implements Deployment<ServicesMessage>,
         Orchestration.Provider,
         MetricCollector.Provider,
-        StandaloneServers {
+        ServerTraits {
 
   /** Limits memory: each client has a watch, and state for each pod that it calls. */
   private static final int MAX_CLIENTS = 1000;

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.cache.invariants;
 
 import dev.faultline.check.Ending;
-import dev.faultline.check.FactObservingValidation;
+import dev.faultline.check.FactObserver;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Violation;
 import dev.faultline.history.History;
@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Applies a check to the history of the operations that passed the cache and reached the store. */
-public final class DatabaseHistoryCheck implements FactObservingValidation {
+public final class DatabaseHistoryCheck implements Validation, FactObserver {
   private final Validation check;
   private final History history = new History();
   private final Map<RequestId, Integer> open = new LinkedHashMap<>();

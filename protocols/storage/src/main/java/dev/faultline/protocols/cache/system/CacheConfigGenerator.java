@@ -33,7 +33,7 @@ public final class CacheConfigGenerator {
     boolean adds =
         CacheLayerFactory.TIER.among(servers).isEmpty()
             && random.at("cache").chance(CACHE_PROBABILITY);
-    int count = adds ? random.at("caches").whole(1, 3) : 0;
+    int count = adds ? random.at("caches").between(1, 3) : 0;
     return Stream.concat(servers.stream(), CacheLayerFactory.TIER.numbered(count).stream())
         .toList();
   }
@@ -49,7 +49,7 @@ public final class CacheConfigGenerator {
             random.at("strategy").pick(List.of(CacheConfig.Strategy.values())),
             time(scale, 0.1, 30, random.at("ttl")),
             new Share(random.at("ttlJitter").pick(List.of(0.0, 0.0, 0.1, 0.5, 1.0))),
-            maybe(random.at("capacity"), own -> new Capacity(own.whole(1, 4)))
+            maybe(random.at("capacity"), own -> new Capacity(own.between(1, 4)))
                 .orElse(Capacity.UNLIMITED),
             random.at("warmKeys").pick(List.of(0, 0, 2, 50)),
             maybe(random.at("recomputeTime"), own -> delay(scale, own))
@@ -79,7 +79,7 @@ public final class CacheConfigGenerator {
 
   private static Duration time(Duration scale, double least, double most, SeededRandom random) {
     return Duration.ofMillis(
-        Math.max(1, Math.round(scale.toMillis() * random.magnitude(least, most))));
+        Math.max(1, Math.round(scale.toMillis() * random.logUniform(least, most))));
   }
 
   static List<Sometimes> goals() {

@@ -29,7 +29,6 @@ import dev.faultline.simulation.LayeredDeployment;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
-import dev.faultline.simulation.StandaloneServers;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -49,10 +48,7 @@ import java.util.stream.Stream;
  * messages of both, which therefore need no common type.
  */
 record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, CacheSetup cache)
-    implements ForwardingDeployment<Object>,
-        LayeredDeployment,
-        MetricCollector.Provider,
-        StandaloneServers {
+    implements ForwardingDeployment<Object>, LayeredDeployment, MetricCollector.Provider {
   private static final String DATABASE = "database";
 
   @Override

@@ -53,7 +53,7 @@ record QuorumConfigGenerator(QuorumConfig base, int servers, SeededRandom random
   }
 
   private int quorum(String name) {
-    return chance("majorities", 0.5) ? replicas() / 2 + 1 : random.at(name).whole(1, replicas());
+    return chance("majorities", 0.5) ? replicas() / 2 + 1 : random.at(name).between(1, replicas());
   }
 
   private CassandraSettings cassandra() {
@@ -139,6 +139,6 @@ record QuorumConfigGenerator(QuorumConfig base, int servers, SeededRandom random
   }
 
   private Duration millis(String name, int least, int most) {
-    return Duration.ofMillis(Math.round(random.at(name).magnitude(least, most)));
+    return Duration.ofMillis(Math.round(random.at(name).logUniform(least, most)));
   }
 }

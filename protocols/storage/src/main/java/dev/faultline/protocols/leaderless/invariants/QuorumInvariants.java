@@ -126,7 +126,7 @@ public final class QuorumInvariants extends PropertyChecker implements Violation
       String reason =
           neverPromised ? "the settings do not promise it" : "it did not hold, but " + excuse.words;
       return Optional.of(
-          new PropertyStatus.NotEnforced(
+          PropertyStatus.notEnforced(
               reason + "; to demand it, set system.config.require: [" + property.key() + "]",
               excuse.words));
     }

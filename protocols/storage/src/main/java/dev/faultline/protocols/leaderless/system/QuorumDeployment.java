@@ -3,6 +3,7 @@ package dev.faultline.protocols.leaderless.system;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.figures.MetricCollector;
+import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.order.Administrator;
 import dev.faultline.protocols.gossip.GossipSettings;
@@ -28,6 +29,7 @@ import dev.faultline.protocols.leaderless.data.Row;
 import dev.faultline.protocols.leaderless.invariants.ConfiguredQuorumGuarantees;
 import dev.faultline.protocols.leaderless.invariants.QuorumInvariants;
 import dev.faultline.protocols.leaderless.metrics.QuorumStoreMetricCollector;
+import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.protocols.leaderless.server.QuorumNode;
 import dev.faultline.protocols.leaderless.staleness.ReadFreshnessMetricCollector;
 import dev.faultline.protocols.leaderless.staleness.RequestLatencyMetricCollector;
@@ -37,18 +39,23 @@ import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** The servers, clients and checks of one cluster. */
 final class QuorumDeployment
     implements DeclaredDeployment<QuorumMessage>, MetricCollector.Provider {
   /** How often each timeout or interval may pass in the recovery. */
   private static final int RECOVERY_ROUNDS = 10;
+
+  private static final int SAMPLED_KEYS = 100;
 
   private final QuorumClusterSetup setup;
   private final QuorumConfig config;
@@ -118,6 +125,12 @@ final class QuorumDeployment
   @Override
   public boolean detectsFailures() {
     return true;
+  }
+
+  @Override
+  public List<List<NodeId>> initialPlacement(Topology topology) {
+    TokenRing ring = setup.initialRing(topology, Semantics.CURRENT);
+    return IntStream.rangeClosed(1, SAMPLED_KEYS).mapToObj(i -> ring.replicas("k" + i)).toList();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.leaderless.system;
 
-import dev.faultline.network.Topology;
 import dev.faultline.protocols.cache.flawed.CacheFlaw;
 import dev.faultline.protocols.cache.system.CacheLayerFactory;
 import dev.faultline.protocols.kit.DeclaredProtocol;
@@ -9,25 +8,20 @@ import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumSafetyRules;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.flawed.QuorumFlaw;
-import dev.faultline.protocols.leaderless.ring.RingState;
-import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.protocols.leaderless.service.StoreService;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The protocol {@code quorum-store}. */
 public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
   static final String NAME = "quorum-store";
-  private static final int SAMPLED_KEYS = 100;
 
   public QuorumProtocol() {
     super(
@@ -86,14 +80,5 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
     config.requireFits(nodes.size());
     return new QuorumDeployment(
         new QuorumClusterSetup(config, nodes, rules(flaw, QuorumSafetyRules::new)));
-  }
-
-  @Override
-  public List<List<NodeId>> replicaSets(
-      QuorumConfig config, List<NodeId> nodes, Topology topology) {
-    TokenRing ring =
-        new TokenRing(
-            RingState.initial(Tier.SERVERS.among(nodes), topology), config, Semantics.CURRENT);
-    return IntStream.rangeClosed(1, SAMPLED_KEYS).mapToObj(i -> ring.replicas("k" + i)).toList();
   }
 }

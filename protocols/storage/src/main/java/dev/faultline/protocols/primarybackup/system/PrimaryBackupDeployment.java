@@ -5,11 +5,11 @@ import static dev.faultline.protocols.primarybackup.system.PrimaryBackupProtocol
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.LostWrites;
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.network.Placement;
+import dev.faultline.network.Topology;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
-import dev.faultline.protocols.kit.FailureDomains;
+import dev.faultline.protocols.kit.UnevenPlacement;
 import dev.faultline.protocols.primarybackup.Layout;
 import dev.faultline.protocols.primarybackup.Mode;
 import dev.faultline.protocols.primarybackup.PrimaryBackupClient;
@@ -152,16 +152,22 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
   }
 
   @Override
+  public List<List<NodeId>> initialPlacement(Topology topology) {
+    return layout.groups().mapToObj(layout::members).toList();
+  }
+
+  @Override
   public List<Misfit> misfits(RunSettings run) {
-    List<Placement.Site> sites =
-        FailureDomains.sitesOf(Tier.SERVERS.among(run.nodes()), run.placement().sites());
+    UnevenPlacement uneven =
+        new UnevenPlacement(Tier.SERVERS.among(run.nodes()), run.placement().sites());
     return layout
         .groups()
         .boxed()
         .filter(group -> config.groups() > 1)
         .flatMap(group ->
-            FailureDomains.crowded(layout.members(group), sites)
-                .map(crowded -> "group" + group + " has " + crowded)
+            uneven
+                .describe(layout.members(group))
+                .map(excess -> "group" + group + " has " + excess)
                 .stream())
         .limit(1)
         .map(problem ->

@@ -2,7 +2,6 @@ package dev.faultline.protocols.primarybackup.system;
 
 import static dev.faultline.simulation.InactiveSetting.unless;
 
-import dev.faultline.network.Topology;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -148,12 +147,5 @@ public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupC
               + config.leastInSync(smallest));
     }
     return new PrimaryBackupDeployment(new Setup(config, layout, rules));
-  }
-
-  @Override
-  public List<List<NodeId>> replicaSets(
-      PrimaryBackupConfig config, List<NodeId> nodes, Topology topology) {
-    Layout layout = new Layout(Tier.SERVERS.among(nodes), config.groups(), MONITORS.among(nodes));
-    return layout.groups().mapToObj(layout::members).toList();
   }
 }

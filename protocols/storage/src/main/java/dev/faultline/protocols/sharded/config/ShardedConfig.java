@@ -45,7 +45,7 @@ public record ShardedConfig(
             "After this time, a query returns the answers that it has and names what is missing; at least 1ms.")
         Optional<Duration> partialAfter,
     @About("The time that a worker spends on a request, drawn for each attempt; none by default.")
-        @Alias({"/workload.work", "attemptWork"})
+        @Alias(value = "attemptWork", inScenario = "workload.work")
         Optional<Distribution> work,
     @About("The number of workers of each server; 1 to 10000.") int workers,
     @About(LogSettings.ELECTION_TIMEOUT) DurationRange electionTimeout,

@@ -29,7 +29,7 @@ record ShardedConfigGenerator(ShardedConfig base, List<NodeId> servers, SeededRa
     Partitioning partitioning = random.at("partitioning").pick(List.of(Partitioning.values()));
     boolean ordered = partitioning.isOrdered();
     int replicas = Math.min(servers.size(), random.at("replicas").pick(List.of(1, 2, 3, 3, 3, 5)));
-    int splitValues = random.at("splitValues").whole(2, 6);
+    int splitValues = random.at("splitValues").between(2, 6);
     return new ShardedConfig(
         partitioning,
         random.at("shards").pick(List.of(1, 1, 2, 3, 5)),
@@ -41,15 +41,15 @@ record ShardedConfigGenerator(ShardedConfig base, List<NodeId> servers, SeededRa
         maybe(
             "mergeSize",
             ordered ? 0.6 : 0,
-            values(random.at("mergeValues").whole(splitValues - 1, splitValues))),
+            values(random.at("mergeValues").between(splitValues - 1, splitValues))),
         moves(),
-        IntStream.range(0, random.at("changes").whole(0, 8))
+        IntStream.range(0, random.at("changes").between(0, 8))
             .mapToObj(i -> change(ordered, replicas, random.at("change", i)))
             .toList(),
         maybe("hedging", replicas > 1 ? 0.3 : 0, hedging()),
         maybe("partialAfter", 0.2, time(random.at("partialTime"), 0.01, 1).plusMillis(1)),
         maybe("work", 0.3, new Distribution.Exponential(time(random.at("workTime"), 0.0005, 0.01))),
-        random.at("workers").whole(1, 4),
+        random.at("workers").between(1, 4),
         new DurationRange(
             base.electionTimeout().min(),
             base.timeScale().plus(time(random.at("electionTimeout"), 0.01, 0.5))),
@@ -63,8 +63,8 @@ record ShardedConfigGenerator(ShardedConfig base, List<NodeId> servers, SeededRa
         base.table().columns(),
         random.at("rows").pick(List.of(0, 0, 2, 4, 4, 8)),
         values(1),
-        random.at("scanLength").whole(1, 2 * KEYS),
-        random.at("multiGetKeys").whole(1, KEYS));
+        random.at("scanLength").between(1, 2 * KEYS),
+        random.at("multiGetKeys").between(1, KEYS));
   }
 
   private List<KeyRange> ranges() {
@@ -75,11 +75,11 @@ record ShardedConfigGenerator(ShardedConfig base, List<NodeId> servers, SeededRa
 
   private MoveSettings moves() {
     double valuesPerSecond =
-        random.at("throttle").magnitude(10, 1_000) * 1e9 / (double) base.timeScale().toNanos();
+        random.at("throttle").logUniform(10, 1_000) * 1e9 / (double) base.timeScale().toNanos();
     return new MoveSettings(
         new Bandwidth((long) Math.ceil(valuesPerSecond) * VALUE_BYTES * Byte.SIZE),
         values(random.at("chunkSize").pick(List.of(1, 1, 2, 100))),
-        random.at("concurrency").whole(1, 3));
+        random.at("concurrency").between(1, 3));
   }
 
   private HedgingSettings hedging() {
@@ -98,7 +98,7 @@ record ShardedConfigGenerator(ShardedConfig base, List<NodeId> servers, SeededRa
     }
     List<NodeId> to =
         servers.stream()
-            .sorted(Comparator.comparingDouble(node -> own.at(node.name()).unit()))
+            .sorted(Comparator.comparingDouble(node -> own.at(node.name()).uniform()))
             .limit(replicas)
             .toList();
     return new ScheduledChange(at, key, Optional.of(to), Optional.empty(), column);
@@ -113,12 +113,12 @@ record ShardedConfigGenerator(ShardedConfig base, List<NodeId> servers, SeededRa
     double nanos =
         Math.min(
             (double) Duration.ofDays(1).toNanos(),
-            (double) base.timeScale().toNanos() * own.magnitude(least, most));
+            (double) base.timeScale().toNanos() * own.logUniform(least, most));
     return Duration.ofNanos((long) Math.ceil(nanos / 1_000) * 1_000);
   }
 
   private static String key(SeededRandom own) {
-    return "k" + own.whole(1, KEYS);
+    return "k" + own.between(1, KEYS);
   }
 
   private static DataSize values(long count) {

@@ -4,6 +4,7 @@ import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.disk.Disk;
 import dev.faultline.figures.MetricCollector;
+import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.order.Administrator;
 import dev.faultline.protocols.kit.DeclaredDeployment;
@@ -33,7 +34,6 @@ import dev.faultline.service.Service;
 import dev.faultline.service.ServiceConfigurer;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
-import dev.faultline.simulation.SpareFormatter;
 import dev.faultline.simulation.Tier;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -45,10 +45,7 @@ import java.util.function.Predicate;
 
 /** A sharded store. It tolerates the failure of a minority of each log, and assumes no timing. */
 record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster cluster)
-    implements DeclaredDeployment<ShardMessage>,
-        ServiceConfigurer,
-        MetricCollector.Provider,
-        SpareFormatter {
+    implements DeclaredDeployment<ShardMessage>, ServiceConfigurer, MetricCollector.Provider {
   static ShardedDeployment of(ShardedCluster cluster) {
     ShardedConfig config = cluster.config();
     List<NodeId> directory = cluster.directory();
@@ -116,6 +113,11 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster clust
   @Override
   public Optional<Function<Context<ShardMessage>, Administrator<ShardMessage>>> administrator() {
     return Optional.of(context -> new DirectoryAdministrator(context, cluster));
+  }
+
+  @Override
+  public List<List<NodeId>> initialPlacement(Topology topology) {
+    return List.copyOf(cluster.initialReplicaSets(topology).keySet());
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.sharded.system;
 
-import dev.faultline.network.Topology;
 import dev.faultline.protocols.cache.flawed.CacheFlaw;
 import dev.faultline.protocols.cache.system.CacheLayerFactory;
 import dev.faultline.protocols.kit.DeclaredProtocol;
@@ -97,14 +96,5 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
         new ShardedCluster(config, nodes, rules(flaw, ShardOwnershipRules::new));
     ConfigValidator.checkServers(config, cluster.servers());
     return ShardedDeployment.of(cluster);
-  }
-
-  @Override
-  public List<List<NodeId>> replicaSets(
-      ShardedConfig config, List<NodeId> nodes, Topology topology) {
-    return List.copyOf(
-        new ShardedCluster(config, nodes, new ShardOwnershipRules())
-            .initialReplicaSets(topology)
-            .keySet());
   }
 }

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.check.Ending;
-import dev.faultline.check.FactObservingValidation;
+import dev.faultline.check.FactObserver;
+import dev.faultline.check.Validation;
 import dev.faultline.check.Violation;
 import dev.faultline.figures.Metric;
 import dev.faultline.history.Operation;
@@ -156,13 +157,12 @@ class CachingTest {
 
   @Test
   void theStoreBehindTheCacheIsStillChecked() {
-    FactObservingValidation check =
-        (FactObservingValidation)
-            Scenarios.load(RACE).prepare(Scenarios.PROTOCOLS).validations().getLast();
+    Validation check = Scenarios.load(RACE).prepare(Scenarios.PROTOCOLS).validations().getLast();
+    FactObserver observer = (FactObserver) check;
     NodeId client = NodeId.of("c1");
     RequestId id = new RequestId(new Session(client, 0), 1);
-    check.on(new DatabaseCalled(id, new TableOperation.Get("k1", "a")), client, 1, 1);
-    check.on(
+    observer.on(new DatabaseCalled(id, new TableOperation.Get("k1", "a")), client, 1, 1);
+    observer.on(
         new DatabaseReturned(id, new Outcome.Ok<>(new TableResult.Found(Optional.empty()))),
         client,
         2,

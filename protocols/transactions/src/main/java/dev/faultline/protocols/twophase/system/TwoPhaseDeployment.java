@@ -4,6 +4,7 @@ import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.figures.MetricCollector;
+import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.business.Step;
@@ -12,7 +13,7 @@ import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
-import dev.faultline.protocols.kit.FailureDomains;
+import dev.faultline.protocols.kit.UnevenPlacement;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.transactions.BankService;
 import dev.faultline.protocols.transactions.Translation;
@@ -129,6 +130,11 @@ record TwoPhaseDeployment(
   }
 
   @Override
+  public List<List<NodeId>> initialPlacement(Topology topology) {
+    return List.of(coordinators);
+  }
+
+  @Override
   public List<Misfit> misfits(RunSettings run) {
     List<Misfit> misfits =
         new ArrayList<>(
@@ -138,13 +144,13 @@ record TwoPhaseDeployment(
                     WorkflowConfigWarnings.ofSlowSteps(
                         own.plan(), own.stepTimeout(), "stepTimeout"))
                 .orElse(List.of()));
-    FailureDomains.crowded(
-            coordinators, FailureDomains.sitesOf(run.nodes(), run.placement().sites()))
-        .map(crowded ->
+    new UnevenPlacement(run.nodes(), run.placement().sites())
+        .describe(coordinators)
+        .map(excess ->
             new Misfit(
                 "replicas",
                 "the coordinator has "
-                    + crowded
+                    + excess
                     + "; it runs on the first servers, so put those in different failure domains",
                 false))
         .ifPresent(misfits::add);

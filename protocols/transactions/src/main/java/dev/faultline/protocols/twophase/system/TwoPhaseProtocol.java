@@ -1,6 +1,5 @@
 package dev.faultline.protocols.twophase.system;
 
-import dev.faultline.network.Topology;
 import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -136,11 +135,5 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
               + nodes.size());
     }
     return TwoPhaseDeployment.of(config, nodes, rules);
-  }
-
-  @Override
-  public List<List<NodeId>> replicaSets(
-      TwoPhaseConfig config, List<NodeId> nodes, Topology topology) {
-    return List.of(List.copyOf(nodes.subList(0, config.coordinators())));
   }
 }
