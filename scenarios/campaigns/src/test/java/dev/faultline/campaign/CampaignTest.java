@@ -221,7 +221,9 @@ class CampaignTest {
     assertThat(hang.code()).isEqualTo(Hang.Code.HANDLER);
     assertThat(hang.scenario().seed()).isEqualTo(7);
     assertThat(hang.event()).isPositive();
-    assertThat(hang.stack()).contains("ProbeProtocol$Server.loop").doesNotContain("node.Machine");
+    assertThat(hang.stack())
+        .contains("ProbeProtocol$Server.loop")
+        .doesNotContain("node.Machine", "node.HandlerRunner");
   }
 
   @Test
@@ -231,7 +233,9 @@ class CampaignTest {
     assertThat(hang.code()).isEqualTo(Hang.Code.HANDLER);
     assertThat(hang.event()).isZero();
     assertThat(hang.scenario().seed()).isEqualTo(7);
-    assertThat(hang.stack()).contains("ProbeProtocol$Server.start").doesNotContain("node.Machine");
+    assertThat(hang.stack())
+        .contains("ProbeProtocol$Server.start")
+        .doesNotContain("node.Machine", "node.HandlerRunner");
   }
 
   @Test

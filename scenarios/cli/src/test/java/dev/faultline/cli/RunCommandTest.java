@@ -355,7 +355,7 @@ class RunCommandTest {
     assertThat(answer.err())
         .startsWith("faultline: a handler of seed 1 never returned, after event ")
         .contains("at dev.faultline.testkit.ProbeProtocol$Server.loop")
-        .doesNotContain("node.Machine");
+        .doesNotContain("node.Machine", "node.HandlerRunner");
   }
 
   @Test

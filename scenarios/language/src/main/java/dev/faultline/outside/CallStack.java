@@ -9,8 +9,9 @@ final class CallStack {
   private static final StackWalker WALKER =
       StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-  /** The class that calls a node's handlers, where the stack walk stops. */
-  private static final String HANDLER = "dev.faultline.node.Machine";
+  /** The classes that call a node's handlers, where the stack walk stops. */
+  private static final List<String> CALLERS =
+      List.of("dev.faultline.node.HandlerRunner", "dev.faultline.node.Machine");
 
   private static final String OURS = CallStack.class.getPackageName() + ".";
 
@@ -42,7 +43,7 @@ final class CallStack {
   static CallStack capture() {
     return new CallStack(
         WALKER.walk(all ->
-            all.takeWhile(frame -> !frame.getClassName().equals(HANDLER))
+            all.takeWhile(frame -> !CALLERS.contains(frame.getClassName()))
                 .filter(frame -> !isOurs(frame))
                 .toList()));
   }

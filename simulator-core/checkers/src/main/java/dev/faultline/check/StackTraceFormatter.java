@@ -12,6 +12,7 @@ final class StackTraceFormatter {
   /** The simulator classes that call user code; a trace is cut at the first of them. */
   private static final Set<String> CALLERS =
       Set.of(
+          "dev.faultline.node.HandlerRunner",
           "dev.faultline.node.Machine",
           "dev.faultline.check.InvariantRunner",
           "dev.faultline.simulation.ContractViolations",

@@ -30,7 +30,7 @@ final class ConnectionResetSender {
   void broadcast(Endpoint closed, long cause) {
     long[] lastArrival = new long[endpoints.size()];
     engine.forEachPending((event, time, sequence) -> {
-      if (Engine.receiverOf(event) == network && Network.origin(event).equals(closed.id())) {
+      if (network.isArrival(event) && Network.origin(event).equals(closed.id())) {
         int to = Network.destination(event).index();
         lastArrival[to] = Math.max(lastArrival[to], time);
         network.deliverAfterSenderExit(event, closed, time);

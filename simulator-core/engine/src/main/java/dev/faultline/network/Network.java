@@ -7,7 +7,6 @@ import dev.faultline.random.Choices;
 import dev.faultline.random.Decision;
 import dev.faultline.random.Ordinals;
 import dev.faultline.random.RandomValues;
-import dev.faultline.random.RecordCorruptor;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
@@ -27,18 +26,18 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers messages. Loss, duplication, corruption and delay are decided when a message is sent;
- * cuts, clogs, crashes and pauses are checked when it arrives.
+ * Delivers messages. Loss, duplication, corruption and delay are decided here, when a message is
+ * sent; {@link MessageDelivery} checks cuts, clogs and crashes when it arrives.
  */
 public final class Network implements Receiver {
   static final byte INTACT = 0;
-  private static final byte CORRUPT = 1;
+  static final byte CORRUPT = 1;
 
   /**
    * The event code of an intact message that has a duplicate or whose sender has exited. Such a
    * message is never reported to its sender as refused.
    */
-  private static final byte NEVER_REFUSED = 2;
+  static final byte NEVER_REFUSED = 2;
 
   private final Engine engine;
   private final Recorder recorder;
@@ -48,11 +47,6 @@ public final class Network implements Receiver {
   private final NodeIdMap<Endpoint> directory = new NodeIdMap<>();
   private final BurstLossState bursts;
   private final BlockedLinks blocked;
-  private final List<Noise> noises = new ArrayList<>();
-
-  /** The degradations that have not changed the fate of any message yet. */
-  private final List<WatchedNoise> idleNoises = new ArrayList<>();
-
   private final List<MessageRule> rules = new ArrayList<>();
   private final Map<Long, Long> lastArrivals = new HashMap<>();
   private final SendQueues queues;
@@ -61,13 +55,16 @@ public final class Network implements Receiver {
   private final @Nullable Route uniform;
   private final boolean anyFifo;
   private final ConnectionResetSender resets;
+  private final MessageDelivery delivery;
   private final @Nullable TcpConnections tcp;
   private final @Nullable MessageDelaySampler delays;
 
   /** Null until the first container is connected. */
   private @Nullable ContainerConnectionTracker containerPeers;
 
-  private boolean isUnobstructed;
+  /** Null until the first link is degraded. */
+  private @Nullable LinkDegradations degradations;
+
   private long sent;
   private long lastQueuedArrival;
   private boolean hasLimitedTransfer;
@@ -79,17 +76,8 @@ public final class Network implements Receiver {
   /** The {@linkplain RoutingTable#routingClass routing class} of each endpoint, by its index. */
   private int[] routingClasses = {};
 
-  private static final class WatchedNoise {
-    private final Noise noise;
-    private boolean hasActed;
-
-    WatchedNoise(Noise noise) {
-      this.noise = noise;
-    }
-  }
-
   /** What a link's settings decide for one transmission. */
-  private record Fate(boolean isLost, long delayNanos, boolean isCorrupt, boolean isCopied) {}
+  record Fate(boolean isLost, long delayNanos, boolean isCorrupt, boolean isCopied) {}
 
   /** Creates a network without regions, zones and racks. */
   public Network(
@@ -119,9 +107,9 @@ public final class Network implements Receiver {
     this.queues = new SendQueues(placement);
     this.sites = placement.sites();
     this.uniform = routes.uniform();
-    this.anyFifo =
-        settings.link().fifo()
-            || settings.classes().stream().anyMatch(each -> each.settings().fifo());
+    this.anyFifo = hasFifoLink(settings);
+    this.delivery =
+        new MessageDelivery(this, engine, choices, ordinals, settings, directory, blocked, queues);
     this.resets = new ConnectionResetSender(this, engine);
     this.delays =
         settings.delays().isEmpty()
@@ -129,6 +117,11 @@ public final class Network implements Receiver {
             : new MessageDelaySampler(settings.delays(), choices, ordinals);
     this.tcp = settings.tcp().map(given -> new TcpConnections(this, engine, given)).orElse(null);
     obstructionsChanged();
+  }
+
+  static boolean hasFifoLink(NetworkSettings settings) {
+    return settings.link().fifo()
+        || settings.classes().stream().anyMatch(each -> each.settings().fifo());
   }
 
   public void connect(Endpoint endpoint) {
@@ -265,18 +258,13 @@ public final class Network implements Receiver {
 
   /** Draws the delay of a message's type. The recovery phase lifts it, as it lifts distances. */
   private long delayOfType(Endpoint from, Endpoint to, Object message) {
-    if (delays == null) {
+    if (delays == null || (degradations != null && degradations.replacesRoute(from, to))) {
       return 0;
-    }
-    for (Noise noise : noises) {
-      if (!noise.keepsRoute() && noise.links().covers(from, to)) {
-        return 0;
-      }
     }
     return delays.nanos(from, to, message, engine.now());
   }
 
-  private boolean isHostAndContainer(Endpoint one, Endpoint other) {
+  boolean isHostAndContainer(Endpoint one, Endpoint other) {
     return containerPeers != null && (one.host() == other || other.host() == one);
   }
 
@@ -428,30 +416,13 @@ public final class Network implements Receiver {
     }
   }
 
-  /**
-   * Finds the degradations that change this transmission: without them it would go differently, or
-   * they alone would change it in the same way, like two faults that each lose it. Draws are keyed,
-   * so repeating them changes nothing.
-   */
   private void watchNoises(Endpoint from, Endpoint to, Link link, long who, int ordinal) {
-    for (int i = idleNoises.size() - 1; i >= 0; i--) {
-      WatchedNoise watched = idleNoises.get(i);
-      if (!watched.noise.links().covers(from, to)) {
-        continue;
-      }
-      Fate actual = fate(link, who, ordinal);
-      Link plain = plainRoute(from, to).link();
-      Link without = routeWithout(watched.noise, from, to).link();
-      if (!actual.equals(fate(without, who, ordinal))
-          || (!actual.equals(fate(plain, who, ordinal))
-              && actual.equals(fate(plain.withNoise(watched.noise), who, ordinal)))) {
-        watched.hasActed = true;
-        idleNoises.remove(i);
-      }
+    if (degradations != null) {
+      degradations.noteTransmission(from, to, link, who, ordinal);
     }
   }
 
-  private Fate fate(Link link, long who, int ordinal) {
+  Fate fate(Link link, long who, int ordinal) {
     long now = engine.now();
     return new Fate(
         isLost(link, who, now, ordinal),
@@ -460,26 +431,16 @@ public final class Network implements Receiver {
         tcp == null && drawChance(link.duplicate, Decision.DUPLICATE, who, now, ordinal));
   }
 
-  private Route route(Endpoint from, Endpoint to) {
-    return routeWithout(null, from, to);
+  Route route(Endpoint from, Endpoint to) {
+    Route plain = plainRoute(from, to);
+    return degradations == null ? plain : degradations.apply(plain, from, to, null);
   }
 
   /** Returns the route as it is without any degradation. */
-  private Route plainRoute(Endpoint from, Endpoint to) {
+  Route plainRoute(Endpoint from, Endpoint to) {
     return uniform != null
         ? uniform
         : routes.between(routingClasses[from.index()], routingClasses[to.index()]);
-  }
-
-  private Route routeWithout(@Nullable Noise omitted, Endpoint from, Endpoint to) {
-    Route route = plainRoute(from, to);
-    for (int i = 0; i < noises.size(); i++) {
-      Noise noise = noises.get(i);
-      if (noise != omitted && noise.links().covers(from, to)) {
-        route = route.withNoise(noise);
-      }
-    }
-    return route;
   }
 
   private Optional<MessageRule.Interference> interference(
@@ -524,13 +485,13 @@ public final class Network implements Receiver {
   }
 
   /** Returns a number that changes whenever either endpoint crashes, as incarnations only grow. */
-  private static int incarnationSum(Endpoint from, Endpoint to) {
+  static int incarnationSum(Endpoint from, Endpoint to) {
     return from.life() + to.life();
   }
 
   private void dispatch(
       Endpoint from, Endpoint to, Object message, long time, byte state, int incarnations) {
-    Event event = engine.schedule(time, this);
+    Event event = engine.schedule(time, delivery);
     event.subject = message;
     event.origin = addresses == null ? from.id() : addresses;
     event.originKey = from.key();
@@ -547,92 +508,16 @@ public final class Network implements Receiver {
   /** Delivers, holds or drops a message at its arrival time. */
   @Override
   public void fire(Event event) {
-    Endpoint to = destination(event);
-    if (!isUnobstructed && intercept(event, to)) {
-      return;
-    }
-    if (to.isUp()) {
-      deliver(event, to);
-    } else if (to.isRefusing()) {
-      refuse(event, to);
-    } else {
-      undelivered(event, "down");
-    }
+    delivery.fire(event);
   }
 
-  void deliver(Event event, Endpoint to) {
-    if (event.code != CORRUPT || corruptOrDrop(event, to)) {
-      to.arrive(event);
-    }
+  /** Returns whether an event is the arrival of a message that was not sent over TCP. */
+  public boolean isArrival(Event event) {
+    return Engine.receiverOf(event) == delivery;
   }
 
-  private void refuse(Event event, Endpoint to) {
-    undelivered(event, "refused");
-    Endpoint from = directory.get(origin(event));
-    Object origin = event.origin;
-    Object message = event.subject;
-    if (from == null || origin == null || message == null || event.code == CORRUPT) {
-      return;
-    }
-    // On a FIFO link, messages of earlier incarnations are already dropped or NEVER_REFUSED.
-    if (event.life == from.life() || route(from, to).link().fifo) {
-      if (event.code == NEVER_REFUSED) {
-        resets.reset(from, to, event.cause);
-      } else {
-        resets.refuse(from, to, origin, message, event.cause);
-      }
-    }
-  }
-
-  /** Drops or holds a message that cannot be delivered, and returns whether it did. */
-  private boolean intercept(Event event, Endpoint to) {
-    Endpoint from = directory.get(origin(event));
-    if (from == null || from == to || isHostAndContainer(from, to)) {
-      return false;
-    }
-    if (queues.isUnsent(event.number)) {
-      undelivered(event, "unsent");
-      return true;
-    }
-    if (blocked.isCut(from, to)) {
-      undelivered(event, "cut");
-      return true;
-    }
-    if (blocked.hold(event, from, to)) {
-      held(event.number, Tape.CLOGGED);
-      return true;
-    }
-    if (anyFifo && event.life != incarnationSum(from, to) && route(from, to).link().fifo) {
-      undelivered(event, "disconnected");
-      return true;
-    }
-    return false;
-  }
-
-  /** Corrupts a message, or drops it if checksums are on. Returns whether to deliver it. */
-  private boolean corruptOrDrop(Event event, Endpoint to) {
-    Object message = event.subject;
-    Optional<Object> altered = Optional.empty();
-    if (message instanceof CorruptibleMessage frame) {
-      altered = Optional.of(frame.corrupted());
-    } else if (!settings.checksums() && message != null) {
-      long who = Hash.combine(event.originKey, to.key()) ^ Decision.CORRUPTION.key();
-      long now = engine.now();
-      long bits = choices.bits(Decision.CORRUPTION, who, now, ordinals.next(who, now));
-      altered = RecordCorruptor.alter(message, bits);
-    }
-    if (altered.isEmpty()) {
-      undelivered(event, "corrupt");
-      return false;
-    }
-    event.subject = altered.get();
-    return true;
-  }
-
-  private void undelivered(Event event, String why) {
-    if (event.subject != null) {
-      lost(origin(event), destination(event).id(), event.subject, why, event.number);
-    }
+  MessageDelivery delivery() {
+    return delivery;
   }
 
   void lost(NodeId from, NodeId to, Object message, String why, long number) {
@@ -727,30 +612,34 @@ public final class Network implements Receiver {
     return limits;
   }
 
-  /** Recomputes the flag that lets arrivals skip all checks, as they usually can. */
   private void obstructionsChanged() {
-    isUnobstructed = blocked.isEmpty() && !anyFifo && !queues.hasUnsent();
+    delivery.obstructionsChanged();
     linksChanged.run();
   }
 
   /** Starts degrading some links. Where degradations overlap, the newest wins for each setting. */
   public void addNoise(Noise noise) {
-    noises.add(noise);
+    degradations().add(noise);
     linksChanged.run();
   }
 
   /** Like {@link #addNoise}; the result tells whether it has changed the fate of a message. */
   public BooleanSupplier addWatchedNoise(Noise noise) {
-    WatchedNoise watched = new WatchedNoise(noise);
-    idleNoises.add(watched);
+    BooleanSupplier hasActed = degradations().watch(noise);
     addNoise(noise);
-    return () -> watched.hasActed;
+    return hasActed;
   }
 
   public void removeNoise(Noise noise) {
-    idleNoises.removeIf(watched -> watched.noise.equals(noise));
-    noises.remove(noise);
+    degradations().remove(noise);
     linksChanged.run();
+  }
+
+  private LinkDegradations degradations() {
+    if (degradations == null) {
+      degradations = new LinkDegradations(this);
+    }
+    return degradations;
   }
 
   /** Adds a message rule. The first rule that matches a message applies. */
@@ -764,7 +653,7 @@ public final class Network implements Receiver {
 
   /** Delivers an in-flight message immediately, before all other events. */
   public void deliverNow(Event waiting) {
-    Event event = engine.detached(this);
+    Event event = engine.detached(delivery);
     event.subject = waiting.subject;
     event.origin = waiting.origin;
     event.destination = waiting.destination;

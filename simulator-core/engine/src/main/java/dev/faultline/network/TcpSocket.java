@@ -219,7 +219,7 @@ final class TcpSocket implements Receiver {
     event.cause = segment.cause();
     event.number = segment.number();
     event.code = segment.state();
-    network.deliver(event, peer.local);
+    network.delivery().deliver(event, peer.local);
   }
 
   /** Breaks this end now, and notifies its node at the given time. */

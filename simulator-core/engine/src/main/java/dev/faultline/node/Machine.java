@@ -6,17 +6,13 @@ import dev.faultline.disk.DiskHost;
 import dev.faultline.disk.SimulatedDisk;
 import dev.faultline.engine.Event;
 import dev.faultline.engine.Prefetchable;
-import dev.faultline.engine.QueueFull;
 import dev.faultline.engine.Receiver;
 import dev.faultline.flow.FlowHost;
 import dev.faultline.network.Addresses;
 import dev.faultline.network.Endpoint;
-import dev.faultline.network.Envelope;
-import dev.faultline.network.Network;
 import dev.faultline.random.Decision;
 import dev.faultline.random.Distribution;
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.HandlerStarted;
 import dev.faultline.trace.KernelSignalNames;
 import dev.faultline.trace.NodeLogListener;
 import dev.faultline.trace.Recorder;
@@ -37,14 +33,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulated machine that hosts a node. It starts and ends incarnations, runs their handlers,
- * and owns the inbox, the clock and the disk.
+ * The simulated machine that hosts a node. It starts and ends incarnations, decides when {@link
+ * HandlerRunner} may run a handler, and owns the inbox, the clock and the disk.
  *
  * @param <M> the messages of its node's protocol
  */
 public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkHost, FlowHost {
   private static final TypeName START = TypeName.of("start");
-  private static final TypeName SYNC = TypeName.of("sync");
   private static final TypeName WORK = TypeName.of("work");
   private static final TypeName STOP = TypeName.of(KernelSignalNames.STOP);
   private static final Receiver NO_OP = event -> {};
@@ -146,15 +141,15 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     current = started;
     updateIsFree();
     world.changed(this);
-    begin(EventKind.START, null, 0, START, null, cause, 0);
+    HandlerRunner.begin(this, EventKind.START, null, 0, START, null, cause, 0);
     try {
       node = Objects.requireNonNull(program.apply(started), "the node factory returned null");
       node.start();
       started.runDeferred();
     } catch (Throwable thrown) { // Anything thrown here comes from protocol code.
-      fail("start", thrown);
+      HandlerRunner.fail(this, "start", thrown);
     }
-    end();
+    HandlerRunner.end(this);
   }
 
   /** Simulates a power loss: volatile state is lost, and peers get no resets or refusals. */
@@ -310,16 +305,6 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
   }
 
-  /** Handles an exception from a handler. The node crashes first, which frees its memory. */
-  private void fail(String handler, Throwable thrown) {
-    world.handler().end();
-    if (thrown instanceof QueueFull bound) {
-      throw bound;
-    }
-    crash();
-    world.hooks().threw(id, handler, thrown);
-  }
-
   // Handlers.
 
   @Override
@@ -333,7 +318,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   @Override
   public void arrive(Event event) {
     if (isFree) {
-      handleMessage(event);
+      HandlerRunner.message(this, event);
     } else {
       traceIfHeld(event.number);
       inbox().offer(event, MachineWorkQueue.Work.MESSAGE);
@@ -394,14 +379,12 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   void call(Event event, EventKind kind, TypeName type, @Nullable Object content, Runnable action) {
     if (isFree) {
-      run(kind, type, content, event.cause, action);
+      HandlerRunner.run(this, kind, type, content, event.cause, action);
     } else {
-      event.subject = new Call(kind, type, content, action);
+      event.subject = new HandlerRunner.Call(kind, type, content, action);
       inbox().offer(event, MachineWorkQueue.Work.CALL);
     }
   }
-
-  private record Call(EventKind kind, TypeName type, @Nullable Object content, Runnable action) {}
 
   @Override
   public void workDone(Event event, Runnable handler) {
@@ -416,7 +399,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     MachineWorkQueue.Work work =
         durable ? MachineWorkQueue.Work.SYNC : MachineWorkQueue.Work.SYNC_FAILED;
     if (isFree) {
-      handle(event, work);
+      HandlerRunner.work(this, event, work);
       world.engine().release(event);
     } else if (inbox().offer(event, work)) {
       world.engine().release(event);
@@ -425,118 +408,16 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   void timerFired(NodeTimer timer, Event event) {
     if (isFree) {
-      handleTimer(timer, event);
+      HandlerRunner.timer(this, timer, event);
     } else {
       inbox().offer(event, MachineWorkQueue.Work.TIMER);
     }
   }
 
-  /** Runs the handler for an entry of the inbox. */
-  void handle(Event event, MachineWorkQueue.Work work) {
-    Object subject = event.subject;
-    if (node == null || subject == null) {
-      return;
-    }
-    switch (work) {
-      case MESSAGE -> handleMessage(event);
-      case TIMER -> handleTimer((NodeTimer) subject, event);
-      case SYNC -> run(EventKind.SYNC, SYNC, null, event.cause, (Runnable) subject);
-      case SYNC_FAILED -> run(EventKind.SYNC_FAILED, SYNC, null, event.cause, (Runnable) subject);
-      case CALL -> {
-        Call call = (Call) subject;
-        run(call.kind(), call.type(), call.content(), event.cause, call.action());
-      }
-    }
-  }
-
-  @SuppressWarnings("unchecked")
-  private void handleMessage(Event event) {
-    Node<M> running = node;
-    Object message = event.subject;
-    if (running == null || message == null) {
-      return;
-    }
-    NodeId from = Network.origin(event);
-    TypeName type = world.names().of(Envelope.typeOf(message));
-    begin(EventKind.MESSAGE, from, event.originKey, type, message, event.cause, event.number);
-    try {
-      if (!(event.origin instanceof Addresses ends)) {
-        running.receive(from, (M) message);
-      } else if (ends.receiver().equals(id)) {
-        running.receive(ends.sender(), (M) message);
-      } else if (running instanceof MultiSessionNode<M> host) {
-        host.receive(ends.receiver(), ends.sender(), (M) message);
-      }
-      runDeferred();
-    } catch (Throwable thrown) { // Anything thrown here comes from protocol code.
-      fail(type.name(), thrown);
-    }
-    end();
-  }
-
-  private void handleTimer(NodeTimer timer, Event event) {
-    if (timer.consumeFiring(event)) {
-      run(EventKind.TIMER, timer.type(), null, event.cause, timer.action());
-    }
-  }
-
-  private void run(
-      EventKind kind, TypeName type, @Nullable Object content, long cause, Runnable action) {
-    begin(kind, null, 0, type, content, cause, 0);
-    try {
-      action.run();
-      runDeferred();
-    } catch (Throwable thrown) { // Anything thrown here comes from protocol code.
-      fail(type.name(), thrown);
-    }
-    end();
-  }
-
   /** Runs the actions that the handler deferred, unless the node has stopped. */
-  private void runDeferred() {
+  void runDeferred() {
     if (current != null) {
       current.runDeferred();
-    }
-  }
-
-  private void begin(
-      EventKind kind,
-      @Nullable NodeId peer,
-      long peerKey,
-      TypeName type,
-      @Nullable Object content,
-      long cause,
-      long message) {
-    long now = world.engine().now();
-    world.handler().begin(id, key, type.key() ^ Long.rotateLeft(peerKey, 9), now);
-    Recorder recorder = world.recorder();
-    recorder.begin(now, kind, key, peerKey, type);
-    if (recorder.wantsDescriptions()) {
-      recorder.describe(kind, id, peer, type, content, cause, message);
-    }
-    if (recorder.reportsHandlers()) {
-      recorder.report(id, new HandlerStarted(kind, recorder.current(), cause));
-    }
-  }
-
-  /** Ends the current handler: publishes its facts, and offers the node's state to the trace. */
-  private void end() {
-    world.handler().end();
-    Recorder recorder = world.recorder();
-    recorder.end();
-    Tape tape = recorder.tape();
-    Node<M> running = node;
-    if (tape != null && running != null) {
-      tape.acted(recorder.events(), id, () -> safeView(running));
-    }
-  }
-
-  /** Returns the node's state snapshot; empty if that throws, which the run reports at its end. */
-  private static Optional<Record> safeView(Node<?> running) {
-    try {
-      return Optional.ofNullable(running.view());
-    } catch (Throwable thrown) { // Anything thrown here comes from protocol code.
-      return Optional.empty();
     }
   }
 
@@ -742,6 +623,10 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   /** Returns when the current or last incarnation started, in virtual nanoseconds. */
   public long startedAt() {
     return startedAt;
+  }
+
+  World world() {
+    return world;
   }
 
   long virtualNanos() {

@@ -160,7 +160,7 @@ final class MachineWorkQueue implements Receiver {
   }
 
   private void complete(Entry entry) {
-    machine.handle(entry.event(), entry.work());
+    HandlerRunner.work(machine, entry.event(), entry.work());
     engine.release(entry.event());
   }
 

@@ -261,7 +261,7 @@ public final class Simulation {
   public List<Flight> inFlight() {
     List<Flight> flights = new ArrayList<>();
     engine.forEachPending((event, time, sequence) -> {
-      if (Engine.receiverOf(event) == wiring.network) {
+      if (wiring.network.isArrival(event)) {
         flights.add(flight(event, time, sequence));
       }
     });
@@ -272,7 +272,7 @@ public final class Simulation {
   /** Returns the message that the next queue entry delivers; empty if it is no message arrival. */
   Optional<Flight> nextArrival() {
     Event event = engine.next();
-    return event != null && Engine.receiverOf(event) == wiring.network
+    return event != null && wiring.network.isArrival(event)
         ? Optional.of(flight(event, engine.nextTime(), 0))
         : Optional.empty();
   }
@@ -306,7 +306,7 @@ public final class Simulation {
   private Event find(Flight flight) {
     List<Event> found = new ArrayList<>();
     engine.forEachPending((event, time, sequence) -> {
-      if (Engine.receiverOf(event) == wiring.network && sequence == flight.number()) {
+      if (wiring.network.isArrival(event) && sequence == flight.number()) {
         found.add(event);
       }
     });

@@ -305,7 +305,10 @@ class MachineTest {
     assertThat(violation.event()).isEqualTo(simulation.events());
     assertThat(violation.stack().orElseThrow())
         .startsWith("java.lang.IllegalStateException: boom")
-        .doesNotContain("dev.faultline.node.Machine.", "dev.faultline.engine");
+        .doesNotContain(
+            "dev.faultline.node.Machine.",
+            "dev.faultline.node.HandlerRunner",
+            "dev.faultline.engine");
     run(50);
     assertThat(simulation.finish().verdict()).isEqualTo(Verdict.VIOLATION);
   }
