@@ -199,6 +199,22 @@ class VocabularyTest {
     assertThat(misfits).hasSize(warning == null ? 0 : 1).allMatch(line -> line.contains(warning));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          raft     | servers=5   | 5
+          kafka    | servers=5   | { brokers: 5 }
+          kafka    | brokers=5   | { brokers: 5 }
+          balancer | balancers=2 | { servers: 4, balancers: 2 }
+          """)
+  void anOverrideSetsOneTierBesideAPlainNumberOfNodes(String protocol, String tier, String nodes) {
+    String file = "system: { protocol: " + protocol + ", nodes: 4 }";
+
+    assertThat(parse(file, "system.nodes." + tier)).isEqualTo(parse(file, "system.nodes=" + nodes));
+  }
+
   @Test
   void campaignsAcceptTheCommonKey() {
     assertThat(parse(system("block-store", "") + "fuzz: { config: { replicas: 2 } }"))

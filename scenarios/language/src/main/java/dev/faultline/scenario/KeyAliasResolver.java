@@ -91,6 +91,18 @@ final class KeyAliasResolver {
         && (scalar.kind() == Kind.NUMBER || scalar.text().strip().matches("[0-9]*\\.?[0-9]+"));
   }
 
+  /** Writes the file's {@code nodes: 3} as a mapping, in which an override can set a tier. */
+  static Tree withNodesByTier(Tree root, Protocol<?> protocol) {
+    return find(root, NODES)
+        .filter(nodes -> isNumber(nodes) && !Overrides.isOverride(nodes))
+        .map(nodes -> {
+          Entry count = new Entry(protocol.tiers().getFirst().name(), nodes.value(), nodes.place());
+          Tree tiers = new Mapping(List.of(count), nodes.value().place());
+          return with(root, NODES, new Entry(nodes.key(), tiers, nodes.place()));
+        })
+        .orElse(root);
+  }
+
   /** Returns the paths of all other names of a setting, which a removal has to remove too. */
   static List<String> otherNames(String path, Tree root, Protocol<?> protocol) {
     Map<List<String>, List<Target>> moves = of(protocol, root).moves;

@@ -127,7 +127,9 @@ public final class ScenarioLoader {
   static Tree override(String override, Tree tree, Protocols protocols) {
     Optional<Protocol<?>> protocol =
         ProtocolOverrideAdapter.protocol(tree, protocols).map(protocols::guarded);
-    Tree changed = override(override, tree, protocol);
+    boolean setsTier = protocol.isPresent() && override.startsWith("system.nodes.");
+    Tree base = setsTier ? KeyAliasResolver.withNodesByTier(tree, protocol.get()) : tree;
+    Tree changed = override(override, base, protocol);
     String[] pathAndValue = override.split("=", 2);
     if (protocol.isPresent() && pathAndValue[1].strip().matches("null|~")) {
       for (String other : KeyAliasResolver.otherNames(pathAndValue[0], changed, protocol.get())) {
