@@ -18,6 +18,7 @@ import dev.faultline.simulation.TierNames;
 import dev.faultline.testkit.scenario.Scenarios;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.PlainUnit;
+import dev.faultline.values.PropertySection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,6 +166,17 @@ class VocabularyTest {
   @Test
   void anUnknownPlainUnitIsRefusedAndNotTakenForMinutes() {
     record Timeouts(@PlainUnit("millis") Duration tick) {}
+
+    assertThatThrownBy(() ->
+            new Codecs(Path.of("."), new Roster(List.of(), List.of()))
+                .record(new Timeouts(Duration.ZERO))
+                .codec("tick"))
+        .hasMessageContaining("@PlainUnit must be ms, seconds");
+  }
+
+  @Test
+  void anUnknownPlainUnitIsRefusedInAPropertiesSectionToo() {
+    record Timeouts(@PlainUnit("millis") Duration tick) implements PropertySection {}
 
     assertThatThrownBy(() ->
             new Codecs(Path.of("."), new Roster(List.of(), List.of()))

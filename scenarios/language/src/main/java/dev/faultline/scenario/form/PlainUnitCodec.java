@@ -27,7 +27,27 @@ record PlainUnitCodec<T>(Codec<T> own, boolean isDuration, String unit) implemen
       Map.of("ms", "ms", "seconds", "s", "minutes", "m", "hours", "h");
 
   PlainUnitCodec {
-    if (!SUFFIXES.containsKey(unit) && (isDuration || !unit.equals(BYTES))) {
+    if (isDuration || !unit.equals(BYTES)) {
+      requireTime(unit);
+    }
+  }
+
+  static boolean isTime(String unit) {
+    return SUFFIXES.containsKey(unit);
+  }
+
+  /** Returns the length of a unit of time, and refuses any other unit. */
+  static Duration length(String unit) {
+    return Duration.ofNanos(Durations.parseNanos("1" + suffix(unit)));
+  }
+
+  private static String suffix(String unit) {
+    requireTime(unit);
+    return SUFFIXES.getOrDefault(unit, unit);
+  }
+
+  private static void requireTime(String unit) {
+    if (!isTime(unit)) {
       throw new IllegalArgumentException(
           "@PlainUnit must be ms, seconds, minutes, hours or, for an int, bytes, got '"
               + unit
@@ -48,7 +68,7 @@ record PlainUnitCodec<T>(Codec<T> own, boolean isDuration, String unit) implemen
     }
     Scalar converted =
         isDuration
-            ? new Scalar(scalar.text() + suffix(), Kind.TEXT, scalar.place())
+            ? new Scalar(scalar.text() + suffix(unit), Kind.TEXT, scalar.place())
             : new Scalar(Long.toString(count(value, scalar.text())), Kind.NUMBER, scalar.place());
     return own.read(new Value(converted, value.path(), value.files()));
   }
@@ -58,15 +78,11 @@ record PlainUnitCodec<T>(Codec<T> own, boolean isDuration, String unit) implemen
       return value.checked(() -> DataSize.parse(text)).bytes();
     }
     long nanos = Codecs.DURATION.read(value).toNanos();
-    long each = Durations.parseNanos("1" + suffix());
+    long each = length(unit).toNanos();
     if (nanos % each != 0) {
       throw value.expected("a whole number of " + unit);
     }
     return nanos / each;
-  }
-
-  private String suffix() {
-    return SUFFIXES.getOrDefault(unit, unit);
   }
 
   @Override

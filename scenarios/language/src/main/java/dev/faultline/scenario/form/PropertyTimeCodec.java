@@ -5,25 +5,21 @@ import dev.faultline.scenario.tree.Tree.Kind;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Codec for a time whose key ends in its unit: a plain number, or a duration such as 30s. */
+/**
+ * Codec for a time in a properties section. Unlike {@link PlainUnitCodec} it follows the format of
+ * the real system's files: numbers are whole, -1 means no limit, and a time is written as a number.
+ */
 record PropertyTimeCodec(Duration unit, String unitName) implements Codec<Duration> {
   private static final String WHOLE = "^[+-]?[0-9]{1,19}$";
 
   /** The longest duration of a scenario. Larger numbers mean "never", and so does this one. */
   private static final Duration LONGEST = Duration.ofHours(10_000);
 
-  static Optional<Codec<?>> of(String key) {
-    String suffix = key.substring(key.lastIndexOf('.') + 1);
-    return switch (suffix) {
-      case "ms" -> Optional.of(new PropertyTimeCodec(Duration.ofMillis(1), "milliseconds"));
-      case "seconds" -> Optional.of(new PropertyTimeCodec(Duration.ofSeconds(1), suffix));
-      case "minutes" -> Optional.of(new PropertyTimeCodec(Duration.ofMinutes(1), suffix));
-      case "hours" -> Optional.of(new PropertyTimeCodec(Duration.ofHours(1), suffix));
-      default -> Optional.empty();
-    };
+  static PropertyTimeCodec in(String unit) {
+    return new PropertyTimeCodec(
+        PlainUnitCodec.length(unit), unit.equals("ms") ? "milliseconds" : unit);
   }
 
   @Override

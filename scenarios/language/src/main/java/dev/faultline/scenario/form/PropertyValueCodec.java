@@ -9,7 +9,6 @@ import dev.faultline.values.RecordShape;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -23,9 +22,11 @@ record PropertyValueCodec<T>(Codec<T> typed, Class<?> type) implements Codec<T> 
 
   static Codec<?> of(RecordComponent component, Class<?> type, Codec<?> typed) {
     PlainUnit unit = component.getAnnotation(PlainUnit.class);
-    String key = unit == null ? RecordShape.key(component) : unit.value();
-    Optional<Codec<?>> time = type == Duration.class ? PropertyTimeCodec.of(key) : Optional.empty();
-    return time.orElseGet(() -> new PropertyValueCodec<>(typed, type));
+    String key = RecordShape.key(component);
+    String name = unit == null ? key.substring(key.lastIndexOf('.') + 1) : unit.value();
+    return type == Duration.class && (unit != null || PlainUnitCodec.isTime(name))
+        ? PropertyTimeCodec.in(name)
+        : new PropertyValueCodec<>(typed, type);
   }
 
   @Override
