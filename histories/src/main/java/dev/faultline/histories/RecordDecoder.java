@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.history.Counted;
 import dev.faultline.values.AsText;
+import dev.faultline.values.ClassValues;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import java.lang.reflect.Method;
@@ -36,12 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class RecordDecoder {
   private static final double NANOS_PER_MILLI = 1e6;
   private static final ClassValue<List<Variant>> VARIANTS =
-      new ClassValue<>() {
-        @Override
-        protected List<Variant> computeValue(Class<?> sealed) {
-          return Variant.allOf(sealed).distinct().toList();
-        }
-      };
+      ClassValues.of(sealed -> Variant.allOf(sealed).distinct().toList());
 
   private RecordDecoder() {}
 

@@ -1,5 +1,6 @@
 package dev.faultline.cli;
 
+import dev.faultline.scenario.form.WordListFormatter;
 import dev.faultline.scenario.tree.SpellingSuggester;
 import java.util.Arrays;
 import java.util.List;
@@ -64,9 +65,7 @@ final class UsageErrorHandler {
     String place = argument instanceof OptionSpec option ? option.longestName() + ": " : "";
     return place
         + "expected "
-        + String.join(", ", names.subList(0, names.size() - 1))
-        + " or "
-        + names.getLast()
+        + WordListFormatter.either(names)
         + ", got '"
         + word
         + "'"

@@ -16,6 +16,7 @@ import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.LayeredDeployment;
 import dev.faultline.simulation.MetricCollectorLookup;
 import dev.faultline.trace.SilentFact;
+import dev.faultline.values.ClassValues;
 import dev.faultline.values.Extensions;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -37,28 +38,21 @@ import java.util.stream.Stream;
 public record Vocabulary(List<String> facts, List<String> messages) {
   /** Caches the names of all classes of a sealed hierarchy, because reflection is slow. */
   private static final ClassValue<List<String>> MEMBERS =
-      new ClassValue<>() {
-        @Override
-        protected List<String> computeValue(Class<?> family) {
-          List<String> names = new ArrayList<>();
-          addMembers(family, names);
-          return List.copyOf(names);
-        }
-      };
+      ClassValues.of(family -> {
+        List<String> names = new ArrayList<>();
+        addMembers(family, names);
+        return List.copyOf(names);
+      });
 
   /** Like {@link #MEMBERS}, without the silent facts among the direct members. */
   private static final ClassValue<List<String>> TRACED_MEMBERS =
-      new ClassValue<>() {
-        @Override
-        protected List<String> computeValue(Class<?> family) {
-          return !family.isSealed()
+      ClassValues.of(family ->
+          !family.isSealed()
               ? List.of()
               : Stream.of(family.getPermittedSubclasses())
                   .filter(member -> !SilentFact.class.isAssignableFrom(member))
                   .flatMap(member -> MEMBERS.get(member).stream())
-                  .toList();
-        }
-      };
+                  .toList());
 
   /** The fact that the kit's {@code DurableServer} reports, which is in no protocol's hierarchy. */
   public static final String FOUND_DAMAGE = "FoundDamage";

@@ -2,6 +2,7 @@ package dev.faultline.hosting;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.values.ClassValues;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -11,13 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** A pool of reusable timers, needed because an incarnation retains every timer it creates. */
 final class TimerPool {
   private static final ClassValue<String> NAMES =
-      new ClassValue<>() {
-        @Override
-        protected String computeValue(Class<?> task) {
-          String type = task.getName().replaceFirst("\\$[$0-9].*", "").replaceFirst("[0-9]+$", "");
-          return type.substring(Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')) + 1);
-        }
-      };
+      ClassValues.of(task -> {
+        String type = task.getName().replaceFirst("\\$[$0-9].*", "").replaceFirst("[0-9]+$", "");
+        return type.substring(Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')) + 1);
+      });
 
   private final Context<?> context;
 

@@ -1,5 +1,6 @@
 package dev.faultline.trace;
 
+import dev.faultline.values.ClassValues;
 import dev.faultline.values.Foreign;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
@@ -19,12 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordHasher {
   private static final ClassValue<RecordHasher> HASHERS =
-      new ClassValue<>() {
-        @Override
-        protected RecordHasher computeValue(Class<?> type) {
-          return new RecordHasher(RecordShape.of(type));
-        }
-      };
+      ClassValues.of(type -> new RecordHasher(RecordShape.of(type)));
 
   /** The records to hash before building a single method handle; it pays off only in long runs. */
   private static final int COMPILE_THRESHOLD = 5_000;

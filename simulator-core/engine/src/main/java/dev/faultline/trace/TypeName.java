@@ -1,5 +1,6 @@
 package dev.faultline.trace;
 
+import dev.faultline.values.ClassValues;
 import dev.faultline.values.Hash;
 import org.apiguardian.api.API;
 
@@ -7,12 +8,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record TypeName(String name, long key) {
   private static final ClassValue<TypeName> OF_CLASS =
-      new ClassValue<>() {
-        @Override
-        protected TypeName computeValue(Class<?> type) {
-          return of(type.getSimpleName());
-        }
-      };
+      ClassValues.of(type -> of(type.getSimpleName()));
 
   /** Returns the type name for a string. */
   public static TypeName of(String name) {

@@ -22,13 +22,7 @@ public final class AcceptedConfigKeys {
   /** A key below a listed prefix that is this close to one of the record's is taken for a typo. */
   private static final int MAX_TYPO_EDITS = 2;
 
-  private static final ClassValue<AcceptedConfigKeys> ALL =
-      new ClassValue<>() {
-        @Override
-        protected AcceptedConfigKeys computeValue(Class<?> type) {
-          return new AcceptedConfigKeys(type);
-        }
-      };
+  private static final ClassValue<AcceptedConfigKeys> ALL = ClassValues.of(AcceptedConfigKeys::new);
 
   private final Map<String, RecordComponent> components = new LinkedHashMap<>();
   private final List<Spelling> aliases = new ArrayList<>();

@@ -24,21 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = API.Status.STABLE)
 public final class RecordShape {
-  private static final ClassValue<RecordShape> SHAPES =
-      new ClassValue<>() {
-        @Override
-        protected RecordShape computeValue(Class<?> type) {
-          return new RecordShape(type);
-        }
-      };
+  private static final ClassValue<RecordShape> SHAPES = ClassValues.of(RecordShape::new);
 
   private static final ClassValue<Optional<VarHandle>> DEFAULTS =
-      new ClassValue<>() {
-        @Override
-        protected Optional<VarHandle> computeValue(Class<?> type) {
-          return defaultsField(type);
-        }
-      };
+      ClassValues.of(RecordShape::defaultsField);
 
   private static final List<Class<?>> INTEGRAL =
       List.of(long.class, int.class, short.class, byte.class);

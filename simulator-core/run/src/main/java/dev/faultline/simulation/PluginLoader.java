@@ -1,5 +1,6 @@
 package dev.faultline.simulation;
 
+import dev.faultline.values.ClassValues;
 import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -11,15 +12,11 @@ import java.util.ServiceLoader;
 public final class PluginLoader {
 
   private static final ClassValue<List<?>> PROVIDERS =
-      new ClassValue<>() {
-        @Override
-        protected List<?> computeValue(Class<?> service) {
-          return ServiceLoader.load(service, service.getClassLoader()).stream()
+      ClassValues.of(service ->
+          ServiceLoader.load(service, service.getClassLoader()).stream()
               .sorted(Comparator.comparing(provider -> provider.type().getName()))
               .map(ServiceLoader.Provider::get)
-              .toList();
-        }
-      };
+              .toList());
 
   private PluginLoader() {}
 

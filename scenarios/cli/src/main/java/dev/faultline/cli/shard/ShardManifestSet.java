@@ -4,6 +4,7 @@ import dev.faultline.campaign.SeedRangeResult;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -127,10 +128,7 @@ public record ShardManifestSet(List<ShardManifestSet.Stored> all) {
           "faultline: expected the parts of all "
               + count
               + " shards; missing: "
-              + String.join(", ", missing.subList(0, Math.min(missing.size(), MAX_NAMED)))
-              + (missing.size() > MAX_NAMED
-                  ? " and " + (missing.size() - MAX_NAMED) + " more"
-                  : ""));
+              + AbbreviatedLists.inLine(missing, MAX_NAMED, String::valueOf));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.values.AcceptedConfigKeys;
+import dev.faultline.values.ClassValues;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.RecordShape;
@@ -35,13 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
  * section is written as {@code false}, because the default may enable it.
  */
 public final class RecordCodec<R extends Record> implements Codec<R> {
-  private static final ClassValue<Layout> LAYOUTS =
-      new ClassValue<>() {
-        @Override
-        protected Layout computeValue(Class<?> type) {
-          return Layout.of(type);
-        }
-      };
+  private static final ClassValue<Layout> LAYOUTS = ClassValues.of(Layout::of);
 
   private final Class<R> type;
   private final RecordShape shape;

@@ -1,5 +1,6 @@
 package dev.faultline.cli.sweep;
 
+import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.cli.terminal.ClientLoadWarnings;
 import dev.faultline.reports.problems.UngatedProblem;
 import dev.faultline.scenario.Check;
@@ -77,16 +78,10 @@ public record SweepReport(
             point -> point.idleFaults().stream().map(it -> it.label() + ": " + it.why()).distinct())
         .forEach(fault -> points.merge(fault, 1, Integer::sum));
     String all = NumberFormats.count(result.sweep().points().size(), "point");
-    List<String> lines = new ArrayList<>();
-    points.entrySet().stream()
-        .limit(MAX_IDLE_FAULTS)
-        .forEach(each ->
-            lines.add(
-                each.getKey() + " (" + NumberFormats.count(each.getValue()) + " of " + all + ")"));
-    if (points.size() > MAX_IDLE_FAULTS) {
-      lines.add("and " + NumberFormats.count(points.size() - MAX_IDLE_FAULTS) + " more");
-    }
-    return lines;
+    return AbbreviatedLists.lines(
+        points.entrySet(),
+        MAX_IDLE_FAULTS,
+        each -> each.getKey() + " (" + NumberFormats.count(each.getValue()) + " of " + all + ")");
   }
 
   /** Returns the problems that no check covers, of all runs in order. */

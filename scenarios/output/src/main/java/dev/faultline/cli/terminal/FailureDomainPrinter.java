@@ -7,7 +7,6 @@ import dev.faultline.scenario.form.Roster;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.WorkloadSettings;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,12 +24,7 @@ final class FailureDomainPrinter {
             .collect(Collectors.toSet());
     List<Placement.Site> named =
         sites(run.scenario()).stream().filter(site -> domains.contains(site.name())).toList();
-    List<String> lines = new ArrayList<>();
-    named.stream().limit(SHOWN).map(FailureDomainPrinter::line).forEach(lines::add);
-    if (named.size() > SHOWN) {
-      lines.add("and " + NumberFormats.count(named.size() - SHOWN) + " more");
-    }
-    return lines;
+    return AbbreviatedLists.lines(named, SHOWN, FailureDomainPrinter::line);
   }
 
   private static List<Placement.Site> sites(Scenario scenario) {

@@ -30,14 +30,10 @@ record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names) {
   }
 
   private void idle(List<IdleFault> faults) {
-    List<String> lines = new ArrayList<>();
-    faults.stream()
-        .limit(SHOWN)
-        .forEach(fault -> lines.add(names.in(fault.label() + ": " + fault.why())));
-    if (faults.size() > SHOWN) {
-      lines.add("and " + NumberFormats.count(faults.size() - SHOWN) + " more");
-    }
-    rows.row("never acted", lines);
+    rows.row(
+        "never acted",
+        AbbreviatedLists.lines(
+            faults, SHOWN, fault -> names.in(fault.label() + ": " + fault.why())));
   }
 
   private void injected(List<FaultSpan> faults) {

@@ -228,16 +228,10 @@ public final class RunSummaryFormatter {
     if (outages.isEmpty()) {
       return share + " · no outage";
     }
-    String shown =
-        outages.stream()
-            .limit(SHOWN_OUTAGES)
-            .map(outage -> NumberFormats.stretch(outage.from(), outage.to()))
-            .collect(Collectors.joining(", "));
-    int more = outages.size() - SHOWN_OUTAGES;
     return share
         + NumberFormats.plural(outages.size(), " · outage ", " · outages ")
-        + shown
-        + (more > 0 ? " and " + NumberFormats.count(more) + " more" : "");
+        + AbbreviatedLists.inLine(
+            outages, SHOWN_OUTAGES, outage -> NumberFormats.stretch(outage.from(), outage.to()));
   }
 
   /** Lists each violated or undecided check by name, and counts the passed ones by name prefix. */

@@ -3,6 +3,7 @@ package dev.faultline.family.services.output;
 import dev.faultline.callgraph.ClusterEvent;
 import dev.faultline.callgraph.ClusterLog;
 import dev.faultline.callgraph.ClusterLog.Binding;
+import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.simulation.RunResult;
@@ -10,7 +11,6 @@ import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prints what the orchestrator of a system of services did, and the pods that faults hit. */
@@ -43,13 +43,8 @@ record KubernetesEventPrinter(Rows rows, ClusterLog log) {
     if (pods.isEmpty()) {
       return Optional.empty();
     }
-    String names =
-        pods.stream().limit(SHOWN_PODS).map(Binding::label).collect(Collectors.joining(", "));
-    String more =
-        pods.size() > SHOWN_PODS
-            ? " and " + NumberFormats.count(pods.size() - SHOWN_PODS) + " more"
-            : "";
-    return Optional.of(new Line(fault.from(), fault.title() + ": " + names + more));
+    String names = AbbreviatedLists.inLine(pods, SHOWN_PODS, Binding::label);
+    return Optional.of(new Line(fault.from(), fault.title() + ": " + names));
   }
 
   void events() {

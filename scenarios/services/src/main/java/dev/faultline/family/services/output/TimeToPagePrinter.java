@@ -1,6 +1,7 @@
 package dev.faultline.family.services.output;
 
 import dev.faultline.callgraph.Alert;
+import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.cli.terminal.FaultImpactTable;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.MetricTable;
@@ -10,7 +11,6 @@ import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -64,14 +64,9 @@ final class TimeToPagePrinter {
     if (pages.isEmpty()) {
       return List.of("none");
     }
-    List<String> items = new ArrayList<>();
-    pages.stream()
-        .limit(SHOWN_FALSE_PAGES)
-        .forEach(
-            page -> items.add(page.name() + " " + NumberFormats.stretch(page.from(), page.to())));
-    if (pages.size() > SHOWN_FALSE_PAGES) {
-      items.add("and " + NumberFormats.count(pages.size() - SHOWN_FALSE_PAGES) + " more");
-    }
-    return items;
+    return AbbreviatedLists.lines(
+        pages,
+        SHOWN_FALSE_PAGES,
+        page -> page.name() + " " + NumberFormats.stretch(page.from(), page.to()));
   }
 }

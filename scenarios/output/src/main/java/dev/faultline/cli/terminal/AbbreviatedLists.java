@@ -1,0 +1,31 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.values.NumberFormats;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Formats the first items of a list, and counts the others. */
+public final class AbbreviatedLists {
+  private AbbreviatedLists() {}
+
+  /** Returns one line, such as {@code a, b and 3 more}. */
+  public static <T> String inLine(Collection<T> items, int shown, Function<T, String> text) {
+    return items.stream().limit(shown).map(text).collect(Collectors.joining(", "))
+        + (items.size() > shown ? " " + more(items.size() - shown) : "");
+  }
+
+  /** Returns a line for each item that is shown, and one such as {@code and 3 more}. */
+  public static <T> List<String> lines(Collection<T> items, int shown, Function<T, String> text) {
+    return Stream.concat(
+            items.stream().limit(shown).map(text),
+            items.size() > shown ? Stream.of(more(items.size() - shown)) : Stream.empty())
+        .toList();
+  }
+
+  private static String more(int count) {
+    return "and " + NumberFormats.count(count) + " more";
+  }
+}
