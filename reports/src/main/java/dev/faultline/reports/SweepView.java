@@ -40,33 +40,6 @@ public record SweepView(
     Optional<Cases> cases,
     Optional<String> worstCase) {
 
-  /** Creates a view whose lines are not fault cases. */
-  public SweepView(
-      String scenario,
-      List<String> facts,
-      long seeds,
-      Optional<Along> along,
-      List<Line> lines,
-      List<Entry> compared,
-      Optional<String> at,
-      Map<Double, Double> limits,
-      Optional<Double> availabilityLimit,
-      List<Gate> gates) {
-    this(
-        scenario,
-        facts,
-        seeds,
-        along,
-        lines,
-        compared,
-        at,
-        limits,
-        availabilityLimit,
-        gates,
-        Optional.empty(),
-        Optional.empty());
-  }
-
   /** Creates a view without an availability limit and without per-window or per-fault gates. */
   public SweepView(
       String scenario,
@@ -77,7 +50,19 @@ public record SweepView(
       List<Entry> compared,
       Optional<String> at,
       Map<Double, Double> limits) {
-    this(scenario, facts, seeds, along, lines, compared, at, limits, Optional.empty(), List.of());
+    this(
+        scenario,
+        facts,
+        seeds,
+        along,
+        lines,
+        compared,
+        at,
+        limits,
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**

@@ -40,38 +40,6 @@ public record CompletedRun(
     invariants = Set.copyOf(invariants);
   }
 
-  /** Creates a run without a warning or waivers. */
-  public CompletedRun(
-      Scenario scenario,
-      RunResult result,
-      List<Checkpoint> checkpoints,
-      boolean keepGoing,
-      long wallNanos,
-      NodeNames names,
-      Optional<String> guaranteeShortfall) {
-    this(
-        scenario,
-        result,
-        checkpoints,
-        keepGoing,
-        wallNanos,
-        names,
-        guaranteeShortfall,
-        Optional.empty(),
-        Set.of());
-  }
-
-  /** Creates a run whose checks demand no more than its system guarantees. */
-  public CompletedRun(
-      Scenario scenario,
-      RunResult result,
-      List<Checkpoint> checkpoints,
-      boolean keepGoing,
-      long wallNanos,
-      NodeNames names) {
-    this(scenario, result, checkpoints, keepGoing, wallNanos, names, Optional.empty());
-  }
-
   /** Creates a run whose nodes are displayed by their ids. */
   public CompletedRun(
       Scenario scenario,
@@ -79,7 +47,16 @@ public record CompletedRun(
       List<Checkpoint> checkpoints,
       boolean keepGoing,
       long wallNanos) {
-    this(scenario, result, checkpoints, keepGoing, wallNanos, NodeNames.NONE);
+    this(
+        scenario,
+        result,
+        checkpoints,
+        keepGoing,
+        wallNanos,
+        NodeNames.NONE,
+        Optional.empty(),
+        Optional.empty(),
+        Set.of());
   }
 
   /** Returns whether the run ended as the scenario expects. */

@@ -42,14 +42,9 @@ public record TimedLockConfig(
     SharedSettings.checkCompactEvery(compactEvery);
   }
 
-  public TimedLockConfig(
-      Duration lease, DurationRange backOff, Duration clientRetry, Optional<LongWork> longWork) {
-    this(lease, backOff, clientRetry, longWork, Optional.empty());
-  }
-
   /** Creates a configuration whose holders refuse work that does not fit in the lease. */
   public TimedLockConfig(Duration lease, DurationRange backOff, Duration clientRetry) {
-    this(lease, backOff, clientRetry, Optional.empty());
+    this(lease, backOff, clientRetry, Optional.empty(), Optional.empty());
   }
 
   /** Returns the defaults for a network with the given round-trip time. */

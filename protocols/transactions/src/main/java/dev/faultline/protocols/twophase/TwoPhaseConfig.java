@@ -97,35 +97,6 @@ public record TwoPhaseConfig(
     stepTimeout.ifPresent(timeout -> Require.positive("stepTimeout", timeout));
   }
 
-  /** Creates a configuration for the built-in shop. */
-  public TwoPhaseConfig(
-      Coordination coordinator,
-      int replicas,
-      DurationRange electionTimeout,
-      LockPolicy locks,
-      Duration patience,
-      Duration inquiry,
-      DurationRange backOff,
-      Duration clientRetry,
-      Optional<Integer> compactEvery,
-      Isolation isolation) {
-    this(
-        coordinator,
-        replicas,
-        electionTimeout,
-        locks,
-        patience,
-        inquiry,
-        backOff,
-        clientRetry,
-        compactEvery,
-        isolation,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
-  }
-
   public TwoPhaseConfig(
       Coordination coordinator,
       int replicas,
@@ -144,30 +115,12 @@ public record TwoPhaseConfig(
         inquiry,
         backOff,
         clientRetry,
+        Optional.empty(),
+        Isolation.SERIALIZABLE,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty());
-  }
-
-  public TwoPhaseConfig(
-      Coordination coordinator,
-      int replicas,
-      DurationRange electionTimeout,
-      LockPolicy locks,
-      Duration patience,
-      Duration inquiry,
-      DurationRange backOff,
-      Duration clientRetry,
-      Optional<Integer> compactEvery) {
-    this(
-        coordinator,
-        replicas,
-        electionTimeout,
-        locks,
-        patience,
-        inquiry,
-        backOff,
-        clientRetry,
-        compactEvery,
-        Isolation.SERIALIZABLE);
   }
 
   /** Returns the defaults for a network with this round-trip time. */

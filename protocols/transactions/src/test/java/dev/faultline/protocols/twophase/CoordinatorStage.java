@@ -41,7 +41,11 @@ final class CoordinatorStage {
             usual.backOff(),
             usual.clientRetry(),
             Optional.of(1),
-            isolation);
+            isolation,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     DecisionLog.of(config, coordinators)
         .ifPresent(log -> log.system().format(context.self(), log.disk(context.disk())));
     node = newLife();

@@ -17,7 +17,7 @@ public final class Scorer extends FlawDetectionScorer {
       BiFunction<Scenario, Long, Scenario> swarm,
       SeedRunner runner,
       Function<Scenario, OptionalInt> shrink) {
-    super(plan, swarm, runner, shrink);
+    super(plan, swarm, runner, shrink, () -> false);
   }
 
   public Scorer(

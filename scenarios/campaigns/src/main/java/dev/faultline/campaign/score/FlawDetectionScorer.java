@@ -31,14 +31,6 @@ public class FlawDetectionScorer {
   private final Function<Scenario, OptionalInt> shrink;
   private final BooleanSupplier interruption;
 
-  public FlawDetectionScorer(
-      ScorePlan plan,
-      BiFunction<Scenario, Long, Scenario> swarm,
-      SeedRunner runner,
-      Function<Scenario, OptionalInt> shrink) {
-    this(plan, swarm, runner, shrink, () -> false);
-  }
-
   /**
    * Creates a scorer that can be interrupted.
    *

@@ -55,7 +55,8 @@ class FlawDetectionScorerTest {
         new ScorePlan(
             "raft", List.of(R13), bases, List.of(Search.RANDOM), 3, seeds, cleanSeeds, 1, 1);
     Progress heard = progress::add;
-    return new FlawDetectionScorer(plan, swarm::draw, RUNNER, this::shrink).score(heard);
+    return new FlawDetectionScorer(plan, swarm::draw, RUNNER, this::shrink, () -> false)
+        .score(heard);
   }
 
   private static Scenario load(String name, String more) {

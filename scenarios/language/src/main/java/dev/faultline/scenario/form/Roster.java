@@ -40,15 +40,6 @@ public record Roster(
   }
 
   public Roster(
-      List<NodeId> servers,
-      List<NodeId> clients,
-      SequencedMap<String, List<NodeId>> groups,
-      List<Placement.Site> sites,
-      OrchestratedNames orchestrated) {
-    this(servers, clients, groups, sites, orchestrated, Map.of());
-  }
-
-  public Roster(
       List<NodeId> servers, List<NodeId> clients, SequencedMap<String, List<NodeId>> groups) {
     this(servers, clients, groups, List.of());
   }
@@ -58,7 +49,7 @@ public record Roster(
       List<NodeId> clients,
       SequencedMap<String, List<NodeId>> groups,
       List<Placement.Site> sites) {
-    this(servers, clients, groups, sites, OrchestratedNames.NONE);
+    this(servers, clients, groups, sites, OrchestratedNames.NONE, Map.of());
   }
 
   public Roster(List<NodeId> servers, List<NodeId> clients) {

@@ -15,6 +15,8 @@ import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Implements {@code run --verify}: reruns in a second JVM and reports any difference. */
 public final class RunDeterminismVerifier {
@@ -36,7 +38,9 @@ public final class RunDeterminismVerifier {
             run.keepGoing(),
             0,
             NodeNames.NONE,
-            run.guaranteeShortfall());
+            run.guaranteeShortfall(),
+            Optional.empty(),
+            Set.of());
     return ResultJson.of(timeless, "", "");
   }
 
