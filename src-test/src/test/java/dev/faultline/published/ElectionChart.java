@@ -1,8 +1,6 @@
 package dev.faultline.published;
 
 import dev.faultline.reports.DistributionChart;
-import dev.faultline.reports.DistributionChart.Curve;
-import dev.faultline.reports.DistributionChart.Quantile;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -12,6 +10,7 @@ import java.util.List;
  *
  * <p>Arguments: how many trials a curve; the picture to write, {@code .svg} or {@code .png}.
  */
+@SuppressWarnings("deprecation") // The chart needs the package-private styles of the reports.
 public final class ElectionChart {
   private static final double NANOS = 1e6;
 
@@ -20,7 +19,7 @@ public final class ElectionChart {
   public static void main(String[] arguments) {
     int trials = Integer.parseInt(arguments[0]);
     Path file = Path.of(arguments[1]);
-    List<Curve> curves =
+    List<DistributionChart.Curve> curves =
         Arrays.stream(PublishedCurve.values()).map(curve -> curve(curve, trials)).toList();
     DistributionChart.write(
         "How long Raft is without a leader after a crash",
@@ -32,15 +31,16 @@ public final class ElectionChart {
         file);
   }
 
-  private static Curve curve(PublishedCurve published, int trials) {
-    return new Curve(
+  private static DistributionChart.Curve curve(PublishedCurve published, int trials) {
+    return new DistributionChart.Curve(
         "election timeout " + published.timeouts(),
         Arrays.stream(published.trials().run(trials))
             .map(millis -> NANOS * millis)
             .boxed()
             .toList(),
         published.quantiles().stream()
-            .map(quantile -> new Quantile(quantile.share(), NANOS * quantile.millis()))
+            .map(quantile ->
+                new DistributionChart.Quantile(quantile.share(), NANOS * quantile.millis()))
             .toList());
   }
 }

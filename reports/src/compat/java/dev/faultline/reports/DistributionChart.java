@@ -21,7 +21,10 @@ import org.jfree.data.xy.XYDataset;
 /**
  * Plots cumulative distributions (CDFs) of durations: a line for the measured values, and a ring
  * for each published quantile to compare with.
+ *
+ * @deprecated No command draws this chart, and it has no replacement.
  */
+@Deprecated
 public final class DistributionChart {
   private static final List<Color> COLORS =
       List.of(
