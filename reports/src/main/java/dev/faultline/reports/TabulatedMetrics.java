@@ -32,7 +32,6 @@ public final class TabulatedMetrics {
     Listing listing = value.metric().alias().map(MetricAlias::listing).orElse(Listing.NEVER);
     return value.isMeasured()
         && (listing == Listing.ALWAYS
-            || listing == Listing.ONLY_IN_SWEEPS
             || (listing == Listing.UNLESS_ZERO && value.knownAmount().orElseThrow() > 0));
   }
 

@@ -44,10 +44,10 @@ record ImportOrder(String root, List<Rank> ranks) {
         List.of(
             core("values", "random"),
             core("trace"),
-            core("recording", "callgraph", "figures"),
+            core("recording", "callgraph"),
             core("engine"),
             core("clock", "disk", "network", "work"),
-            core("flow"),
+            core("flow", "figures"),
             core("node"),
             core("hosting", "order", "fault", "history", "check"),
             core("graph"),

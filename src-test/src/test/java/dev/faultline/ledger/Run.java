@@ -130,7 +130,8 @@ record Run(CompletedRun completed, JsonNode json) {
     return result
         .readings()
         .figures()
-        .flatMap(LazyMeasurements::lostWrites)
+        .flatMap(LazyMeasurements::writes)
+        .map(LazyMeasurements.WriteMetrics::lost)
         .flatMap(figure -> result.measurements().value(figure.key()))
         .flatMap(MetricValue::knownAmount);
   }

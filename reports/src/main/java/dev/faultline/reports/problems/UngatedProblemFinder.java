@@ -4,6 +4,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.LazyMeasurements.WriteMetrics;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.Problem;
 import dev.faultline.history.Symptoms;
@@ -64,7 +65,8 @@ public final class UngatedProblemFinder {
   }
 
   private Stream<String> equivalentChecks(Problem problem) {
-    Optional<Metric> lostWrites = result.readings().figures().flatMap(LazyMeasurements::lostWrites);
+    Optional<Metric> lostWrites =
+        result.readings().figures().flatMap(LazyMeasurements::writes).map(WriteMetrics::lost);
     return Stream.concat(
         problem.equivalentChecks().stream(),
         lostWrites

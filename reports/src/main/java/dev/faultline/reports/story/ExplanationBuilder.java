@@ -72,11 +72,10 @@ public class ExplanationBuilder {
   /** Returns what the system calls a write, if it lost any. */
   private static Optional<String> lostWrites(LazyMeasurements measured) {
     return measured
-        .lostWrites()
-        .flatMap(metric -> measured.get().value(metric.name()))
-        .flatMap(MetricValue::knownAmount)
-        .filter(lost -> lost > 0)
-        .flatMap(lost -> measured.writeNoun());
+        .writes()
+        .filter(writes ->
+            measured.value(writes.lost().name()).flatMap(MetricValue::knownAmount).orElse(0.0) > 0)
+        .map(LazyMeasurements.WriteMetrics::noun);
   }
 
   private static String headlineWithoutViolation(Account account) {

@@ -59,8 +59,8 @@ public final class UnreportedMetricWarnings {
                 0,
                 scenario.duration().toNanos(),
                 scenario.thresholds())
-            .flatMap(LostWritesMetricCollector::in)
-            .isPresent();
+            .stream()
+            .anyMatch(LostWritesMetricCollector.class::isInstance);
   }
 
   /** Finds elections and suspicions, as of an embedded log, in the families of checked facts. */

@@ -36,7 +36,7 @@ public record StoredMeasurements(
   public record Definition(
       String key,
       String description,
-      MetricUnit unit,
+      String unit,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> subject,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<MetricAlias> alias) {
     public Definition {
@@ -49,7 +49,7 @@ public record StoredMeasurements(
       return new Definition(
           metric.key(),
           metric.description(),
-          metric.unit(),
+          metric.unit().toString(),
           subject.isSystem()
               ? List.of()
               : Stream.concat(Stream.of(subject.kind()), subject.names().stream()).toList(),
@@ -57,7 +57,7 @@ public record StoredMeasurements(
     }
 
     private Metric restore() {
-      Metric metric = new Metric(key, description, unit);
+      Metric metric = new Metric(key, description, MetricUnit.named(unit));
       if (!subject.isEmpty()) {
         String[] names = subject.stream().skip(1).toArray(String[]::new);
         metric = metric.about(MetricSubject.of(subject.getFirst(), names));
@@ -85,13 +85,19 @@ public record StoredMeasurements(
 
   /** A {@link Panel.Curve}. */
   public record Curve(
-      String title, String xLabel, MetricUnit xUnit, MetricUnit unit, List<Panel.Point> points) {
+      String title, String xLabel, String xUnit, String unit, List<Panel.Point> points) {
     private static Curve of(Panel.Curve curve) {
-      return new Curve(curve.title(), curve.xLabel(), curve.xUnit(), curve.unit(), curve.points());
+      return new Curve(
+          curve.title(),
+          curve.xLabel(),
+          curve.xUnit().toString(),
+          curve.unit().toString(),
+          curve.points());
     }
 
     private Panel restore() {
-      return new Panel.Curve(title, xLabel, xUnit, unit, points);
+      return new Panel.Curve(
+          title, xLabel, MetricUnit.named(xUnit), MetricUnit.named(unit), points);
     }
   }
 

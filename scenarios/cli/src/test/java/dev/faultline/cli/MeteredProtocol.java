@@ -105,11 +105,6 @@ public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
     }
 
     @Override
-    public Optional<List<Long>> lossTimes() {
-      return Optional.empty();
-    }
-
-    @Override
     public Measurements measure(long end) {
       return KafkaMeasurements.of(new KafkaMetricCalculator(figures(end), 0, duration, end));
     }

@@ -217,8 +217,10 @@ class OwnFiguresTest {
     Deployment<?> system =
         protocol.deploy(protocol.defaults(), List.of(NodeId.of("n1")), Optional.empty());
 
-    assertThat(MetricCollectorLookup.of(Upgradable.of(system, system), Extensions.NONE, 0, 1))
-        .isPresent();
+    assertThat(
+            MetricCollectorLookup.of(
+                Upgradable.of(system, system), Extensions.NONE, 0, 1, List.of()))
+        .isNotEmpty();
   }
 
   @ParameterizedTest

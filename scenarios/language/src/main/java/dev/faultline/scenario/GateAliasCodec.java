@@ -73,11 +73,10 @@ record GateAliasCodec(GateAlias alias) implements Codec<MetricThreshold> {
   }
 
   private static Threshold.Unit unitOf(MetricUnit unit) {
-    return switch (unit) {
-      case NANOSECONDS -> Threshold.Unit.DURATION;
-      case SHARE -> Threshold.Unit.SHARE;
-      default -> Threshold.Unit.NUMBER;
-    };
+    if (unit == MetricUnit.NANOSECONDS) {
+      return Threshold.Unit.DURATION;
+    }
+    return unit == MetricUnit.SHARE ? Threshold.Unit.SHARE : Threshold.Unit.NUMBER;
   }
 
   private Stream<SubjectKey> subjectKeys() {

@@ -4,6 +4,8 @@ import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.SameRule;
 import dev.faultline.fault.TriggerDefinitions;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricCollectorGroup;
 import dev.faultline.network.Envelope;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
@@ -14,7 +16,6 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.LayeredDeployment;
-import dev.faultline.simulation.MetricCollectorLookup;
 import dev.faultline.trace.SilentFact;
 import dev.faultline.values.ClassValues;
 import dev.faultline.values.Extensions;
@@ -65,9 +66,14 @@ public record Vocabulary(List<String> facts, List<String> messages) {
   }
 
   public static Vocabulary of(Deployment<?> deployment) {
-    // A silent fact triggers no fault, and campaigns do not count it. The released systems
-    // still list theirs, because the scenarios of their seeds depend on this list.
-    boolean withSilent = !MetricCollectorLookup.isMetered(deployment);
+    // A silent fact triggers no fault, and campaigns do not count it. Users' systems and ours
+    // without collectors still list theirs, because the scenarios of their seeds depend on this
+    // list.
+    boolean withSilent =
+        deployment
+            .capability(MetricCollector.Provider.class)
+            .filter(MetricCollectorGroup::isBuiltIn)
+            .isEmpty();
     return new Vocabulary(
         deployment
             .capability(ExternalProcessConfig.class)

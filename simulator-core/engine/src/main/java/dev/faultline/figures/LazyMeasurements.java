@@ -2,67 +2,57 @@ package dev.faultline.figures;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Measurements that are computed on first use, since most runs of a campaign never read them. */
 public final class LazyMeasurements {
   private final List<Part> parts;
-  private final Optional<Metric> lostWrites;
-  private final Optional<Metric> duplicateWrites;
-  private final Optional<String> writeNoun;
+  private final Optional<WriteMetrics> writes;
   private @Nullable Measurements all;
+  private @Nullable Analysis lastAnalysis;
 
-  /** A collector until it has measured, and from then on only its measurements. */
+  /**
+   * The metrics that the gates {@code writesLost} and {@code executedTwice} limit.
+   *
+   * @param noun what {@code lost} counts, such as "block"
+   */
+  public record WriteMetrics(Metric lost, Optional<Metric> duplicated, String noun) {
+    public WriteMetrics {
+      if (lost.unit() != MetricUnit.COUNT
+          || duplicated.filter(metric -> metric.unit() != MetricUnit.COUNT).isPresent()) {
+        throw new IllegalArgumentException("the unit of lost and duplicate writes must be COUNT");
+      }
+    }
+  }
+
+  private record Analysis(Object inputs, Object result) {}
+
+  /** The measurements of one collector, which is released once it has measured. */
   private static final class Part {
-    private final long end;
-    private @Nullable MetricCollector collector;
+    private @Nullable Supplier<Measurements> measure;
     private Measurements measurements = Measurements.NONE;
 
-    Part(MetricCollector collector, long end) {
-      this.collector = collector;
-      this.end = end;
+    Part(Supplier<Measurements> measure) {
+      this.measure = measure;
     }
 
     Measurements get() {
-      if (collector != null) {
-        measurements = collector.measure(end);
-        collector = null;
+      if (measure != null) {
+        measurements = measure.get();
+        measure = null;
       }
       return measurements;
     }
   }
 
-  /** Returns the measurements of a run that ended at this time; empty if it has no collectors. */
-  public static Optional<LazyMeasurements> of(List<MetricCollector> collectors, long end) {
-    return collectors.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new LazyMeasurements(collectors, end));
+  LazyMeasurements(List<Supplier<Measurements>> parts, Optional<WriteMetrics> writes) {
+    this.parts = parts.stream().map(Part::new).toList();
+    this.writes = writes;
   }
 
-  private LazyMeasurements(List<MetricCollector> collectors, long end) {
-    this.parts = collectors.stream().map(collector -> new Part(collector, end)).toList();
-    Optional<LostWritesMetricCollector> losses =
-        collectors.stream()
-            .flatMap(each -> LostWritesMetricCollector.in(each).stream())
-            .findFirst();
-    this.lostWrites = losses.map(LostWritesMetricCollector::lostWrites);
-    this.duplicateWrites = losses.flatMap(LostWritesMetricCollector::duplicateWrites);
-    this.writeNoun = losses.map(LostWritesMetricCollector::writeNoun);
-  }
-
-  /** Returns the figure that counts lost acknowledged writes, if the system has one. */
-  public Optional<Metric> lostWrites() {
-    return lostWrites;
-  }
-
-  /** Returns the figure that counts writes which took effect twice, if the system has one. */
-  public Optional<Metric> duplicateWrites() {
-    return duplicateWrites;
-  }
-
-  /** Returns what {@link #lostWrites} counts, such as "block". */
-  public Optional<String> writeNoun() {
-    return writeNoun;
+  public Optional<WriteMetrics> writes() {
+    return writes;
   }
 
   /** Returns the measurements. Like the rest of a run, the first call is not thread-safe. */
@@ -76,6 +66,26 @@ public final class LazyMeasurements {
   /** Returns the value of a metric, and leaves the collectors after its own unmeasured. */
   public Optional<MetricValue> value(String name) {
     return parts.stream().flatMap(part -> part.get().value(name).stream()).findFirst();
+  }
+
+  /** Like {@link #value}, for {@link Measurements#details}. */
+  public <T> Optional<T> details(Class<T> type) {
+    return parts.stream().flatMap(part -> part.get().details(type).stream()).findFirst();
+  }
+
+  /**
+   * Returns an analysis of the run that several gates and outputs need. The last one is kept here,
+   * because the stable records that describe a run cannot get a component for it.
+   *
+   * @param inputs what the analysis depends on, apart from the run's readings
+   */
+  public <T> T analysis(Class<T> type, Object inputs, Supplier<T> analyze) {
+    Analysis last = lastAnalysis;
+    if (last == null || !type.isInstance(last.result()) || !last.inputs().equals(inputs)) {
+      last = new Analysis(inputs, analyze.get());
+      lastAnalysis = last;
+    }
+    return type.cast(last.result());
   }
 
   @Override

@@ -2,45 +2,42 @@ package dev.faultline.figures;
 
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
- * A meter with a figure that counts lost acknowledged writes. The gate {@code writesLost} limits
- * that figure, and summaries attribute the losses to faults.
+ * A collector with a metric that counts lost acknowledged writes. The gate {@code writesLost}
+ * limits that metric, and summaries attribute the losses to faults. A system has at most one.
  */
+@API(status = API.Status.STABLE)
 public interface LostWritesMetricCollector extends MetricCollector {
-  /** What a system loses, unless its meter says otherwise. */
-  String ACKNOWLEDGED_WRITE = "acknowledged write";
-
   /**
    * A deployment whose lost writes are counted only in runs with the gate {@code writesLost},
    * because it guarantees to lose none.
    */
+  @API(status = API.Status.INTERNAL)
   interface OnDemand {
     /** Creates the meter for one run. */
     LostWritesMetricCollector lostWritesMeter();
   }
 
-  /** Returns the part of a system's meter that counts lost writes, if any. */
-  static Optional<LostWritesMetricCollector> in(MetricCollector meter) {
-    return CompositeMetricCollector.find(meter, LostWritesMetricCollector.class);
-  }
-
   /** Returns the one of its {@link #metrics} that counts them. */
   Metric lostWrites();
 
-  /** Returns the figure that the gate {@code executedTwice} limits, if it counts duplicates too. */
+  /** Returns the metric that the gate {@code executedTwice} limits, if it counts duplicates too. */
   default Optional<Metric> duplicateWrites() {
     return Optional.empty();
   }
 
   /** Returns what {@link #lostWrites} counts, in the singular, such as "block". */
   default String writeNoun() {
-    return ACKNOWLEDGED_WRITE;
+    return "acknowledged write";
   }
 
   /**
-   * Returns when each write that the figure counts was lost; empty if the figure is unmeasured, or
-   * if the times are unknown. Called after the run has ended.
+   * Returns when each write that the metric counts was lost; empty if the metric is unmeasured, or
+   * if the times are unknown. Called after the run has ended, and before {@link #measure}.
    */
-  Optional<List<Long>> lossTimes();
+  default Optional<List<Long>> lossTimes() {
+    return Optional.empty();
+  }
 }

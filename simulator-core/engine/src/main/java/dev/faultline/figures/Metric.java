@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.OptionalDouble;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -136,15 +136,20 @@ public final class Metric {
       return unmeasured(reasonIfZero);
     }
     MetricValue quotient = exactly((double) numerator / denominator);
-    return unit == MetricUnit.SHARE ? quotient.sampled(denominator, OptionalInt.empty()) : quotient;
+    return unit == MetricUnit.SHARE
+        ? quotient.sampled(denominator, OptionalDouble.empty())
+        : quotient;
   }
 
   /**
-   * Returns the value of a percentile, such as 99, of this many observations. A gate passes only if
-   * there are enough of them.
+   * Returns the value of a percentile, such as 99 or 99.9, of this many observations. A gate passes
+   * only if there are enough of them.
    */
-  public MetricValue percentile(int percent, Number amount, long observations) {
-    return exactly(amount).sampled(observations, OptionalInt.of(percent));
+  public MetricValue percentile(double percent, Number amount, long observations) {
+    if (!(percent >= 0 && percent <= 100)) {
+      throw new IllegalArgumentException("a percentile must be from 0 to 100, got " + percent);
+    }
+    return exactly(amount).sampled(observations, OptionalDouble.of(percent));
   }
 
   /** Returns a problem with this metric, whose suggested gate requires it to be zero. */

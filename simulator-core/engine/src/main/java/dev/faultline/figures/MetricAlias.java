@@ -20,8 +20,6 @@ public record MetricAlias(
   public enum Listing {
     NEVER,
     UNLESS_ZERO,
-    /** For a metric that {@code compare} shows in a row of its section. */
-    ONLY_IN_SWEEPS,
     ALWAYS
   }
 

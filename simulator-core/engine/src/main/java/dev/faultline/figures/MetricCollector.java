@@ -20,7 +20,12 @@ public interface MetricCollector {
   /** Returns its metrics, one for each subject, so that gates can be validated before a run. */
   List<Metric> metrics();
 
-  /** Receives every fact, including silent ones and {@link dev.faultline.trace.Crashed}. */
+  /** Returns the types of the facts that {@link #on} receives; by default, all. */
+  default List<Class<? extends Fact>> observes() {
+    return List.of(Fact.class);
+  }
+
+  /** Receives the observed facts, including silent ones and {@link dev.faultline.trace.Crashed}. */
   void on(Fact fact, NodeId node, long time);
 
   /** Receives each operation of the fault phase, whatever its outcome, in no particular order. */

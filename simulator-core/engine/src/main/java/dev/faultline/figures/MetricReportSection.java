@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Values that a family shows in a released format of its own. The outputs print what it has
@@ -14,6 +15,8 @@ import java.util.TreeMap;
  *
  * @param values those of metrics with a {@link MetricAlias}
  * @param json members of a run's JSON object, made of maps, lists, texts, numbers and durations
+ * @param charts builds them on demand, because gates and sweeps read only the values. Sections are
+ *     compared, so it must be a record
  * @param details the family's own result, from which the rest is derived
  */
 public record MetricReportSection(
@@ -22,7 +25,7 @@ public record MetricReportSection(
     List<Table> tables,
     List<Row> rows,
     SequencedMap<String, Object> json,
-    List<Chart> charts,
+    Supplier<List<Chart>> charts,
     Map<Term, String> terms,
     Optional<Object> details) {
   /** Where the summary and the JSON object have a section. */
@@ -93,7 +96,6 @@ public record MetricReportSection(
     tables = List.copyOf(tables);
     rows = List.copyOf(rows);
     json = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(json));
-    charts = List.copyOf(charts);
     terms = Collections.unmodifiableMap(new TreeMap<>(terms));
   }
 
@@ -104,7 +106,7 @@ public record MetricReportSection(
         List.of(),
         List.of(),
         new LinkedHashMap<>(),
-        List.of(),
+        List::of,
         Map.of(),
         Optional.empty());
   }
@@ -128,7 +130,7 @@ public record MetricReportSection(
     return new MetricReportSection(position, values, tables, rows, members, charts, terms, details);
   }
 
-  public MetricReportSection withCharts(List<Chart> drawn) {
+  public MetricReportSection withCharts(Supplier<List<Chart>> drawn) {
     return new MetricReportSection(position, values, tables, rows, json, drawn, terms, details);
   }
 

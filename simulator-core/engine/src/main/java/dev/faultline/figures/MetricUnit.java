@@ -1,27 +1,136 @@
 package dev.faultline.figures;
 
+import dev.faultline.network.Bandwidth;
+import dev.faultline.values.DataSize;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rate;
+import dev.faultline.values.Share;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
-/** The unit of a figure or of a chart's axis. */
+/** The unit of a figure or of a chart's axis. Later versions may add constants. */
 @API(status = API.Status.STABLE)
-public enum MetricUnit {
-  COUNT,
-  BYTES,
-  NANOSECONDS,
+public final class MetricUnit {
+  public static final MetricUnit COUNT =
+      new MetricUnit(
+          "COUNT",
+          "count",
+          "",
+          MetricUnit::plain,
+          text -> number(text, text, "a number such as 100"));
+
+  public static final MetricUnit BYTES =
+      new MetricUnit(
+          "BYTES",
+          "bytes",
+          "_bytes",
+          MetricUnit::size,
+          text -> (double) DataSize.parse(text).bytes());
+
+  public static final MetricUnit NANOSECONDS =
+      new MetricUnit(
+          "NANOSECONDS",
+          "millis",
+          "_ms",
+          MetricUnit::time,
+          text -> (double) Durations.parseNanos(text));
+
   /** From 0 to 1; shown as a percentage. */
-  SHARE,
-  RATIO,
-  PER_SECOND,
-  BYTES_PER_SECOND;
+  public static final MetricUnit SHARE =
+      new MetricUnit(
+          "SHARE", "share", "_percent", MetricUnit::percent, text -> Share.parse(text).value());
+
+  public static final MetricUnit RATIO =
+      new MetricUnit(
+          "RATIO",
+          "ratio",
+          "",
+          MetricUnit::plain,
+          text -> number(text.replaceFirst(" *x$", ""), text, "a ratio such as 1.5 or 1.5x"));
+
+  public static final MetricUnit PER_SECOND =
+      new MetricUnit(
+          "PER_SECOND",
+          "perSecond",
+          "_per_s",
+          (amount, precision) -> plain(amount, precision) + "/s",
+          text -> isZeroRate(text) ? 0 : Rate.parse(text).perSecond());
+
+  public static final MetricUnit BYTES_PER_SECOND =
+      new MetricUnit(
+          "BYTES_PER_SECOND",
+          "bytesPerSecond",
+          "_bytes_per_s",
+          (amount, precision) -> size(amount, precision) + "/s",
+          text ->
+              isZeroRate(text) ? 0 : (double) Bandwidth.parse(text).bitsPerSecond() / Byte.SIZE);
+
+  private static final List<MetricUnit> ALL =
+      List.of(COUNT, BYTES, NANOSECONDS, SHARE, RATIO, PER_SECOND, BYTES_PER_SECOND);
 
   static final int DIGITS = 3;
   private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
   private static final List<String> SIZES = List.of("B", "kB", "MB", "GB", "TB", "PB");
   private static final List<String> TIMES = List.of("ns", "µs", "ms", "s");
+  private static final Pattern NUMBER =
+      Pattern.compile("[0-9]{0,18}\\.?[0-9]{1,18}([eE][+-]?[0-9]{1,2})?");
+  private static final Pattern ZERO_RATE = Pattern.compile("0 *([kKMGT]?i?(B|bit))?/s");
+
+  private final String name;
+  private final String jsonName;
+  private final String columnSuffix;
+  private final BiFunction<Double, MathContext, String> formatter;
+  private final ToDoubleFunction<String> parser;
+
+  private MetricUnit(
+      String name,
+      String jsonName,
+      String columnSuffix,
+      BiFunction<Double, MathContext, String> formatter,
+      ToDoubleFunction<String> parser) {
+    this.name = name;
+    this.jsonName = jsonName;
+    this.columnSuffix = columnSuffix;
+    this.formatter = formatter;
+    this.parser = parser;
+  }
+
+  /** Returns the unit whose {@link #toString} is this name. */
+  @API(status = API.Status.INTERNAL)
+  public static MetricUnit named(String name) {
+    return ALL.stream()
+        .filter(unit -> unit.name.equals(name))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("unknown unit '" + name + "'"));
+  }
+
+  /** Returns the name in JSON files, where durations are milliseconds. */
+  @API(status = API.Status.INTERNAL)
+  public String jsonName() {
+    return jsonName;
+  }
+
+  /** Returns the end of the heading of a column in {@code sweep.csv}. */
+  @API(status = API.Status.INTERNAL)
+  public String columnSuffix() {
+    return columnSuffix;
+  }
+
+  /**
+   * Reads the amount of a limit, such as {@code 1GB}. Zero needs no unit.
+   *
+   * @throws IllegalArgumentException if the amount is not one of this unit
+   */
+  @API(status = API.Status.INTERNAL)
+  public double parse(String text) {
+    return text.equals("0") ? 0 : parser.applyAsDouble(text);
+  }
 
   /** Formats a finite amount with about three significant digits: {@code 1.25 GB}. */
   public String format(double amount) {
@@ -30,15 +139,41 @@ public enum MetricUnit {
 
   /** Formats a finite amount. Digits before the decimal point are always kept. */
   public String format(double amount, MathContext precision) {
-    BigDecimal number = BigDecimal.valueOf(amount);
-    return switch (this) {
-      case COUNT, RATIO -> grouped(rounded(number, precision));
-      case BYTES -> scaled(number, precision, SIZES);
-      case NANOSECONDS -> amount == 0 ? "0 s" : scaled(number, precision, TIMES);
-      case SHARE -> NumberFormats.percent(amount, percent -> roundedPercent(percent, precision));
-      case PER_SECOND -> COUNT.format(amount, precision) + "/s";
-      case BYTES_PER_SECOND -> BYTES.format(amount, precision) + "/s";
-    };
+    return formatter.apply(amount, precision);
+  }
+
+  /** Returns the name of the constant, which the journals of sweeps store. */
+  @Override
+  public String toString() {
+    return name;
+  }
+
+  private static double number(String digits, String written, String expected) {
+    if (!NUMBER.matcher(digits).matches()) {
+      throw new IllegalArgumentException("expected " + expected + ", got '" + written + "'");
+    }
+    return Double.parseDouble(digits);
+  }
+
+  /** Rates and bandwidths are positive elsewhere, but a limit may be zero. */
+  private static boolean isZeroRate(String text) {
+    return ZERO_RATE.matcher(text).matches();
+  }
+
+  private static String plain(double amount, MathContext precision) {
+    return grouped(rounded(BigDecimal.valueOf(amount), precision));
+  }
+
+  private static String size(double amount, MathContext precision) {
+    return scaled(BigDecimal.valueOf(amount), precision, SIZES);
+  }
+
+  private static String time(double amount, MathContext precision) {
+    return amount == 0 ? "0 s" : scaled(BigDecimal.valueOf(amount), precision, TIMES);
+  }
+
+  private static String percent(double amount, MathContext precision) {
+    return NumberFormats.percent(amount, percent -> roundedPercent(percent, precision));
   }
 
   private static String scaled(BigDecimal number, MathContext precision, List<String> units) {

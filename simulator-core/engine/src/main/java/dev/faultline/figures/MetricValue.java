@@ -4,7 +4,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.OptionalDouble;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public final class MetricValue {
    *     number of evaluations
    */
   @API(status = API.Status.INTERNAL)
-  public record Sample(long size, OptionalInt percentile, Optional<String> noun) {}
+  public record Sample(long size, OptionalDouble percentile, Optional<String> noun) {}
 
   private MetricValue(
       Metric metric,
@@ -54,7 +54,7 @@ public final class MetricValue {
         metric, Optional.empty(), Optional.of(reason), Optional.empty(), Optional.empty());
   }
 
-  MetricValue sampled(long size, OptionalInt percentile) {
+  MetricValue sampled(long size, OptionalDouble percentile) {
     return with(new Sample(size, percentile, Optional.empty()));
   }
 
@@ -62,7 +62,9 @@ public final class MetricValue {
   public MetricValue withSample(long size, String noun) {
     return with(
         new Sample(
-            size, sample.map(Sample::percentile).orElse(OptionalInt.empty()), Optional.of(noun)));
+            size,
+            sample.map(Sample::percentile).orElse(OptionalDouble.empty()),
+            Optional.of(noun)));
   }
 
   private MetricValue with(Sample observed) {

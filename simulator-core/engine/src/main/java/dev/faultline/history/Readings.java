@@ -28,7 +28,7 @@ import org.apiguardian.api.API;
  * @param callGraph the figures of each service and edge, if the system consists of services; runs
  *     pass them in {@code figures}
  * @param log always empty; it remains because record patterns name all components
- * @param figures the system's own figures, if it has meters; internal
+ * @param figures what the run's collectors measured; internal
  */
 @API(status = API.Status.STABLE)
 public record Readings(

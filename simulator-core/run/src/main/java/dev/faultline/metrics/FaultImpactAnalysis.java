@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,15 +57,22 @@ final class FaultImpactAnalysis {
   /** The dips that are attributed to some fault because they directly follow it; never iterated. */
   private final Set<Dip> attributed = new HashSet<>();
 
-  /** Analyzes a run; empty if no fault had an effect. */
+  /** Returns the analysis of a run, which is computed once; empty if no fault had an effect. */
   static Optional<FaultImpactAnalysis> of(Ending ending) {
     List<FaultSpan> faults =
         ending.faults().stream()
             .filter(fault -> fault.skipped().isEmpty() && fault.from() < ending.duration())
             .toList();
-    return faults.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new FaultImpactAnalysis(faults, ending));
+    if (faults.isEmpty()) {
+      return Optional.empty();
+    }
+    Supplier<FaultImpactAnalysis> analyze = () -> new FaultImpactAnalysis(faults, ending);
+    List<Object> inputs = List.of(faults, ending.history(), ending.duration());
+    return ending
+        .readings()
+        .figures()
+        .map(run -> run.analysis(FaultImpactAnalysis.class, inputs, analyze))
+        .or(() -> Optional.of(analyze.get()));
   }
 
   private FaultImpactAnalysis(List<FaultSpan> faults, Ending ending) {

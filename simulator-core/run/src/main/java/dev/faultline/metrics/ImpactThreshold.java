@@ -9,8 +9,8 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.EffectKind;
 import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.LazyMeasurements.WriteMetrics;
 import dev.faultline.figures.Metric;
-import dev.faultline.history.Symptoms;
 import dev.faultline.values.About;
 import dev.faultline.values.NumberFormats;
 import java.util.Collections;
@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A gate on one metric of {@link FaultImpact}; it is undecided if the metric is unavailable. */
 public sealed interface ImpactThreshold extends Validation {
@@ -206,13 +207,11 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      Optional<Metric> own = ending.readings().figures().flatMap(LazyMeasurements::duplicateWrites);
-      if (own.isPresent()) {
-        return MetricThreshold.judge(
-            name(), own.get().name(), List.of(MetricLimit.of(threshold)), ending);
-      }
-      return downgradeIf(
-          total(this, ending, Symptoms::executedTwice, "requests executed twice"),
+      return limit(
+          this,
+          ending,
+          writes(ending).flatMap(WriteMetrics::duplicated),
+          SymptomCollector.EXECUTED_TWICE,
           () -> stillWaiting(ending));
     }
 
@@ -243,13 +242,11 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      Optional<Metric> own = ending.readings().figures().flatMap(LazyMeasurements::lostWrites);
-      if (own.isPresent()) {
-        return MetricThreshold.judge(
-            name(), own.get().name(), List.of(MetricLimit.of(threshold)), ending);
-      }
-      return downgradeIf(
-          total(this, ending, Symptoms::writesLost, "acknowledged writes lost"),
+      return limit(
+          this,
+          ending,
+          writes(ending).map(WriteMetrics::lost),
+          SymptomCollector.WRITES_LOST,
           () -> uncounted(ending));
     }
 
@@ -328,15 +325,32 @@ public sealed interface ImpactThreshold extends Validation {
     return !limit.admits((double) time.nanos());
   }
 
-  private static Judgement total(
+  private static Optional<WriteMetrics> writes(Ending ending) {
+    return ending.readings().figures().flatMap(LazyMeasurements::writes);
+  }
+
+  /**
+   * Checks the metric that a run has for a gate on writes.
+   *
+   * @param doubt why the {@code standard} metric may be too low. It counts only what facts have
+   *     shown, whereas a system's own collector says itself whether its value is a lower bound
+   */
+  private static Judgement limit(
       ImpactThreshold check,
       Ending ending,
-      Function<Symptoms, Optional<Symptoms.Counts>> figure,
-      String what) {
-    return figure
-        .apply(ending.readings().symptoms())
-        .map(counts -> count(check, ending, counts.total(), what))
-        .orElse(ThresholdResultBuilder.undecided("the system does not report " + what));
+      Optional<Metric> ofRun,
+      Metric standard,
+      Supplier<Optional<String>> doubt) {
+    if (ofRun.isEmpty()) {
+      return ThresholdResultBuilder.undecided(SymptomCollector.notReported(standard));
+    }
+    Metric metric = ofRun.get();
+    return MetricThreshold.judge(
+        check.name(),
+        metric.name(),
+        List.of(MetricLimit.of(check.threshold())),
+        ending,
+        metric.equals(standard) ? doubt : Optional::empty);
   }
 
   private static Judgement count(ImpactThreshold check, Ending ending, long count, String what) {

@@ -98,11 +98,7 @@ public record MetricThreshold(
   }
 
   /** Evaluates limits on the metric with a name, and reports a violation as that of a check. */
-  static Judgement judge(String check, String metric, List<MetricLimit> limits, Ending ending) {
-    return judge(check, metric, limits, ending, Optional::empty);
-  }
-
-  private static Judgement judge(
+  static Judgement judge(
       String check,
       String metric,
       List<MetricLimit> limits,
@@ -167,7 +163,7 @@ public record MetricThreshold(
 
   private static double tolerated(MetricLimit limit, MetricValue.Sample sample, MetricUnit unit) {
     if (sample.percentile().isPresent()) {
-      return 1 - sample.percentile().getAsInt() / 100.0;
+      return 1 - sample.percentile().getAsDouble() / 100;
     }
     if (unit != MetricUnit.SHARE) {
       return 0;

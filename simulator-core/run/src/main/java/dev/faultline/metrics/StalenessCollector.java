@@ -3,33 +3,51 @@ package dev.faultline.metrics;
 import dev.faultline.consistency.Staleness;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.history.Operation;
 import dev.faultline.service.MultiPartOperationService;
 import dev.faultline.service.Service;
 import dev.faultline.trace.Fact;
-import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the staleness of the reads in the fault phase, after its warm-up, from the history of a
  * finished run. It has no metrics unless the service's reads can be traced to its writes.
  */
-public record StalenessCollector(
-    Service service, List<Operation> history, long warmUpNanos, long durationNanos)
-    implements MetricCollector {
+public final class StalenessCollector implements HistoryMetricCollector {
+  private final Service service;
+  private final long warmUpNanos;
+  private final long durationNanos;
+  private @Nullable List<Operation> history;
+
+  public StalenessCollector(Service service, long warmUpNanos, long durationNanos) {
+    this.service = service;
+    this.warmUpNanos = warmUpNanos;
+    this.durationNanos = durationNanos;
+  }
+
   @Override
   public List<Metric> metrics() {
     return measure(List.of()).isPresent() ? StalenessReportSection.METRICS : List.of();
   }
 
   @Override
-  public void on(Fact fact, NodeId node, long time) {}
+  public List<Class<? extends Fact>> observes() {
+    return List.of();
+  }
+
+  @Override
+  public void onHistory(List<Operation> history) {
+    this.history = history;
+  }
 
   @Override
   public Measurements measure(long end) {
+    if (history == null) {
+      return Measurements.NONE;
+    }
     long until = Math.min(end, durationNanos);
     List<Operation> counted =
         history.stream()

@@ -1,18 +1,10 @@
 package dev.faultline.metrics;
 
-import dev.faultline.check.Validation;
 import dev.faultline.figures.MetricUnit;
 import java.util.List;
-import java.util.Optional;
 
 /** The gate {@code staleness}, on the metrics of {@link StalenessCollector}. */
 public record StalenessGate() implements GateAlias {
-  /** Returns whether a check is this gate. */
-  public static boolean is(Validation check) {
-    return check instanceof MetricThreshold gate
-        && gate.alias().equals(Optional.of(new StalenessGate()));
-  }
-
   @Override
   public String key() {
     return StalenessReportSection.NAME;

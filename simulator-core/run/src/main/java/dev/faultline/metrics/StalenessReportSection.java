@@ -18,7 +18,7 @@ public final class StalenessReportSection {
   static final String NAME = "staleness";
   private static final MetricAlias ALIAS = MetricAlias.of(NAME);
   private static final MetricAlias LISTED =
-      ALIAS.listed(MetricAlias.Listing.ONLY_IN_SWEEPS, "share and age of stale reads");
+      ALIAS.listed(MetricAlias.Listing.ALWAYS, "share and age of stale reads");
   private static final Metric SHARE =
       new Metric("share", "share of stale reads", MetricUnit.SHARE)
           .aliased(LISTED.inColumn("stale_reads_percent"));

@@ -1,59 +1,53 @@
 package dev.faultline.simulation;
 
 import dev.faultline.check.Validation;
-import dev.faultline.figures.CompositeMetricCollector;
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
-import dev.faultline.history.Operation;
+import dev.faultline.figures.MetricCollectorGroup;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
+import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.StalenessCollector;
-import dev.faultline.metrics.StalenessGate;
 import dev.faultline.service.Service;
 import dev.faultline.values.Extensions;
-import dev.faultline.work.Period;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the meters of a system behind the wrappers of its deployment. */
+/** Creates the collectors of a system, of the sections of its scenario, and of its service. */
 public final class MetricCollectorLookup {
   private MetricCollectorLookup() {}
 
-  public static boolean isMetered(Deployment<?> system) {
+  static boolean isMetered(Deployment<?> system) {
     return system.capability(MetricCollector.Provider.class).isPresent();
   }
 
   /**
-   * Returns a new meter of the system's figures, and of those that scenario sections add. With an
-   * upgrade, the system's are those of the first version.
+   * Returns new collectors of the system's figures, and of those that scenario sections add. With
+   * an upgrade, the system's are those of the first version.
+   *
+   * @param gates some collectors run only if one of these needs them
    */
-  public static Optional<MetricCollector> of(
-      Deployment<?> system, Extensions sections, long warmUpNanos, long durationNanos) {
-    return of(system, sections, warmUpNanos, durationNanos, List.of());
-  }
-
-  /** Like {@link #of}, and includes the meters that run only if one of these gates needs them. */
-  public static Optional<MetricCollector> of(
+  public static List<MetricCollector> of(
       Deployment<?> system,
       Extensions sections,
       long warmUpNanos,
       long durationNanos,
       List<Validation> gates) {
-    Stream<MetricCollector> always =
-        Stream.concat(
-            ofSystem(system, warmUpNanos, durationNanos).stream(),
-            sections.all(MetricCollector.Provider.class).stream()
-                .flatMap(provider -> provider.collectors(warmUpNanos, durationNanos).stream()));
-    Stream<MetricCollector> onDemand =
-        system.capability(LostWritesMetricCollector.OnDemand.class).stream()
-            .filter(provider -> gates.stream().anyMatch(WritesLost.class::isInstance))
-            .map(LostWritesMetricCollector.OnDemand::lostWritesMeter);
-    List<MetricCollector> meters = Stream.concat(always, onDemand).toList();
-    return meters.isEmpty() ? Optional.empty() : Optional.of(new CompositeMetricCollector(meters));
+    List<MetricCollector> all = new ArrayList<>(ofSystem(system, warmUpNanos, durationNanos));
+    sections
+        .all(MetricCollector.Provider.class)
+        .forEach(provider -> all.addAll(provider.collectors(warmUpNanos, durationNanos)));
+    if (gates.stream().anyMatch(WritesLost.class::isInstance)) {
+      system
+          .capability(LostWritesMetricCollector.OnDemand.class)
+          .ifPresent(provider -> all.add(provider.lostWritesMeter()));
+    }
+    return all;
   }
 
-  /** Combines them under the guard, so that two metrics of one name are the protocol's fault. */
+  /** Groups them under the guard, so that two metrics of one name are the protocol's fault. */
   private static List<MetricCollector> ofSystem(
       Deployment<?> system, long warmUpNanos, long durationNanos) {
     return GuardedDeployment.call(
@@ -61,35 +55,31 @@ public final class MetricCollectorLookup {
         MetricCollector.Provider.class,
         "collectors",
         provider ->
-            new CompositeMetricCollector(provider.collectors(warmUpNanos, durationNanos)).meters(),
+            new MetricCollectorGroup(provider.collectors(warmUpNanos, durationNanos)).collectors(),
         List.of());
   }
 
-  /**
-   * Returns the collector that reads the history of a finished run. The reads of a linearizable
-   * system are not stale, so they are measured only for a gate.
-   */
-  static Optional<MetricCollector> ofHistory(
-      Deployment<?> system,
-      String service,
-      List<Operation> history,
-      Period period,
-      List<Validation> gates) {
-    if (gates.stream().noneMatch(StalenessGate::is)
-        && GuaranteedConsistencyModels.of(system, service).isLinearizable()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new StalenessCollector(
-            GuardedDeployment.service(service, system), history, period.from(), period.until()));
+  /** Returns new collectors of how far the responses of a service are from linearizable ones. */
+  static Stream<MetricCollector> ofService(Service service, long warmUpNanos, long durationNanos) {
+    return Stream.of(new StalenessCollector(service, warmUpNanos, durationNanos));
+  }
+
+  /** Returns whether a gate limits one of the metrics of a collector. */
+  static boolean isGated(MetricCollector collector, List<Validation> gates) {
+    return gates.stream()
+        .anyMatch(check ->
+            check instanceof MetricThreshold gate
+                && collector.metrics().stream()
+                    .map(Metric::name)
+                    .anyMatch(gate.metricName()::equals));
   }
 
   /** Returns the metrics that gates can limit in a run of a system with clients of a service. */
   public static List<Metric> declared(
       Deployment<?> system, Extensions sections, Optional<Service> service, long durationNanos) {
     return Stream.concat(
-            of(system, sections, 0, durationNanos).stream(),
-            service.map(used -> new StalenessCollector(used, List.of(), 0, durationNanos)).stream())
+            of(system, sections, 0, durationNanos, List.of()).stream(),
+            service.stream().flatMap(used -> ofService(used, 0, durationNanos)))
         .flatMap(collector -> collector.metrics().stream())
         .toList();
   }

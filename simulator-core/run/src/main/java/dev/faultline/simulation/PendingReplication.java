@@ -10,7 +10,7 @@ package dev.faultline.simulation;
 record PendingReplication(long writes, long lag) {
   static PendingReplication of(Simulation simulation) {
     return new PendingReplication(
-        simulation.metrics().watch().unsettledWrites(), simulation.judges().replicationLag());
+        simulation.metrics().unsettledWrites(), simulation.judges().replicationLag());
   }
 
   /**

@@ -7,15 +7,18 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricCollectorGroup;
 import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Saturation;
-import dev.faultline.metrics.FaultObserver;
+import dev.faultline.history.Symptoms;
+import dev.faultline.metrics.HistoryMetricCollector;
 import dev.faultline.metrics.OperationStatsAccumulator;
 import dev.faultline.metrics.StreamingOperationStats;
+import dev.faultline.metrics.SymptomCollector;
 import dev.faultline.metrics.Windows;
 import dev.faultline.network.Network;
 import dev.faultline.node.World;
@@ -35,7 +38,6 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Collects the measurements of a run while it executes. */
 final class RunMetrics {
@@ -46,32 +48,39 @@ final class RunMetrics {
   private final BatchingOperationCounter counter;
   private final int closedLoops;
   private final Ledger ledger;
-  private final FaultObserver watch;
+  private final SymptomCollector symptoms;
   private final Deployment<?> system;
   private final Optional<String> service;
-  private final List<Validation> gates;
-  private final Optional<MetricCollector> figures;
+  private final List<MetricCollector> ownCollectors;
+  private final MetricCollectorGroup collectors;
 
   RunMetrics(Deployment<?> system, RunSettings settings, Options options, FaultInjector faults) {
     long end = settings.duration().toNanos();
-    boolean keepsHistory =
-        settings.history() == Retention.FULL
-            || options.validations().stream().anyMatch(Validation::readsHistory);
+    List<Validation> gates = options.validations();
     this.period = new Period(settings.warmUp().toNanos(), end, Windows.of(end).length());
     this.severalOpen = settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent();
     boolean hasFaults =
         !settings.actions().isEmpty()
             || !settings.rules().isEmpty()
             || settings.network().isLossy();
-    this.watch =
-        new FaultObserver(
+    this.symptoms =
+        new SymptomCollector(
             period, hasFaults, system.detectsFailures(), system.lostWrites(), faults.times());
     this.system = system;
-    this.gates = options.validations();
-    this.figures =
-        MetricCollectorLookup.of(
-            system, settings.extensions(), period.from(), end, options.validations());
     this.service = settings.workload().map(WorkloadSettings::service);
+    this.ownCollectors =
+        MetricCollectorLookup.of(system, settings.extensions(), period.from(), end, gates);
+    // The symptoms come first: every run measures them, and the system's counts override theirs.
+    List<MetricCollector> all = new ArrayList<>(List.of(symptoms));
+    all.addAll(ownCollectors);
+    service.ifPresent(name -> all.addAll(serviceCollectors(system, name, period, gates)));
+    this.collectors = new MetricCollectorGroup(all);
+    boolean keepsHistory =
+        settings.history() == Retention.FULL
+            || gates.stream().anyMatch(Validation::readsHistory)
+            || all.stream()
+                .filter(HistoryMetricCollector.class::isInstance)
+                .anyMatch(collector -> MetricCollectorLookup.isGated(collector, gates));
     this.closedLoops =
         settings
             .workload()
@@ -89,17 +98,25 @@ final class RunMetrics {
     Consumer<LedgerEntry> count = stats.isPresent() ? stats.get()::add : totals::add;
     this.counter =
         new BatchingOperationCounter(
-            figures.isPresent() ? count.andThen(this::passToMeters) : count);
+            ownCollectors.isEmpty() ? count : count.andThen(this::passToCollectors));
     this.ledger = new Ledger(end, Optional.of(counter), keepsHistory, faults.times());
   }
 
-  private void passToMeters(LedgerEntry entry) {
+  /** A linearizable system has nothing to show in these, so they run only for a gate. */
+  private static List<MetricCollector> serviceCollectors(
+      Deployment<?> system, String service, Period period, List<Validation> gates) {
+    boolean isLinearizable = GuaranteedConsistencyModels.of(system, service).isLinearizable();
+    return MetricCollectorLookup.ofService(
+            GuardedDeployment.service(service, system), period.from(), period.until())
+        .filter(collector -> !isLinearizable || MetricCollectorLookup.isGated(collector, gates))
+        .toList();
+  }
+
+  private void passToCollectors(LedgerEntry entry) {
     Operation operation = entry.operation();
     // Later operations, such as probes, belong to the recovery phase.
     if (operation.intended() < period.until()) {
-      figures
-          .orElseThrow()
-          .onOperation(operation.intended(), operation.completed(), entry.succeeded());
+      collectors.onOperation(operation.intended(), operation.completed(), entry.succeeded());
     }
   }
 
@@ -107,12 +124,12 @@ final class RunMetrics {
     return period;
   }
 
-  Optional<MetricCollector> figures() {
-    return figures;
+  MetricCollectorGroup collectors() {
+    return collectors;
   }
 
-  FaultObserver watch() {
-    return watch;
+  long unsettledWrites() {
+    return symptoms.unsettledWrites();
   }
 
   Ledger ledger() {
@@ -140,10 +157,18 @@ final class RunMetrics {
       List<Operation> history,
       long end) {
     counter.flush();
-    figures.ifPresent(
-        collector -> world.forEachCpuUsage(end, (group, usage) -> collector.on(usage, group, end)));
+    world.forEachCpuUsage(end, (group, usage) -> collectors.on(usage, group, end));
+    if (stats.isEmpty()) {
+      collectors.forEach(
+          HistoryMetricCollector.class, "onHistory", each -> each.onHistory(history));
+    }
+    collectors.forEach(
+        LostWritesMetricCollector.class,
+        "lossTimes",
+        each -> each.lossTimes().ifPresent(symptoms::useLossTimes));
+    LazyMeasurements measurements = collectors.measure(end);
     SequencedMap<NodeId, ServerLoad> servers = new LinkedHashMap<>();
-    if (figures.filter(MetricCollector::replacesServerLoad).isEmpty()) {
+    if (ownCollectors.stream().noneMatch(MetricCollector::replacesServerLoad)) {
       cluster
           .servers()
           .forEach(server -> server.load().ifPresent(load -> servers.put(server.id(), load)));
@@ -160,11 +185,7 @@ final class RunMetrics {
         List.copyOf(servers.values()),
         servers.isEmpty() ? List.of() : groups(system, servers),
         severalOpen,
-        figures
-            .flatMap(LostWritesMetricCollector::in)
-            .flatMap(LostWritesMetricCollector::lossTimes)
-            .map(watch::symptoms)
-            .orElseGet(watch::symptoms),
+        measurements.details(Symptoms.class).orElseThrow(),
         kinds(),
         network.hasIdleBandwidth(),
         new LedgerContext(
@@ -176,14 +197,7 @@ final class RunMetrics {
             saturation(cluster)),
         Optional.empty(),
         Optional.empty(),
-        LazyMeasurements.of(
-            Stream.concat(figures.stream(), ofHistory(history).stream()).toList(), end));
-  }
-
-  private Optional<MetricCollector> ofHistory(List<Operation> history) {
-    return service
-        .filter(name -> stats.isEmpty())
-        .flatMap(name -> MetricCollectorLookup.ofHistory(system, name, history, period, gates));
+        Optional.of(measurements));
   }
 
   private SortedMap<String, String> kinds() {

@@ -10,8 +10,7 @@ import dev.faultline.fault.Cluster;
 import dev.faultline.fault.ContainerGroupTraffic;
 import dev.faultline.fault.FaultInjector;
 import dev.faultline.fault.RecurringFaultGenerator;
-import dev.faultline.figures.CompositeMetricCollector;
-import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricCollectorGroup;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.Network;
 import dev.faultline.network.NetworkSettings;
@@ -72,7 +71,7 @@ final class SimulationAssembler {
   private final FactObserver[] observers;
   private final Consumer<Fact> listener;
   private final Runnable onSetUpStep;
-  private final @Nullable MetricCollector figures;
+  private final MetricCollectorGroup collectors;
 
   /** Whether clients use session pools to keep several operations open. */
   private final boolean pooled;
@@ -137,17 +136,14 @@ final class SimulationAssembler {
             cluster, engine, network, recorder, choices, settings.duration().toNanos());
     this.metrics = new RunMetrics(deployment, settings, options, faults);
     this.observers =
-        Stream.concat(
-                observersOf(options.observing(metrics.watch())),
-                DefinedTrigger.observers(settings, faults))
+        Stream.concat(observersOf(options), DefinedTrigger.observers(settings, faults))
             .toArray(FactObserver[]::new);
     world.measure(metrics.period());
     Optional<Orchestration> orchestration = Orchestration.of(deployment);
-    metrics
-        .figures()
-        .flatMap(collector -> CompositeMetricCollector.find(collector, ContainerGroupTraffic.class))
-        .ifPresent(faults::watchTraffic);
-    this.figures = metrics.figures().orElse(null);
+    this.collectors = metrics.collectors();
+    collectors.collectors().stream()
+        .filter(ContainerGroupTraffic.class::isInstance)
+        .forEach(traffic -> faults.watchTraffic((ContainerGroupTraffic) traffic));
     contract.thread().setListener(new DeterminismViolations(world, invariantRunner));
     addServers(deployment, world);
     if (settings.semantics().isAtLeast(Semantics.V6)) {
@@ -204,12 +200,9 @@ final class SimulationAssembler {
     return true;
   }
 
-  private void passToMeters(Fact fact, NodeId node, long time) {
-    if (figures == null) {
-      return;
-    }
+  private void passToCollectors(Fact fact, NodeId node, long time) {
     try {
-      figures.on(fact, node, time);
+      collectors.on(fact, node, time);
     } catch (RuntimeException thrown) {
       String what = "a metric collector threw " + thrown + " on " + fact.getClass().getSimpleName();
       invariantRunner.add(Violation.thrown(what, thrown, time, recorder.current()));
@@ -228,14 +221,13 @@ final class SimulationAssembler {
       if (fact instanceof Level level && cluster.get(node).isUp()) {
         gauges.on(level, reporter, node, time);
       }
-      passToMeters(fact, reporter, time);
+      passToCollectors(fact, reporter, time);
       listener.accept(fact);
     }
 
     @Override
     public void onSilent(Fact fact, NodeId node, long time, long event) {
-      passToMeters(fact, node, time);
-      metrics.watch().on(fact, pooled ? node.machine() : node, time, event);
+      passToCollectors(fact, node, time);
       int before = invariantRunner.violationCount();
       invariantRunner.on(fact, node, time, event);
       Tape tape = recorder.tape();
@@ -285,7 +277,7 @@ final class SimulationAssembler {
     @Override
     public void stopped(NodeId node) {
       invariantRunner.on(new Crashed(), node, engine.now(), recorder.events());
-      passToMeters(new Crashed(), node, engine.now());
+      passToCollectors(new Crashed(), node, engine.now());
       gauges.stopped(node, engine.now());
       network.stopped(node);
       if (workload != null && settings.semantics().isAtLeast(Semantics.V3)) {
@@ -296,7 +288,7 @@ final class SimulationAssembler {
     @Override
     public void wiped(NodeId node) {
       invariantRunner.on(new Wiped(), node, engine.now(), recorder.events());
-      passToMeters(new Wiped(), node, engine.now());
+      passToCollectors(new Wiped(), node, engine.now());
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.fixtures.Faults;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
+import dev.faultline.history.FaultTimes;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
@@ -360,14 +361,26 @@ class FaultImpactTest {
             return 3;
           }
         };
-    FaultObserver watch =
-        new FaultObserver(new Period(0, 1000, 100), true, false, Optional.of(threeAtEachElection));
-    watch.on(new Stood(), N1, 10, 1);
-    watch.on(new Stage.Led(1), N1, 20, 2);
-    watch.on(new Stood(), NodeId.of("n2"), 30, 3);
-    assertThat(watch.symptoms().suspicions())
+    SymptomCollector collector =
+        new SymptomCollector(
+            new Period(0, 1000, 100),
+            true,
+            false,
+            Optional.of(threeAtEachElection),
+            new FaultTimes());
+    collector.on(new Stood(), N1, 10);
+    collector.on(new Stage.Led(1), N1, 20);
+    collector.on(new Stood(), NodeId.of("n2"), 30);
+    assertThat(collector.measure(1000).details(Symptoms.class).orElseThrow().suspicions())
         .contains(List.of(new Symptoms.Suspicion(30, NodeId.of("n2"), N1)));
-    assertThat(watch.symptoms().writesLost().map(Symptoms.Counts::total)).contains(6L);
+    assertThat(
+            collector
+                .measure(1000)
+                .details(Symptoms.class)
+                .orElseThrow()
+                .writesLost()
+                .map(Symptoms.Counts::total))
+        .contains(6L);
   }
 
   @Test

@@ -60,7 +60,7 @@ public final class MeasurementsJson {
       json.writeStringProperty("subjectKind", figure.subject().kind());
       json.writeStringProperty("subject", figure.subject().toString());
     }
-    json.writeStringProperty("unit", name(figure.unit()));
+    json.writeStringProperty("unit", figure.unit().jsonName());
     if (value.isExact()) {
       json.writeNumberProperty("value", number(value.amount(), figure.unit()));
     } else {
@@ -81,7 +81,7 @@ public final class MeasurementsJson {
   }
 
   private void coordinates(String axis, MetricUnit unit, Stream<Double> amounts) {
-    json.writeStringProperty(axis + "Unit", name(unit));
+    json.writeStringProperty(axis + "Unit", unit.jsonName());
     json.writeArrayPropertyStart(axis);
     amounts.forEach(amount -> json.writeNumber(number(amount, unit)));
     json.writeEndArray();
@@ -92,17 +92,5 @@ public final class MeasurementsJson {
     return BigDecimal.valueOf(amount)
         .movePointLeft(unit == MetricUnit.NANOSECONDS ? 6 : 0)
         .stripTrailingZeros();
-  }
-
-  private static String name(MetricUnit unit) {
-    return switch (unit) {
-      case COUNT -> "count";
-      case BYTES -> "bytes";
-      case NANOSECONDS -> "millis";
-      case SHARE -> "share";
-      case RATIO -> "ratio";
-      case PER_SECOND -> "perSecond";
-      case BYTES_PER_SECOND -> "bytesPerSecond";
-    };
   }
 }

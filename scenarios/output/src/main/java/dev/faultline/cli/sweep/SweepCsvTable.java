@@ -109,17 +109,7 @@ final class SweepCsvTable {
 
   /** Lower bounds get a column of their own, so that no formula takes them for exact values. */
   private void figure(Metric figure) {
-    String heading =
-        "figure_"
-            + figure.name().replace('.', '_')
-            + switch (figure.unit()) {
-              case COUNT, RATIO -> "";
-              case BYTES -> "_bytes";
-              case NANOSECONDS -> "_ms";
-              case SHARE -> "_percent";
-              case PER_SECOND -> "_per_s";
-              case BYTES_PER_SECOND -> "_bytes_per_s";
-            };
+    String heading = "figure_" + figure.name().replace('.', '_') + figure.unit().columnSuffix();
     columns.put(heading, row -> amount(row, figure, MetricValue::isExact));
     if (result.rows().anyMatch(row -> amount(row, figure, MetricValue::isLowerBound).isPresent())) {
       columns.put(heading + "_at_least", row -> amount(row, figure, MetricValue::isLowerBound));

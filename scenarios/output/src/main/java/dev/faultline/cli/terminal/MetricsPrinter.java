@@ -3,7 +3,6 @@ package dev.faultline.cli.terminal;
 import dev.faultline.comparison.Side;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricAlias.Listing;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Table;
@@ -141,14 +140,18 @@ final class MetricsPrinter {
     return rows.isEmpty() ? "" : "\n" + rows;
   }
 
-  /** Like {@link #compared}, for the listed values of sections. */
+  /** Like {@link #compared}, for listed values that {@link #comparedOperations} does not show. */
   static String comparedSections(List<Side> sides, Ink ink) {
     List<Measurements> runs =
         sides.stream().map(side -> side.run().result().measurements()).toList();
-    List<Metric> shown =
-        TabulatedMetrics.of(runs).stream()
-            .filter(metric -> metric.alias().orElseThrow().listing() != Listing.ONLY_IN_SWEEPS)
+    List<Metric> inRows =
+        runs.stream()
+            .flatMap(run -> run.sectionsAt(MetricReportSection.Position.OPERATIONS).stream())
+            .flatMap(section -> section.values().stream())
+            .map(MetricValue::metric)
             .toList();
+    List<Metric> shown =
+        TabulatedMetrics.of(runs).stream().filter(metric -> !inRows.contains(metric)).toList();
     if (shown.isEmpty()) {
       return "";
     }

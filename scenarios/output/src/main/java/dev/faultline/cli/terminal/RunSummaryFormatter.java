@@ -8,7 +8,6 @@ import dev.faultline.cli.terminal.FamilySummary.Position;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.figures.LazyMeasurements;
-import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.Symptoms;
@@ -133,12 +132,11 @@ public final class RunSummaryFormatter {
         .ifPresent(answers -> rows.row("answers", answers));
     Symptoms symptoms = result.readings().symptoms();
     total("duplicates", symptoms.executedTwice(), "request", " executed twice");
-    Optional<String> write = result.readings().figures().flatMap(LazyMeasurements::writeNoun);
-    total(
-        "data loss",
-        symptoms.writesLost(),
-        write.orElse(LostWritesMetricCollector.ACKNOWLEDGED_WRITE),
-        " lost");
+    result
+        .readings()
+        .figures()
+        .flatMap(LazyMeasurements::writes)
+        .ifPresent(writes -> total("data loss", symptoms.writesLost(), writes.noun(), " lost"));
     ClientLoadWarnings.saturation(run)
         .ifPresentOrElse(
             words -> rows.row("saturated", words),

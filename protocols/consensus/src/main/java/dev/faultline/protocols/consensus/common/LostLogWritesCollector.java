@@ -240,12 +240,6 @@ public abstract class LostLogWritesCollector implements LostWritesMetricCollecto
     return LOST;
   }
 
-  /** A write is lost copy by copy, so its loss is attributed to no single fault. */
-  @Override
-  public final Optional<List<Long>> lossTimes() {
-    return Optional.empty();
-  }
-
   @Override
   public final Measurements measure(long end) {
     return new Measurements(List.of(count()), List.of(), List.of());

@@ -112,12 +112,6 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
     return "acknowledged record";
   }
 
-  /** Losses are counted in the logs of the last leaders, which do not tell when they happened. */
-  @Override
-  public Optional<List<Long>> lossTimes() {
-    return Optional.empty();
-  }
-
   /** Only consumers have workers, and the lag of their groups shows their load. */
   @Override
   public boolean replacesServerLoad() {

@@ -2,6 +2,7 @@ package dev.faultline.protocols.kafka.results;
 
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.LagSample;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionSpan;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,16 +15,26 @@ import java.util.stream.Stream;
 record KafkaCountSeries(NavigableMap<Long, Long> changes) {
   /** Returns the highest lag of any of the groups. */
   static KafkaCountSeries lag(List<GroupFigures> groups) {
-    NavigableMap<Long, Long> highest = new TreeMap<>();
-    List<KafkaCountSeries> curves = new ArrayList<>();
+    record Change(long from, long to) {}
+    NavigableMap<Long, List<Change>> changes = new TreeMap<>();
     for (GroupFigures group : groups) {
-      NavigableMap<Long, Long> samples = new TreeMap<>();
-      group.lag().forEach(sample -> samples.put(sample.time(), sample.records()));
-      curves.add(new KafkaCountSeries(samples));
-      highest.putAll(samples);
+      long last = 0;
+      for (LagSample sample : group.lag()) {
+        changes
+            .computeIfAbsent(sample.time(), time -> new ArrayList<>())
+            .add(new Change(last, sample.records()));
+        last = sample.records();
+      }
     }
-    highest.replaceAll(
-        (time, any) -> curves.stream().mapToLong(curve -> curve.at(time)).max().orElse(0));
+    NavigableMap<Long, Integer> groupsByLag = new TreeMap<>(Map.of(0L, groups.size()));
+    NavigableMap<Long, Long> highest = new TreeMap<>();
+    changes.forEach((time, atOnce) -> {
+      for (Change change : atOnce) {
+        groupsByLag.computeIfPresent(change.from(), (lag, count) -> count == 1 ? null : count - 1);
+        groupsByLag.merge(change.to(), 1, Integer::sum);
+      }
+      highest.put(time, groupsByLag.lastKey());
+    });
     return new KafkaCountSeries(highest);
   }
 

@@ -23,7 +23,7 @@ public final class KafkaMeasurements {
         MetricReportSection.of(values)
             .withRows(KafkaSummaryFormatter.rows(log))
             .withJson(KafkaMetricGate.KEY, KafkaMetricsJson.of(log))
-            .withCharts(new KafkaCharts(log).all())
+            .withCharts(new KafkaCharts(log))
             // Beside the lost records, "lost" would read as data loss.
             .withTerms(
                 Map.of(

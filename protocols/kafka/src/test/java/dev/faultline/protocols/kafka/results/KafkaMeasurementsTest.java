@@ -145,7 +145,7 @@ class KafkaMeasurementsTest {
                 List.of()));
 
     assertThat(text(result)).contains("internal loss: 5 committed records of __consumer_offsets");
-    assertThat(intervals(new KafkaCharts(result).all().getFirst()))
+    assertThat(intervals(new KafkaCharts(result).get().getFirst()))
         .extracting(Panel.Interval::lane)
         .contains("__consumer_offsets-0");
   }
@@ -162,10 +162,19 @@ class KafkaMeasurementsTest {
   }
 
   @Test
-  void aRunHasChartsOfWhatItHas() {
-    List<MetricReportSection.Chart> charts = new KafkaCharts(run(3, 1, 29 * SECONDS)).all();
+  void theLagOfSeveralGroupsIsTheHighestAtEachTime() {
+    KafkaCountSeries curve = KafkaCountSeries.lag(List.of(group(1, 1), group(3, 1), group(2, 1)));
 
-    assertThat(new KafkaCharts(run(3, 0, 61 * SECONDS)).all())
+    assertThat(curve.line("lag").points())
+        .extracting(Panel.Point::y)
+        .containsExactly(0.0, 300.0, 300.0, 300.0, 2.0);
+  }
+
+  @Test
+  void aRunHasChartsOfWhatItHas() {
+    List<MetricReportSection.Chart> charts = new KafkaCharts(run(3, 1, 29 * SECONDS)).get();
+
+    assertThat(new KafkaCharts(run(3, 0, 61 * SECONDS)).get())
         .extracting(MetricReportSection.Chart::file)
         .containsExactly("partitions", "comparison-log");
     assertThat(charts.getFirst().finding()).contains("peak lag 100");

@@ -6,10 +6,10 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
-import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollectorGroup;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Symptoms;
@@ -123,11 +123,6 @@ class KafkaMetricGateTest {
     public Optional<Metric> duplicateWrites() {
       return Optional.of(KafkaMetric.DUPLICATED.metric());
     }
-
-    @Override
-    public Optional<List<Long>> lossTimes() {
-      return Optional.empty();
-    }
   }
 
   private static MetricThreshold gate(KafkaMetric measure, @Nullable String subject, String limit) {
@@ -152,8 +147,8 @@ class KafkaMetricGateTest {
             LedgerContext.none(),
             Optional.empty(),
             Optional.empty(),
-            figures.flatMap(
-                each -> LazyMeasurements.of(List.of(new Finished(each)), seconds * SECOND)));
+            figures.map(each ->
+                new MetricCollectorGroup(List.of(new Finished(each))).measure(seconds * SECOND)));
     return new Ending(
         List.of(), Math.min(60, seconds) * SECOND, seconds * SECOND, 0, 0, List.of(), readings);
   }

@@ -5,10 +5,10 @@ import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.ClusterLog;
 import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricCollectorGroup;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Operation;
@@ -142,7 +142,7 @@ final class MonitoredRun {
             LedgerContext.none(),
             Optional.empty(),
             Optional.empty(),
-            figures.flatMap(given -> LazyMeasurements.of(List.of(new Given(given)), end)));
+            figures.map(given -> new MetricCollectorGroup(List.of(new Given(given))).measure(end)));
     return new Ending(history, end, end, 0, 0, List.of(), readings, faults);
   }
 }

@@ -139,12 +139,9 @@ class TableChecksTest {
         .map(Finding.Witness::operation)
         .containsExactlyInAnyOrderElementsOf(history);
     assertThat(check(installed, ConsistencyModel.CAUSAL).verdict()).isEqualTo(Verdict.PASS);
-    assertThat(
-            new StalenessCollector(installed, history, 0, 100)
-                .measure(100)
-                .value("staleness.share")
-                .orElseThrow()
-                .amount())
+    StalenessCollector staleness = new StalenessCollector(installed, 0, 100);
+    staleness.onHistory(history);
+    assertThat(staleness.measure(100).value("staleness.share").orElseThrow().amount())
         .isEqualTo(0.5);
   }
 

@@ -1,0 +1,140 @@
+package dev.faultline.figures;
+
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.PerClassCache;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The collectors of one run. It passes each fact to those that observe it. A user's collector that
+ * throws in any other call has its metrics unmeasured, since the run has its verdict by then.
+ */
+public final class MetricCollectorGroup {
+  private static final List<String> BUILT_IN_PACKAGES =
+      List.of("dev.faultline.protocols.", "dev.faultline.metrics.");
+
+  private final List<Member> members;
+  private final PerClassCache<MetricCollector[]> routes = new PerClassCache<>(this::route);
+  private Optional<LazyMeasurements.WriteMetrics> writes = Optional.empty();
+
+  /**
+   * Creates a group. Of several collectors that count lost or duplicate writes, the last is used.
+   *
+   * @throws IllegalStateException if two metrics have the same name
+   */
+  public MetricCollectorGroup(List<? extends MetricCollector> collectors) {
+    this.members = collectors.stream().map(Member::new).toList();
+    List<String> keys =
+        collectors.stream().flatMap(each -> each.metrics().stream()).map(Metric::name).toList();
+    if (keys.stream().distinct().count() < keys.size()) {
+      throw new IllegalStateException("two figures have the same key: " + keys);
+    }
+    for (MetricCollector collector : collectors) {
+      if (collector instanceof LostWritesMetricCollector losses) {
+        Optional<Metric> earlier = writes.flatMap(LazyMeasurements.WriteMetrics::duplicated);
+        writes =
+            Optional.of(
+                new LazyMeasurements.WriteMetrics(
+                    losses.lostWrites(),
+                    losses.duplicateWrites().or(() -> earlier),
+                    losses.writeNoun()));
+      }
+    }
+  }
+
+  /** Returns whether a collector or its provider is part of Faultline, and not a user's. */
+  public static boolean isBuiltIn(Object source) {
+    return BUILT_IN_PACKAGES.stream().anyMatch(source.getClass().getName()::startsWith);
+  }
+
+  public List<MetricCollector> collectors() {
+    return members.stream().map(member -> member.collector).toList();
+  }
+
+  private MetricCollector[] route(Class<?> fact) {
+    return members.stream()
+        .filter(member -> member.observed.stream().anyMatch(type -> type.isAssignableFrom(fact)))
+        .map(member -> member.collector)
+        .toArray(MetricCollector[]::new);
+  }
+
+  public void on(Fact fact, NodeId node, long time) {
+    for (MetricCollector collector : routes.get(fact.getClass())) {
+      collector.on(fact, node, time);
+    }
+  }
+
+  public void onOperation(long scheduled, long ended, boolean succeeded) {
+    for (int i = 0; i < members.size(); i++) {
+      Member member = members.get(i);
+      try {
+        member.collector.onOperation(scheduled, ended, succeeded);
+      } catch (RuntimeException thrown) {
+        member.failed("onOperation", thrown);
+      }
+    }
+  }
+
+  /** Calls the method with this name on each collector of a type. */
+  public <T> void forEach(Class<T> type, String method, Consumer<T> call) {
+    for (Member member : members) {
+      try {
+        if (type.isInstance(member.collector)) {
+          call.accept(type.cast(member.collector));
+        }
+      } catch (RuntimeException thrown) {
+        member.failed(method, thrown);
+      }
+    }
+  }
+
+  /** Returns the measurements of a run that ended at this time. */
+  public LazyMeasurements measure(long end) {
+    return new LazyMeasurements(
+        members.stream().<Supplier<Measurements>>map(each -> () -> each.measure(end)).toList(),
+        writes);
+  }
+
+  private static final class Member {
+    final MetricCollector collector;
+    final List<Class<? extends Fact>> observed;
+    private @Nullable String firstFailure;
+
+    Member(MetricCollector collector) {
+      this.collector = collector;
+      this.observed = List.copyOf(collector.observes());
+    }
+
+    Measurements measure(long end) {
+      if (firstFailure == null) {
+        try {
+          return Objects.requireNonNull(collector.measure(end), "it must not return null");
+        } catch (RuntimeException thrown) {
+          failed("measure", thrown);
+        }
+      }
+      String reason = Objects.requireNonNull(firstFailure);
+      List<MetricValue> values =
+          collector.metrics().stream().map(metric -> metric.unmeasured(reason)).toList();
+      return new Measurements(values, List.of(), values.isEmpty() ? List.of(reason) : List.of());
+    }
+
+    /** A bug in one of our own collectors is an internal error, whether or not a gate reads it. */
+    void failed(String method, RuntimeException thrown) {
+      if (isBuiltIn(collector)) {
+        throw thrown;
+      }
+      if (firstFailure == null) {
+        String place =
+            Stream.of(thrown.getStackTrace()).findFirst().map(at -> " at " + at).orElse("");
+        firstFailure = collector.getClass().getName() + "." + method + "() threw " + thrown + place;
+      }
+    }
+  }
+}

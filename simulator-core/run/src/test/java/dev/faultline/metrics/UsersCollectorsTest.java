@@ -1,0 +1,176 @@
+package dev.faultline.metrics;
+
+import static dev.faultline.fixtures.Faults.crash;
+import static dev.faultline.fixtures.Faults.fault;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
+import dev.faultline.figures.LostWritesMetricCollector;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.fixtures.Runs;
+import dev.faultline.fixtures.Stage;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import dev.faultline.metrics.ImpactThreshold.WritesLost;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.ForwardingDeployment;
+import dev.faultline.simulation.Options;
+import dev.faultline.simulation.Retention;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.Simulation;
+import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Rate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Collectors that use only stable types, in a run with one crash and about 200 operations. */
+class UsersCollectorsTest {
+  private static final Metric METRIC = new Metric("own", "own count", MetricUnit.COUNT);
+
+  private record Measured<M>(Deployment<M> delegate, MetricCollector collector)
+      implements ForwardingDeployment<M>, MetricCollector.Provider {
+    @Override
+    public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
+      return List.of(collector);
+    }
+  }
+
+  private static final class LosesOnCrash implements LostWritesMetricCollector {
+    private final List<Long> times = new ArrayList<>();
+
+    @Override
+    public List<Metric> metrics() {
+      return List.of(METRIC);
+    }
+
+    @Override
+    public Metric lostWrites() {
+      return METRIC;
+    }
+
+    @Override
+    public List<Class<? extends Fact>> observes() {
+      return List.of(Crashed.class);
+    }
+
+    @Override
+    public void on(Fact fact, NodeId node, long time) {
+      times.add(time);
+    }
+
+    @Override
+    public Optional<List<Long>> lossTimes() {
+      return Optional.of(times);
+    }
+
+    @Override
+    public Measurements measure(long end) {
+      return of(METRIC.exactly(times.size()));
+    }
+  }
+
+  /** Reports 1 as a percentile of all operations. */
+  private static final class ReadsHistory implements HistoryMetricCollector {
+    private final double percent;
+    private MetricValue value = METRIC.unmeasured("no history");
+
+    ReadsHistory(double percent) {
+      this.percent = percent;
+    }
+
+    @Override
+    public List<Metric> metrics() {
+      return List.of(METRIC);
+    }
+
+    @Override
+    public void onHistory(List<Operation> history) {
+      value = METRIC.percentile(percent, 1, history.size());
+    }
+
+    @Override
+    public Measurements measure(long end) {
+      return of(value);
+    }
+  }
+
+  private static Measurements of(MetricValue value) {
+    return new Measurements(List.of(value), List.of(), List.of());
+  }
+
+  private static RunResult run(MetricCollector collector, Validation... gates) {
+    Stage stage =
+        new Stage()
+            .opening((node, context) -> context.report(new Stage.Seen("start")))
+            .serving((context, operation, done) -> done.accept(new Outcome.Failed<>("no")));
+    Runs runs =
+        new Runs()
+            .workload(Runs.kv(1, Optional.of(new Rate(20))))
+            .fault(fault("a", 2000, 1000, crash("n1")));
+    return new Simulation(
+            new Measured<>(stage, collector),
+            runs.settings().with(Retention.SUMMARY),
+            Options.DEFAULT.checking(Optional.empty(), List.of(gates)))
+        .run();
+  }
+
+  @Test
+  void writesLostLimitsTheMetricOfACollectorAndFaultsGetItsLosses() {
+    RunResult result = run(new LosesOnCrash(), new WritesLost(Threshold.parse("<= 0")));
+
+    assertThat(result.violations())
+        .extracting(Violation::message)
+        .containsExactly("own count: 1, expected <= 0");
+    assertThat(result.impacts().getFirst().writesLost()).contains(1L);
+  }
+
+  @Test
+  void withoutAGateACollectorDoesNotMakeTheRunKeepItsHistory() {
+    RunResult result = run(new ReadsHistory(50));
+
+    assertThat(result.hasHistory()).isFalse();
+    assertThat(result.measurements().values()).containsExactly(METRIC.unmeasured("no history"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"99, PASS", "99.9, UNDECIDED"})
+  void aGateKeepsTheHistoryAndNeedsEnoughSamplesForItsPercentile(double percent, Verdict verdict) {
+    MetricThreshold gate =
+        new MetricThreshold(
+            Optional.empty(), List.of(), "own", List.of(MetricLimit.of(Threshold.parse("<= 1"))));
+
+    assertThat(run(new ReadsHistory(percent), gate).checks().getLast().verdict())
+        .isEqualTo(verdict);
+  }
+
+  @Test
+  void theImpactOfFaultsIsAnalyzedOnceForARunAndAgainForAnotherEnding() {
+    RunResult result = run(new LosesOnCrash());
+    Ending earlier =
+        new Ending(
+            result.history(),
+            2_500_000_000L,
+            result.end(),
+            0,
+            0,
+            List.of(),
+            result.readings(),
+            result.faults());
+
+    assertThat(result.impacts()).isSameAs(result.impacts());
+    assertThat(FaultImpact.of(earlier)).isNotEqualTo(result.impacts());
+  }
+}
