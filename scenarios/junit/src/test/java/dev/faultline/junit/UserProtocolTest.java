@@ -6,11 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Violation;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.RandomizableConfig;
+import dev.faultline.values.About;
 import dev.faultline.values.DataSize;
+import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +28,13 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A protocol that uses only stable types has the abilities of the built-in ones. */
 class UserProtocolTest {
-  private static final Protocols PROTOCOLS = Protocols.of(List.of(new Leases()));
+  private static final Protocols PROTOCOLS =
+      Protocols.of(List.of(new Leases(), new FaultyProtocol()));
 
   private static Scenario load(String... overrides) {
     return new ScenarioLoader(PROTOCOLS)
@@ -67,6 +78,70 @@ class UserProtocolTest {
         .extracting(UserProtocolTest::config)
         .allMatch(config -> config.renewEvery().equals(stated))
         .allMatch(config -> config.lease().compareTo(stated) > 0);
+  }
+
+  record Faulty(@About("What its draw does.") String draws) implements RandomizableConfig {
+    @Override
+    public Record draw(List<NodeId> servers, SeededRandom random) {
+      return switch (draws) {
+        case "exception" -> throw new IllegalStateException("broken");
+        case "nothing" -> null;
+        case "other" -> new Leases.Acquired();
+        default -> new Faulty("rejected");
+      };
+    }
+
+    @Override
+    public Duration timeScale() {
+      return Duration.ofSeconds(1);
+    }
+
+    @Override
+    public Duration maxServiceTime() {
+      return Duration.ZERO;
+    }
+  }
+
+  private static final class FaultyProtocol extends DeclaredProtocol<Faulty> {
+    FaultyProtocol() {
+      super(ProtocolSpec.named("faulty", "Cannot draw its settings."));
+    }
+
+    @Override
+    public Faulty defaults() {
+      return new Faulty("conflict");
+    }
+
+    @Override
+    public void check(Faulty config) {
+      if (config.draws().equals("rejected")) {
+        throw new IllegalArgumentException("draws must not be rejected");
+      }
+    }
+
+    @Override
+    public Deployment<?> deploy(Faulty config, List<NodeId> nodes, Optional<String> flaw) {
+      Leases leases = new Leases();
+      return leases.deploy(leases.defaults(), nodes, flaw);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          exception | threw java.lang.IllegalStateException: broken
+          nothing   | returned null
+          other     | must return its own class
+          conflict  | must return settings that the protocol accepts, but draws must not be rejected
+          """)
+  void aDrawThatViolatesItsContractStopsTheCampaign(String draws, String problem) {
+    Scenario base = load("system={ protocol: faulty, config: { draws: " + draws + " } }");
+
+    assertThatThrownBy(() -> campaign(base))
+        .isInstanceOf(ScenarioException.class)
+        .hasMessageContaining("Faulty.draw() " + problem);
   }
 
   @Test

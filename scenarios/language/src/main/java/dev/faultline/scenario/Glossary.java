@@ -12,7 +12,6 @@ import dev.faultline.scenario.tree.YamlPrinter;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
-import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.NodeId;
@@ -189,10 +188,10 @@ public final class Glossary {
 
   /** Returns some configurations of a campaign, for the invariants that need several settings. */
   private static Stream<Record> drawn(Record config, List<NodeId> servers) {
-    return config instanceof RandomizableConfig generator
-        ? IntStream.range(0, DRAWN_CONFIGS)
-            .mapToObj(seed -> generator.draw(servers, SeededRandom.of("glossary", seed)))
-        : Stream.of();
+    return GuardedRandomizableConfig.of(config).stream()
+        .flatMap(generator ->
+            IntStream.range(0, DRAWN_CONFIGS)
+                .mapToObj(seed -> generator.draw(servers, SeededRandom.of("glossary", seed))));
   }
 
   /** Returns the configurations that differ from this one in a single setting. */

@@ -22,8 +22,8 @@ public interface RandomizableConfig {
 
   /**
    * Draws a record of the same class that is valid for these servers. It keeps the names that a
-   * scenario's faults may refer to. If the protocol rejects it, the campaign draws again, and after
-   * many attempts keeps the scenario's own configuration.
+   * scenario's faults may refer to. If the protocol rejects it, the campaign draws again, and stops
+   * with an error if it rejects them all.
    */
   Record draw(List<NodeId> servers, SeededRandom random);
 

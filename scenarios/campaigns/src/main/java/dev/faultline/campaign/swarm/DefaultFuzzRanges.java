@@ -1,6 +1,7 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.GuardedRandomizableConfig;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Possible.Between;
 import dev.faultline.scenario.Possible.OneOf;
@@ -64,11 +65,12 @@ public record DefaultFuzzRanges(
 
   /** Returns the default ranges, scaled to the longest timeout in a protocol configuration. */
   static DefaultFuzzRanges of(Record config) {
-    if (config instanceof RandomizableConfig generated) {
+    Optional<Duration> stated =
+        GuardedRandomizableConfig.of(config).map(RandomizableConfig::timeScale);
+    if (stated.isPresent()) {
       return new DefaultFuzzRanges(
           (double)
-              Math.clamp(
-                  generated.timeScale().toNanos(), SHORTEST.toNanos(), LONGEST_STATED.toNanos()));
+              Math.clamp(stated.get().toNanos(), SHORTEST.toNanos(), LONGEST_STATED.toNanos()));
     }
     Duration longest = Duration.ZERO;
     RecordShape shape = RecordShape.of(config.getClass());

@@ -3,11 +3,13 @@ package dev.faultline.campaign.swarm;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.GuardedRandomizableConfig;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.DurationRange;
@@ -52,9 +54,10 @@ public record SystemConfigGenerator(
   }
 
   SystemSection draw(SystemSection base, boolean keepsNodes, SeededRandom random) {
-    if (base.config() instanceof RandomizableConfig generator) {
+    Optional<RandomizableConfig> generator = GuardedRandomizableConfig.of(base.config());
+    if (generator.isPresent()) {
       return withServiceTime(
-          drawWhole(base, generator, keepsNodes, random), random.at("serviceTime"));
+          drawWhole(base, generator.get(), keepsNodes, random), random.at("serviceTime"));
     }
     SystemSection sized = keepsNodes ? base : withNodes(base, random.at("nodes"));
     SystemSection configured = withConfig(sized, random.at("config"));
@@ -93,10 +96,35 @@ public record SystemConfigGenerator(
         return drawn.get();
       }
     }
+    if (stated.isEmpty() && !keepsNodes) {
+      requireConsistentDraw(base, generator, random.at("consistent"));
+    }
     return ConfigEditor.with(base.config(), stated)
         .map(base::withConfig)
         .filter(this::isValid)
         .orElse(base);
+  }
+
+  /** Refuses a generator whose settings always conflict, because a campaign would vary none. */
+  private void requireConsistentDraw(
+      SystemSection base, RandomizableConfig generator, SeededRandom random) {
+    String conflict = "";
+    for (int attempt = 0; attempt < WHOLE_ATTEMPTS; attempt++) {
+      Record config = generator.draw(base.nodes(), random.at("attempt", attempt));
+      try {
+        check(protocols.guarded(base.protocol()), config);
+        return;
+      } catch (IllegalArgumentException rejected) {
+        conflict = String.valueOf(rejected.getMessage());
+      }
+    }
+    throw GuardedRandomizableConfig.violation(
+        base.config(), "draw", "must return settings that the protocol accepts, but " + conflict);
+  }
+
+  @SuppressWarnings("unchecked") // The guard has checked the class of the configuration.
+  private static <C extends Record> void check(Protocol<C> protocol, Record config) {
+    protocol.check((C) config);
   }
 
   /** Draws only what the {@code fuzz} section states, and keeps the rest as written. */
@@ -198,9 +226,10 @@ public record SystemConfigGenerator(
     Possible<Duration> possible =
         fuzz.serviceTime()
             .orElseGet(() ->
-                base.config() instanceof RandomizableConfig generated
-                    ? new Possible.Between<>(Duration.ZERO, generated.maxServiceTime())
-                    : usual.serviceTime(clientTimeout(base)));
+                GuardedRandomizableConfig.of(base.config())
+                    .<Possible<Duration>>map(generated ->
+                        new Possible.Between<>(Duration.ZERO, generated.maxServiceTime()))
+                    .orElseGet(() -> usual.serviceTime(clientTimeout(base))));
     Duration time = ValueRangeSampler.draw(possible, random);
     Optional<Distribution> service =
         time.isZero()
