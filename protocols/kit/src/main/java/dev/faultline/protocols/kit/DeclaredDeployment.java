@@ -52,7 +52,8 @@ public interface DeclaredDeployment<M> extends Deployment<M>, ConsistencyGuarant
 
   @Override
   default Client<M, ?, ?> client(String service, Context<M> context) {
-    return Objects.requireNonNull(spec().client, "the deployment declares no client")
+    return Objects.requireNonNull(
+            spec().client, "the deployment must declare a client with DeploymentSpec.client")
         .apply(context);
   }
 

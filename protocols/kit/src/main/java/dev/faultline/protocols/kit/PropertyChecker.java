@@ -100,7 +100,8 @@ public abstract class PropertyChecker {
    */
   public final Sighting sighting() {
     if (verdicts == null) {
-      throw new IllegalStateException("no fact is being checked");
+      throw new IllegalStateException(
+          "sighting() must be called only while a fact is checked, not in checkAtRest()");
     }
     return verdicts.sighting();
   }

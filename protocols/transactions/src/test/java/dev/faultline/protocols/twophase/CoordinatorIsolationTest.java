@@ -86,6 +86,6 @@ class CoordinatorIsolationTest {
         ConfigOverrides.with(TwoPhaseConfig.DEFAULT, "isolation", READ_COMMITTED);
 
     assertThatThrownBy(() -> new TwoPhaseProtocol().checkUpgrade(TwoPhaseConfig.DEFAULT, upgraded))
-        .hasMessageStartingWith("an upgrade cannot change isolation");
+        .hasMessageStartingWith("an upgrade cannot change 'isolation'");
   }
 }

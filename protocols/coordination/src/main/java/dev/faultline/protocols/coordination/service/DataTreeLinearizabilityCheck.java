@@ -40,10 +40,14 @@ final class DataTreeLinearizabilityCheck implements Validation, FactObserver {
     if (step.revision() == next) {
       changes.add(new AppliedTreeChange(step, time));
     } else if (step.revision() > next) {
-      unknownOrder = Optional.of("no leader reported revision " + next);
+      unknownOrder =
+          Optional.of(
+              "the order of changes is unknown, because no leader reported revision " + next);
     } else if (!changes.get((int) step.revision() - 1).step().equals(step)) {
       unknownOrder =
-          Optional.of("leaders reported different changes as revision " + step.revision());
+          Optional.of(
+              "the order of changes is unknown, because leaders reported different changes as revision "
+                  + step.revision());
     }
   }
 
@@ -62,7 +66,10 @@ final class DataTreeLinearizabilityCheck implements Validation, FactObserver {
     public HistoryReport check(List<Operation> history, ConsistencyModel model) {
       if (unknownOrder.isPresent() || changes.isEmpty()) {
         return HistoryReport.undecided(
-            model, history.size(), unknownOrder.orElse("no leader reported a change"));
+            model,
+            history.size(),
+            unknownOrder.orElse(
+                "no leader reported a change to the tree, so results cannot be compared with its revisions"));
       }
       List<DataTreeOperationSpec> calls = DataTreeOperationSpec.byCompletion(history);
 
@@ -73,7 +80,8 @@ final class DataTreeLinearizabilityCheck implements Validation, FactObserver {
       HistoryReport report = HistoryReport.of(model, calls.size(), finding.stream().toList());
       // This is a default check, and a load of barriers or groups alone is checked by invariants.
       return calls.isEmpty()
-          ? report.withWarning("No operation returned a part of the tree.")
+          ? report.withWarning(
+              "No operation returned the state of the tree, so no result was checked for linearizability.")
           : report;
     }
   }

@@ -4,6 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.PropertyStatus;
 import dev.faultline.check.Sighting;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.generals.AgreementId;
 import dev.faultline.protocols.generals.GeneralsConfig;
 import dev.faultline.protocols.generals.GeneralsFact.Decided;
@@ -175,15 +176,20 @@ public final class AgreementChecker extends PropertyChecker {
 
   private void onDecided(Decided decided, int general, Sighting seen) {
     if (failsUnless(termination, undecided.get(general).remove(decided.id()) != null)) {
-      violated(termination, List.of(seen), "without having it open");
+      violated(
+          termination,
+          List.of(seen),
+          ViolationMessage.withSignature(
+              "without having it open",
+              "although it had not joined that agreement or had already decided it"));
     }
     if (failsUnless(messageCount, isExpectedCount(decided.messages(), general))) {
       violated(
           messageCount,
           List.of(seen),
-          "after sending "
-              + decided.messages()
-              + " messages, a number that the algorithm does not allow");
+          ViolationMessage.of(
+              "after sending %s messages, a number that the algorithm does not allow",
+              decided.messages()));
     }
     Execution execution = executions.get(decided.id());
     if (execution == null) {
@@ -208,14 +214,16 @@ public final class AgreementChecker extends PropertyChecker {
     int opponents = execution.decidedTo(order.opposite()) & ~faulty & ~COMMANDER;
     if ((faulty & COMMANDER) == 0 && failsUnless(validity, order == execution.proposed)) {
       violated(
-          validity, List.of(execution.proposal, seen), "against the order of the loyal commander");
+          validity,
+          List.of(execution.proposal, seen),
+          ViolationMessage.of("against the order of the loyal commander"));
     }
     if (!seen.node().equals(generals.getFirst()) && failsUnless(agreement, opponents == 0)) {
       Sighting other = execution.decisions[Integer.numberOfTrailingZeros(opponents)];
       violated(
           agreement,
           List.of(other, seen),
-          "differently from " + other.node() + ", and both are loyal");
+          ViolationMessage.of("differently from %s, and both are loyal", other.node()));
     }
   }
 
@@ -272,11 +280,13 @@ public final class AgreementChecker extends PropertyChecker {
   }
 
   /** Reports a violation by the decision that ends the evidence. */
-  private static void violated(CheckedProperty property, List<Sighting> evidence, String how) {
+  private static void violated(
+      CheckedProperty property, List<Sighting> evidence, ViolationMessage how) {
     Sighting decision = evidence.getLast();
     property.violated(
         evidence,
-        decision.node() + " decided agreement " + ((Decided) decision.fact()).id() + " " + how);
+        how.withPrefix(
+            decision.node() + " decided agreement " + ((Decided) decision.fact()).id() + " "));
   }
 
   /** Says for how many agreements IC1 and IC2 were waived, if for any. */
@@ -285,7 +295,7 @@ public final class AgreementChecker extends PropertyChecker {
     if (waived == 0) {
       return Optional.empty();
     }
-    String cause = ", more generals were absent or traitors than are tolerated";
+    String cause = ", more generals were down or Byzantine than the algorithm tolerates";
     String waiver =
         "in "
             + waived

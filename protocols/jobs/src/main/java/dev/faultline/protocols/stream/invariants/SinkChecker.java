@@ -1,6 +1,7 @@
 package dev.faultline.protocols.stream.invariants;
 
 import dev.faultline.check.Sighting;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.kafka.log.LogRecord.TransactionMetadata;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.log.RecordBatch;
@@ -94,11 +95,12 @@ final class SinkChecker {
     sink.currentId = fact.transactionalId();
     if (sink.preCommittedIds.contains(sink.currentId)) {
       invariants.transactionRecoveryViolated(
-          "a sink fenced its own pre-committed transaction " + sink.currentId);
+          ViolationMessage.of(
+              "a sink fenced its own pre-committed transaction %s", sink.currentId));
     } else if (subtaskOfId.computeIfAbsent(sink.currentId, id -> fact.subtask())
         != fact.subtask()) {
       invariants.transactionRecoveryViolated(
-          "two sinks use the transactional id " + sink.currentId);
+          ViolationMessage.of("two sinks use the transactional id %s", sink.currentId));
     }
   }
 
@@ -114,7 +116,8 @@ final class SinkChecker {
           && !lost.contains(producer)
           && !zombieIds.contains(id)) {
         invariants.transactionRecoveryViolated(
-            "a restarted sink left transaction " + id + " of an earlier attempt open");
+            ViolationMessage.of(
+                "a restarted sink left transaction %s of an earlier attempt open", id));
       }
     });
   }
@@ -156,9 +159,9 @@ final class SinkChecker {
   void logged(TransactionMetadata transaction) {
     if (!transaction.timeout().equals(setup.config().connector().producer().transactionTimeout())) {
       invariants.transactionRecoveryViolated(
-          "transaction "
-              + transaction.transactionalId()
-              + " has a timeout other than transaction.timeout.ms");
+          ViolationMessage.of(
+              "transaction %s has a timeout other than transaction.timeout.ms",
+              transaction.transactionalId()));
     }
   }
 
@@ -194,10 +197,11 @@ final class SinkChecker {
             .collect(Collectors.toSet())
             .containsAll(sink.unfinished)) {
       invariants.transactionRecoveryViolated(
-          "checkpoint "
-              + fact.checkpoint()
-              + " lacks an uncommitted transaction of sink "
-              + fact.subtask());
+          ViolationMessage.withSignature(
+              "checkpoint %s lacks an uncommitted transaction of sink %s",
+              "checkpoint %s does not include all transactions that sink %s has yet to commit",
+              fact.checkpoint(),
+              fact.subtask()));
     }
   }
 
@@ -234,9 +238,9 @@ final class SinkChecker {
   void refused(Committable transaction) {
     if (!log.hasEnded(transaction.producer()) && !staleRefusals.contains(transaction.producer())) {
       invariants.transactionRecoveryViolated(
-          "a sink gave up on transaction "
-              + transaction.transactionalId()
-              + ", which Kafka had not aborted");
+          ViolationMessage.of(
+              "a sink gave up on transaction %s, which Kafka had not aborted",
+              transaction.transactionalId()));
     } else if (!log.isCommitted(transaction.producer())) {
       lost.add(transaction.producer());
     }

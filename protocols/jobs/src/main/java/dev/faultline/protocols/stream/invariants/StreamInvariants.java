@@ -3,6 +3,7 @@ package dev.faultline.protocols.stream.invariants;
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.PropertyStatus;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.kafka.KafkaFact;
 import dev.faultline.protocols.kit.CheckedProperty;
 import dev.faultline.protocols.kit.PropertyChecker;
@@ -142,7 +143,7 @@ public final class StreamInvariants extends PropertyChecker {
    * Reports a violation unless Kafka has lost records, after which transactions' states are
    * unknown.
    */
-  void transactionRecoveryViolated(String message) {
+  void transactionRecoveryViolated(ViolationMessage message) {
     if (job.kafkaLoss().isEmpty()) {
       transactionRecovery.violated(message);
     }
@@ -158,7 +159,10 @@ public final class StreamInvariants extends PropertyChecker {
     catchesUp.evaluated();
     if (job.kafkaLoss().isEmpty()) {
       Optional<String> backlog = job.backlog();
-      backlog.ifPresent(catchesUp::violated);
+      backlog.ifPresent(what ->
+          catchesUp.violated(
+              ViolationMessage.withSignature(
+                  "%s", "the job did not catch up after the faults ended: %s", what)));
       if (backlog.isEmpty() && promises.noLoss()) {
         job.missingOutput().ifPresent(noLoss::violated);
       }

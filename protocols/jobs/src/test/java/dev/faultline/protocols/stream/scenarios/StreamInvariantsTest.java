@@ -345,7 +345,7 @@ class StreamInvariantsTest {
         SinkSnapshot.class,
         fact ->
             new SinkSnapshot(fact.attempt(), fact.subtask(), fact.checkpoint(), SinkState.INITIAL));
-    assertCaught("transaction-recovery", "lacks an uncommitted transaction");
+    assertCaught("transaction-recovery", "does not include all transactions");
   }
 
   @Test

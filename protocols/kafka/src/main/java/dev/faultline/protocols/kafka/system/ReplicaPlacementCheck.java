@@ -24,7 +24,7 @@ final class ReplicaPlacementCheck {
             new Misfit(
                 "topics",
                 problem
-                    + ", which broker.rack would avoid; replicas are spread evenly only if as many zones as replicas take the brokers in turn, the same number each",
+                    + ", which broker.rack would avoid; to spread replicas evenly, use as many zones as replicas, and assign equally many brokers to each, round robin",
                 false));
   }
 }

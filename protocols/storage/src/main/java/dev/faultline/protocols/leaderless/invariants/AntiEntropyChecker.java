@@ -1,5 +1,6 @@
 package dev.faultline.protocols.leaderless.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.leaderless.AuditFact.RepairServed;
 import dev.faultline.protocols.leaderless.data.KeyedRow;
 import dev.faultline.protocols.leaderless.data.Row;
@@ -31,12 +32,9 @@ record AntiEntropyChecker(ClusterHistory cluster) {
           !needed || sent.contains(new KeyedRow(key.key, row)),
           null,
           () ->
-              node
-                  + " repaired "
-                  + peer
-                  + " but left out a version of "
-                  + key.key
-                  + " that it lacks");
+              ViolationMessage.of(
+                  "%s repaired %s but left out a version of %s that it lacks",
+                  node, peer, key.key));
     }
   }
 }

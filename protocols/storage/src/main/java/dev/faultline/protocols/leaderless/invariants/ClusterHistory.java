@@ -1,6 +1,7 @@
 package dev.faultline.protocols.leaderless.invariants;
 
 import dev.faultline.check.Sighting;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
@@ -70,7 +71,7 @@ final class ClusterHistory {
       QuorumSafetyProperty property,
       boolean holds,
       @Nullable Sighting earlier,
-      Supplier<String> message) {
+      Supplier<ViolationMessage> message) {
     findings.tested(property, true);
     if (!holds) {
       findings.found(property, ViolationSink.Excuse.NONE, earlier, message.get());

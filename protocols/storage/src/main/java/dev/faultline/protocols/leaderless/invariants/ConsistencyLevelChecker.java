@@ -1,6 +1,7 @@
 package dev.faultline.protocols.leaderless.invariants;
 
 import dev.faultline.check.Sighting;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.leaderless.AuditFact.ReadResolved;
 import dev.faultline.protocols.leaderless.AuditFact.ReadServed;
 import dev.faultline.protocols.leaderless.AuditFact.ReadStarted;
@@ -92,12 +93,12 @@ final class ConsistencyLevelChecker {
                     >= level.total()),
         null,
         () ->
-            sighting.node()
-                + " acknowledged a write of "
-                + start.query()
-                + " that only "
-                + open.stored()
-                + " had stored");
+            ViolationMessage.withSignature(
+                "%s acknowledged a write of %s that only %s had stored",
+                "%s acknowledged a write of %s that only %s had stored, too few replicas for its consistency level",
+                sighting.node(),
+                start.query(),
+                open.stored()));
     KeyHistory key = cluster.key(ack.key());
     if (cluster.findings.checksSteps()) {
       key.acknowledged =
@@ -184,11 +185,12 @@ final class ConsistencyLevelChecker {
         strict || sloppy,
         null,
         () ->
-            read.coordinator()
-                + " answered a read of "
-                + start.query()
-                + " that reflects only "
-                + reflected);
+            ViolationMessage.withSignature(
+                "%s answered a read of %s that reflects only %s",
+                "%s answered a read of %s with the data of only %s, too few replicas for its consistency level",
+                read.coordinator(),
+                start.query(),
+                reflected));
     return sloppy ? RequiredReplicaCounts.NONE : level;
   }
 
@@ -209,16 +211,14 @@ final class ConsistencyLevelChecker {
             property,
             promised ? excuse(property, key, seen) : Excuse.NOT_PROMISED,
             seen.sighting(),
-            "a read of "
-                + key.key
-                + " missed '"
-                + seen.version()
-                + "', which had been "
-                + (property == QuorumSafetyProperty.READS_SEE_WRITES ? "acknowledged" : "read")
-                + " before it began"
-                + ShadowingVersion.in(result.row(), seen.version())
+            ViolationMessage.of(
+                "a read of %s missed '%s', which had been %s before it began%s",
+                key.key,
+                seen.version(),
+                property == QuorumSafetyProperty.READS_SEE_WRITES ? "acknowledged" : "read",
+                ShadowingVersion.in(result.row(), seen.version())
                     .map(higher -> "; it returned '" + higher.winner() + "', " + higher.clause())
-                    .orElse(""));
+                    .orElse("")));
       }
     }
   }

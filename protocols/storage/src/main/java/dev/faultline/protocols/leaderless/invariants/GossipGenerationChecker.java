@@ -1,6 +1,7 @@
 package dev.faultline.protocols.leaderless.invariants;
 
 import dev.faultline.check.Sighting;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,7 +24,10 @@ final class GossipGenerationChecker {
           QuorumSafetyProperty.GENERATIONS_INCREASE,
           generation > last.generation(),
           last.sighting(),
-          () -> sighting.node() + " restarted without increasing its generation");
+          () ->
+              ViolationMessage.withSignature(
+                  "%s restarted without increasing its generation",
+                  "%s restarted without increasing its gossip generation number", sighting.node()));
     }
   }
 }

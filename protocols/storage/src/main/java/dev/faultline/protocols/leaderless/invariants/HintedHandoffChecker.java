@@ -1,5 +1,6 @@
 package dev.faultline.protocols.leaderless.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.leaderless.AuditFact.HintRemoved;
 import dev.faultline.protocols.leaderless.data.Hint;
 import dev.faultline.values.NodeId;
@@ -52,12 +53,9 @@ final class HintedHandoffChecker {
         holds,
         null,
         () ->
-            holder
-                + " dropped a hint on "
-                + hint.key()
-                + " that "
-                + hint.target()
-                + " had not stored");
+            ViolationMessage.of(
+                "%s dropped a hint on %s that %s had not stored",
+                holder, hint.key(), hint.target()));
   }
 
   private boolean wasDelivered(Hint hint) {

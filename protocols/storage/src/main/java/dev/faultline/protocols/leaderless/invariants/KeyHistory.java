@@ -77,7 +77,7 @@ final class KeyHistory {
 
   TrackedWrite write(Edit edit) {
     return Objects.requireNonNull(
-        writes.get(edit.id()), "no client wrote this version to this key");
+        writes.get(edit.id()), "a replica has a version of a key that no client wrote to that key");
   }
 
   Row row(NodeId node) {

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.leaderless.invariants;
 
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.leaderless.AuditFact.RowMerged;
 import dev.faultline.protocols.leaderless.AuditFact.WriteIssued;
 import dev.faultline.protocols.leaderless.data.Edit;
@@ -158,6 +159,6 @@ final class LostWriteChecker {
         property,
         excuse,
         write.acknowledged,
-        "'" + write.edit + "' on " + key.key + " was acknowledged, but is lost");
+        ViolationMessage.of("'%s' on %s was acknowledged, but is lost", write.edit, key.key));
   }
 }

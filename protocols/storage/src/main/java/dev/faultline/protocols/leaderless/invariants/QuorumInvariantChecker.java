@@ -1,6 +1,7 @@
 package dev.faultline.protocols.leaderless.invariants;
 
 import dev.faultline.check.Sighting;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.leaderless.AuditFact;
 import dev.faultline.protocols.leaderless.AuditFact.HintMerged;
 import dev.faultline.protocols.leaderless.AuditFact.HintRemoved;
@@ -123,16 +124,16 @@ public final class QuorumInvariantChecker {
                 QuorumSafetyProperty.REPLICAS_CONVERGE,
                 repairs ? ViolationSink.Excuse.NONE : ViolationSink.Excuse.NOT_PROMISED,
                 null,
-                "the replicas of " + key + " still differ"));
+                ViolationMessage.of("the replicas of %s still differ", key)));
     cluster.require(
         QuorumSafetyProperty.HANDOFFS_FINISH,
         pendingHints() == 0,
         null,
-        () -> "hints are still undelivered: " + pendingHints());
+        () -> ViolationMessage.of("hints are still undelivered: %s", pendingHints()));
     cluster.require(
         QuorumSafetyProperty.HANDOFFS_FINISH,
         !cluster.isMovingRanges(),
         null,
-        () -> "a range movement has not finished");
+        () -> ViolationMessage.of("a range movement has not finished"));
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.leaderless.invariants;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.PropertyStatus;
 import dev.faultline.check.Sighting;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.kit.CheckedProperty;
 import dev.faultline.protocols.kit.PropertyChecker;
@@ -77,14 +78,17 @@ public final class QuorumInvariants extends PropertyChecker implements Violation
 
   @Override
   public void found(
-      QuorumSafetyProperty property, Excuse excuse, @Nullable Sighting earlier, String message) {
+      QuorumSafetyProperty property,
+      Excuse excuse,
+      @Nullable Sighting earlier,
+      ViolationMessage message) {
     Promise promise = Objects.requireNonNull(promises.get(property));
     if (excuse == Excuse.NONE || promise.required) {
       promise.checked.violated(
           earlier,
           excuse == Excuse.NONE || excuse == Excuse.NOT_PROMISED
               ? message
-              : message + ": " + excuse.words);
+              : message.withSuffix(": " + excuse.words));
     } else if (excuse != Excuse.NOT_PROMISED || promise.excuse == Excuse.NONE) {
       promise.excuse = excuse;
     }
@@ -124,7 +128,9 @@ public final class QuorumInvariants extends PropertyChecker implements Violation
         return Optional.empty();
       }
       String reason =
-          neverPromised ? "the settings do not promise it" : "it did not hold, but " + excuse.words;
+          neverPromised
+              ? "the settings do not guarantee this property"
+              : "the property did not hold, which is allowed because " + excuse.words;
       return Optional.of(
           PropertyStatus.notEnforced(
               reason + "; to demand it, set system.config.require: [" + property.key() + "]",

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.leaderless.invariants;
 
 import dev.faultline.check.Sighting;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.leaderless.AuditFact.ReadResolved;
 import dev.faultline.protocols.leaderless.AuditFact.Recovered;
 import dev.faultline.protocols.leaderless.AuditFact.RowMerged;
@@ -49,13 +50,13 @@ record ReplicaStateChecker(ClusterHistory cluster) {
         dropped.isEmpty(),
         null,
         () ->
-            node
-                + " dropped a version of "
-                + key.key
-                + " that nothing in its row supersedes"
-                + ShadowingVersion.in(key.row(node), dropped.getFirst())
+            ViolationMessage.of(
+                "%s dropped a version of %s that nothing in its row supersedes%s",
+                node,
+                key.key,
+                ShadowingVersion.in(key.row(node), dropped.getFirst())
                     .map(higher -> "; it kept one " + higher.clause())
-                    .orElse(""));
+                    .orElse("")));
   }
 
   private static List<Version> dropped(KeyHistory key, Row before, Row after) {
@@ -76,7 +77,9 @@ record ReplicaStateChecker(ClusterHistory cluster) {
           QuorumSafetyProperty.FAILED_MEANS_NO_EFFECT,
           !write.stored,
           write.failed,
-          () -> "a write of " + key.key + " was reported as failed, but a replica stored it");
+          () ->
+              ViolationMessage.of(
+                  "a write of %s was reported as failed, but a replica stored it", key.key));
     }
   }
 
@@ -95,7 +98,7 @@ record ReplicaStateChecker(ClusterHistory cluster) {
             QuorumSafetyProperty.REPLICAS_KEEP_VERSIONS,
             lost.isEmpty(),
             null,
-            () -> node + " lost a version of " + key.key + " in a restart");
+            () -> ViolationMessage.of("%s lost a version of %s in a restart", node, key.key));
       } else {
         lost.forEach(version -> key.unsynced = key.including(key.unsynced, version));
       }
@@ -114,10 +117,9 @@ record ReplicaStateChecker(ClusterHistory cluster) {
         expired,
         key.write(purge.tombstone()).acknowledged,
         () ->
-            sighting.node()
-                + " purged the tombstone of "
-                + key.key
-                + " before gc_grace_seconds had passed");
+            ViolationMessage.of(
+                "%s purged the tombstone of %s before gc_grace_seconds had passed",
+                sighting.node(), key.key));
     key.purge = sighting;
     key.purged = key.including(key.purged, purge.tombstone());
     if (expired) {
@@ -147,7 +149,8 @@ record ReplicaStateChecker(ClusterHistory cluster) {
             QuorumSafetyProperty.NO_RESURRECTION,
             key.covers(key.expired, version) ? Excuse.GC_GRACE : Excuse.NONE,
             key.purge,
-            "the deleted value of " + key.key + " came back after its tombstone was purged");
+            ViolationMessage.of(
+                "the deleted value of %s came back after its tombstone was purged", key.key));
       }
     }
   }
@@ -160,12 +163,12 @@ record ReplicaStateChecker(ClusterHistory cluster) {
           !ring.finalReplicas(merge.key()).contains(merge.from()),
           null,
           () ->
-              node
-                  + " got "
-                  + merge.key()
-                  + " from "
-                  + merge.from()
-                  + ", which is not the replica that it replaces");
+              ViolationMessage.withSignature(
+                  "%s got %s from %s, which is not the replica that it replaces",
+                  "%s streamed %s from %s, but a new replica must stream from the replica that it replaces",
+                  node,
+                  merge.key(),
+                  merge.from()));
     }
   }
 
@@ -187,7 +190,11 @@ record ReplicaStateChecker(ClusterHistory cluster) {
               QuorumSafetyProperty.CONSISTENT_RANGE_MOVEMENT,
               met,
               write.sighting(),
-              () -> "too few of the new replicas of " + key.key + " have an acknowledged write");
+              () ->
+                  ViolationMessage.withSignature(
+                      "too few of the new replicas of %s have an acknowledged write",
+                      "reads switched to the new replicas of %s, although too few of them have an acknowledged write for its consistency level",
+                      key.key));
         }
       }
     }

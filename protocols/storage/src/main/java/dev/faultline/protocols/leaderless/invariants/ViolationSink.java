@@ -1,6 +1,7 @@
 package dev.faultline.protocols.leaderless.invariants;
 
 import dev.faultline.check.Sighting;
+import dev.faultline.check.ViolationMessage;
 import org.jspecify.annotations.Nullable;
 
 /** Receives what an {@link QuorumInvariantChecker} finds. */
@@ -8,7 +9,7 @@ public interface ViolationSink {
   /** Why an anomaly breaks no promise. */
   enum Excuse {
     NONE(""),
-    NOT_PROMISED("the settings promise it only for some requests"),
+    NOT_PROMISED("the settings guarantee it only for some requests"),
     UNSYNCED("a crash lost writes that the periodic commit log had not synced"),
     GC_GRACE("a tombstone was purged after gc_grace_seconds"),
     TIMESTAMPS("a later write had a lower timestamp"),
@@ -34,5 +35,8 @@ public interface ViolationSink {
 
   /** Reports an anomaly, with the earlier fact that it contradicts, if any. */
   void found(
-      QuorumSafetyProperty property, Excuse excuse, @Nullable Sighting earlier, String message);
+      QuorumSafetyProperty property,
+      Excuse excuse,
+      @Nullable Sighting earlier,
+      ViolationMessage message);
 }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.leaderless.metrics;
 
 import dev.faultline.check.Sighting;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
@@ -127,7 +128,10 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
 
     @Override
     public void found(
-        QuorumSafetyProperty property, Excuse excuse, @Nullable Sighting earlier, String message) {
+        QuorumSafetyProperty property,
+        Excuse excuse,
+        @Nullable Sighting earlier,
+        ViolationMessage message) {
       switch (property) {
         case NO_LOST_WRITES -> {
           count(Measure.LOST_WRITES);

@@ -93,7 +93,7 @@ public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupC
   public void checkUpgrade(PrimaryBackupConfig config, PrimaryBackupConfig upgraded) {
     if (!fixedSettings(config).equals(fixedSettings(upgraded))) {
       throw new IllegalArgumentException(
-          "an upgrade cannot change mode, acknowledgements, groups, minInSync, whenUnreachable or lease: the guarantees depend on them");
+          "an upgrade cannot change 'mode', 'acknowledgements', 'groups', 'minInSync', 'whenUnreachable' or 'lease': the guarantees depend on them");
     }
   }
 

@@ -139,7 +139,11 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster clust
                     + to,
                 true));
       } else if (schedule.get(i).at().compareTo(run.duration()) >= 0) {
-        found.add(new Misfit("schedule[" + i + "].at", "the load ends before this time", false));
+        found.add(
+            new Misfit(
+                "schedule[" + i + "].at",
+                "the load ends before this time; choose an earlier one, or raise 'duration'",
+                false));
       }
     }
     return found;

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SelectedChecksTest {
   @ParameterizedTest
   @CsvSource({
-    "lost-updates, no-lost-updates, the settings do not promise it",
-    "local-quorum, reads-see-writes, it did not hold",
-    "gc-grace, no-resurrection, it did not hold"
+    "lost-updates, no-lost-updates, the settings do not guarantee this property",
+    "local-quorum, reads-see-writes, the property did not hold",
+    "gc-grace, no-resurrection, the property did not hold"
   })
   void aNamedGuaranteeThatIsNotPromisedIsUndecided(String scenario, String guarantee, String why) {
     RunResult result =

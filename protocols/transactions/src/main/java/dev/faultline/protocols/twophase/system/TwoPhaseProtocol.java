@@ -113,11 +113,11 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
     DecisionLog.checkUpgrade(config, upgraded);
     if (!config.business().equals(upgraded.business())) {
       throw new IllegalArgumentException(
-          "an upgrade cannot change services, steps or initialBalance, because orders are in progress during it");
+          "an upgrade cannot change 'services', 'steps' or 'initialBalance', because orders are in progress during it");
     }
     if (config.isolation() != upgraded.isolation()) {
       throw new IllegalArgumentException(
-          "an upgrade cannot change isolation: the coordinator and the participants must agree on how transactions read");
+          "an upgrade cannot change 'isolation': the coordinator and the participants must agree on how transactions read");
     }
   }
 
