@@ -36,7 +36,8 @@ final class BankDecoder implements JepsenOperationDecoder {
     return switch (event.function()) {
       case "read" -> READ;
       case "transfer" -> {
-        Map<?, ?> fields = ParsedValueHelpers.map(event.value(), "a map with from, to and amount");
+        Map<?, ?> fields =
+            ParsedValueHelpers.map(event.value(), "a map with the keys 'from', 'to' and 'amount'");
         yield new BankOperation.Transfer(
             account(ParsedValueHelpers.field(fields, "from")),
             account(ParsedValueHelpers.field(fields, "to")),
@@ -94,7 +95,7 @@ final class BankDecoder implements JepsenOperationDecoder {
     try {
       return balances.values().stream().mapToLong(each -> each.orElse(0)).reduce(0, Math::addExact);
     } catch (ArithmeticException e) {
-      throw new IllegalArgumentException("expected balances whose sum is a 64-bit integer", e);
+      throw new IllegalArgumentException("the sum of the balances must fit in a 64-bit integer", e);
     }
   }
 }

@@ -23,7 +23,7 @@ final class CounterDecoder implements JepsenOperationDecoder {
   @Override
   public Record request(Event event) {
     return switch (event.function()) {
-      case "add" -> new CounterOperation.Add(amount(event.value(), "the value of add"));
+      case "add" -> new CounterOperation.Add(amount(event.value(), "the value of 'add'"));
       case "read" -> new CounterOperation.Read();
       default -> throw JepsenOperationDecoder.unknownFunction(event, "add", "read");
     };
@@ -34,7 +34,7 @@ final class CounterDecoder implements JepsenOperationDecoder {
     if (request instanceof CounterOperation.Read) {
       return new Outcome.Ok<>(
           new CounterOperation.Count(
-              ParsedValueHelpers.integer(event.value(), "the value of read")));
+              ParsedValueHelpers.integer(event.value(), "the value of 'read'")));
     }
     requireSameArgument(request, event);
     return DONE;
@@ -49,7 +49,7 @@ final class CounterDecoder implements JepsenOperationDecoder {
     long amount = ParsedValueHelpers.integer(value, what);
     magnitude += Math.abs((double) amount);
     ParsedValueHelpers.require(
-        magnitude < 0x1p62, "expected amounts whose magnitudes add up to less than 2^61");
+        magnitude < 0x1p62, "the absolute values of the added amounts must sum to less than 2^61");
     return amount;
   }
 }

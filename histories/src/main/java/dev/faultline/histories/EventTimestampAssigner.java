@@ -24,7 +24,8 @@ final class EventTimestampAssigner {
     if (event.fields().get("index") instanceof Long index) {
       if (index < lastIndex) {
         warnings.add(
-            line, "the index decreases; the order of the file is taken as the real-time order");
+            line,
+            "the field 'index' decreases; the order of the file is taken as the real-time order");
       }
       lastIndex = index;
     }
@@ -47,7 +48,7 @@ final class EventTimestampAssigner {
     if (!real) {
       warnings.add(
           line,
-          "the time does not follow the order of the file; that order is used, and times are ignored");
+          "the field 'time' does not follow the order of the file; that order is used, and times are ignored");
     }
     if (count == times.length) {
       times = Arrays.copyOf(times, count * 2);

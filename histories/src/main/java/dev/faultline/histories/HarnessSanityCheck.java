@@ -59,7 +59,7 @@ record HarnessSanityCheck(Optional<Model<?, ?, ?>> model, List<Operation> operat
                 + ParsedValueHelpers.show(value)
                 + " was read and "
                 + ParsedValueHelpers.show(byText.get(value.toString()))
-                + " was written; their types differ.");
+                + " was written; their types differ, so they count as different values.");
   }
 
   private Stream<Object> values(boolean written) {

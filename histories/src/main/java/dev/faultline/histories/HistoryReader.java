@@ -159,7 +159,8 @@ public final class HistoryReader {
   /** Starts to record a history in memory. */
   public HistoryRecorder recorder() {
     options.refuse("a recorder", HistoryReaderOptions.COMPLETIONS_ONLY);
-    ParsedValueHelpers.require(options.format == null, "--format has no effect on a recorder");
+    ParsedValueHelpers.require(
+        options.format == null, "--format has no effect on a HistoryRecorder");
     return new HistoryRecorder(new JepsenHistoryBuilder(model, options));
   }
 

@@ -55,8 +55,8 @@ final class InitialRegisterValue {
     boolean nil = readNilFirst && !options.has(HistoryReaderOptions.JEPSEN_COMPATIBLE);
     warnings.add(
         nil
-            ? "guessed the initial value nil, although 0 is also read before any write of it; set it with --initial"
-            : "guessed the initial value 0, which is read before any write of it; set it with --initial");
+            ? "guessed the initial value nil, although 0 is also read before it is written; set it with --initial"
+            : "guessed the initial value 0, which is read before it is written; set it with --initial");
     return nil ? null : ZERO;
   }
 

@@ -81,7 +81,7 @@ final class InvocationCompletionMatcher {
     if (last != null && last.crashed) {
       warnings.add(
           line,
-          "a process continues after an info; that operation may take effect after its later ones");
+          "a process continues after an operation that ended with 'info' (unknown outcome); that operation may take effect after its later ones");
     }
   }
 

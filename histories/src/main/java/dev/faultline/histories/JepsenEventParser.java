@@ -16,7 +16,8 @@ final class JepsenEventParser {
   /** Returns the event, or nothing if it belongs to a nemesis. */
   static Optional<Event> parse(@Nullable Object entry, boolean needsProcess) {
     Map<?, ?> fields =
-        ParsedValueHelpers.map(entry, "an event: a map with process, type, f and value");
+        ParsedValueHelpers.map(
+            entry, "an event: a map with the keys 'process', 'type', 'f' and 'value'");
     Event.Type type = type(ParsedValueHelpers.field(fields, "type"));
     Object process =
         needsProcess || fields.containsKey("process")

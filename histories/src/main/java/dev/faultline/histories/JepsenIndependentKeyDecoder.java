@@ -66,7 +66,7 @@ record JepsenIndependentKeyDecoder(JepsenOperationDecoder values)
     List<?> tuple = tuple(event);
     if (!key.equals(tuple.getFirst())) {
       throw ParsedValueHelpers.expected(
-          "the key of the invocation, " + ParsedValueHelpers.show(key), tuple.getFirst());
+          "the same key as in the invocation, " + ParsedValueHelpers.show(key), tuple.getFirst());
     }
     Map<@Nullable Object, @Nullable Object> fields = new LinkedHashMap<>(event.fields());
     fields.put("key", key);

@@ -38,7 +38,7 @@ interface JepsenOperationDecoder {
   /** Checks that a completion which repeats the argument of its invocation has not changed it. */
   default void requireSameArgument(Record request, Event completion) {
     if (completion.fields().get("value") != null && !request(completion).equals(request)) {
-      throw ParsedValueHelpers.expected("the value of the invocation", completion.value());
+      throw ParsedValueHelpers.expected("the same value as in the invocation", completion.value());
     }
   }
 

@@ -34,7 +34,7 @@ record KvDecoder(@Nullable Object initial) implements JepsenOperationDecoder {
     ParsedValueHelpers.require(
         !(request instanceof KvOperation.CompareAndSet
             && Boolean.FALSE.equals(event.fields().get("value"))),
-        "expected the type fail for a cas that did not match, got ok with the value false");
+        "expected the type 'fail' for a cas that did not match, got 'ok' with the value false");
     return new Outcome.Ok<>(
         request instanceof KvOperation.CompareAndSet
             ? new KvResult.Swapped(true)

@@ -72,7 +72,7 @@ record ModelNameResolver(
             new IllegalArgumentException(
                 "the model "
                     + name
-                    + " reads only the history.jsonl of a run; events need a built-in model or a DataType"))
+                    + " reads only the history.jsonl of a simulated run; a Jepsen-style history needs a built-in model or a DataType"))
         .apply(options, warnings);
   }
 

@@ -21,7 +21,9 @@ final class OperationsWithLineNumbers {
 
   void add(Operation operation, long invocationLine, long completionLine) {
     if (!operations.isEmpty() && operation.id() <= operations.getLast().id()) {
-      throw ParsedValueHelpers.expected("an id above " + operations.getLast().id(), operation.id());
+      throw ParsedValueHelpers.expected(
+          "an id above that of the previous operation, " + operations.getLast().id(),
+          operation.id());
     }
     ParsedValueHelpers.require(
         completionLine <= Integer.MAX_VALUE, "expected fewer than 2^31 lines");

@@ -70,7 +70,8 @@ final class QueueDecoder implements JepsenOperationDecoder {
     ParsedValueHelpers.require(
         !fifo,
         "expected the drained elements in their order, got a set; use --model unordered-queue");
-    warnings.add("a drain returned a set; guessed that its elements left in the order of enqueues");
+    warnings.add(
+        "a drain returned a set; assuming that its elements were dequeued in the order in which they were enqueued");
     return ParsedValueHelpers.elements(drain.value()).stream()
         .sorted(Comparator.comparingLong(each -> enqueuedAt.getOrDefault(withKey(drain, each), 0L)))
         .toList();

@@ -177,7 +177,7 @@ public final class RecordedHistory {
         throw new HistoryInputException(
             source,
             completionLine(operation),
-            "expected a result that fits " + operation.operation(),
+            "expected a result of the type that belongs to the operation " + operation.operation(),
             e);
       }
     }
@@ -205,7 +205,7 @@ public final class RecordedHistory {
         pass.model(),
         Verdict.UNDECIDED,
         pass.operations(),
-        Optional.of("a strict check accepts no pass that has a warning"),
+        Optional.of("the history passes only with a warning, which a strict check does not accept"),
         pass.anomalyTypes(),
         pass.findings(),
         pass.allowed(),

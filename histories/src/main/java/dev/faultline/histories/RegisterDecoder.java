@@ -34,7 +34,7 @@ final class RegisterDecoder implements JepsenOperationDecoder {
       case "write" -> new RegisterOperation.Write(written(event, event.value()));
       case "cas" -> {
         ParsedValueHelpers.require(
-            hasCas, "f: expected read or write, got 'cas'; use --model cas-register");
+            hasCas, "f: expected 'read' or 'write', got 'cas'; use --model cas-register");
         List<?> pair =
             ParsedValueHelpers.tuple(event.value(), 2, "[expected new] as the value of cas");
         yield new RegisterOperation.CompareAndSet(text(pair.get(0)), written(event, pair.get(1)));

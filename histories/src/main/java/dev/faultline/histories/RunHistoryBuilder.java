@@ -40,7 +40,7 @@ final class RunHistoryBuilder implements HistoryBuilder {
             .get()
             .orElseThrow(() ->
                 new IllegalArgumentException(
-                    "this is the history of a run; expected its service as the model, such as kv, got "
+                    "for the history of a simulated run, the model must be the run's service, such as 'kv'; got "
                         + model.name()));
     kinds = service.kinds().stream().map(Service.Kind::name).toList();
     this.options = options;

@@ -76,10 +76,10 @@ final class TransactionParser {
       }
       case "append" ->
           ParsedValueHelpers.require(
-              lists, "expected r or w, got 'append'; use --model list-append");
+              lists, "expected 'r' or 'w', got 'append'; use --model list-append");
       case "w", "write" ->
           ParsedValueHelpers.require(
-              !lists, "expected r or append, got a write; use --model rw-register");
+              !lists, "expected 'r' or 'append', got a write; use --model rw-register");
       default ->
           throw ParsedValueHelpers.unknown(
               "step",

@@ -18,16 +18,16 @@ class BadInputTest extends HistoryFileFixture {
           register     | 0 did read 1; 0 ok read 1                 | 3 | expected an invocation by process 0
           register     | 0 invoke read nil; 0 invoke read nil      | 2 | two open operations
           register     | 0 invoke read nil; 0 ok write 1           | 2 | of the invocation on line 1
-          register     | 0 invoke write 1; 0 ok write 2            | 2 | the value of the invocation
+          register     | 0 invoke write 1; 0 ok write 2            | 2 | the same value as in the invocation
           register     | 0 invok read nil                          | 1 | did you mean 'invoke'?
           register     | 0 did wirte 1                             | 1 | did you mean 'write'?
           register     | 0 did write 1 2                           | 1 | one EDN value
           register     | 0 did cas [1 2]                           | 1 | --model cas-register
           register     | :c1 invoke read nil                       | 1 | integer as the process
-          register     | 0 invoke read [1 nil]; 0 ok read [2 3]    | 2 | the key of the invocation
+          register     | 0 invoke read [1 nil]; 0 ok read [2 3]    | 2 | the same key as in the invocation
           cas-register | 0 did cas [1]                             | 1 | [expected new]
           counter      | 0 did add 1.5                             | 1 | integer
-          counter      | 0 did add 9223372036854775807             | 1 | add up to less than
+          counter      | 0 did add 9223372036854775807             | 1 | sum to less than
           set          | 0 did read 3                              | 2 | a collection
           kv           | 0 did get nil                             | 1 | the field 'key'
           list-append  | 0 did txn [[:r 1 2]]                      | 2 | a list or nil
@@ -56,7 +56,7 @@ class BadInputTest extends HistoryFileFixture {
           FAULTLINE   | "read"          | "raed"            | 4 | did you mean 'read'?
           FAULTLINE   | {"value":"2"}   | {"v":"2"}         | 4 | Found[value]
           FAULTLINE   | Nanos":4        | Nanos":2          | 4 | at least 3
-          FAULTLINE   | "id":5          | "id":0            | 4 | an id above 0
+          FAULTLINE   | "id":5          | "id":0            | 4 | an id above that of the previous operation, 0
           """)
   void locatesMalformedEntries(
       HistoryFormat format, String from, String to, int line, String problem) {

@@ -130,7 +130,11 @@ class BankTest extends HistoryFileFixture {
   void refusesWhatIsNoBank() {
     assertRefused("bank", events("0 did transfer {:from 0, :to 1}"), 1, "the field 'amount'");
     assertRefused("bank", events("0 did read {0 1.5}"), 2, "a 64-bit integer as a balance");
-    assertRefused("bank", events("0 did read [9223372036854775807 1]"), 2, "whose sum is");
+    assertRefused(
+        "bank",
+        events("0 did read [9223372036854775807 1]"),
+        2,
+        "the sum of the balances must fit");
     assertThatThrownBy(() -> HistoryReader.of("set").withTotalAmount(1))
         .hasMessage("--total-amount has no effect on the model set");
   }

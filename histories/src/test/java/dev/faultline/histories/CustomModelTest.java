@@ -70,7 +70,11 @@ class CustomModelTest extends HistoryFileFixture {
 
   @Test
   void locatesAResultOfAnotherTypeThanTheModelTakes() {
-    assertRefused("tickets", events("0 did take 0; 0 did take 1.5"), 4, "a result that fits");
+    assertRefused(
+        "tickets",
+        events("0 did take 0; 0 did take 1.5"),
+        4,
+        "a result of the type that belongs to the operation");
   }
 
   @Test

@@ -44,7 +44,8 @@ class HarnessSanityCheckTest extends HistoryFileFixture {
   @Test
   void valuesThatDifferOnlyInTypeAreNamed() {
     assertThat(warnings("list-append", "txn [[:append 0 1]]", "txn [[:r 0 [\"1\"]]]"))
-        .contains("The value \"1\" was read and 1 was written; their types differ.");
+        .contains(
+            "The value \"1\" was read and 1 was written; their types differ, so they count as different values.");
   }
 
   private List<String> warnings(String model, String... operations) {

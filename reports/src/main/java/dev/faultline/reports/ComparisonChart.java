@@ -59,7 +59,7 @@ final class ComparisonChart {
       String title, List<Subject> subjects, ChartThresholds limits, NodeNames names) {
     if (subjects.isEmpty() || subjects.size() > MAX_RUNS) {
       throw new IllegalArgumentException(
-          subjects.size() + " runs cannot be shown in one comparison chart");
+          "a comparison chart needs 1 to " + MAX_RUNS + " runs, got " + subjects.size());
     }
     ComparisonChart chart = new ComparisonChart(subjects);
     RunAnnotations annotations =

@@ -72,7 +72,7 @@ public record MetricSpreadOverSeeds(Metric figure, List<MetricValue> seeds) {
     // Floating-point error must not move the mean of equal amounts.
     double mean = Math.clamp(range.middle(), range.low(), range.high());
     return seeds.stream().anyMatch(MetricValue::isLowerBound)
-        ? figure.atLeast(mean, "a seed has only a lower bound")
+        ? figure.atLeast(mean, "for at least one seed only a lower bound is known")
         : figure.exactly(mean);
   }
 

@@ -112,7 +112,7 @@ class GateEvidenceTest {
           latency: { p50: '< 100ms' }                  | PASS      | never started
           latency: { p95: '< 5s' }                     | UNDECIDED | unanswered
           outcomes: { failed: '< 20%' }                | PASS      | never started
-          outcomes: { failed: '< 1%' }                 | UNDECIDED | those might have been failed
+          outcomes: { failed: '< 1%' }                 | UNDECIDED | might have counted as 'failed'
           """)
   void operationsThatNeverStartedCountAgainstTheLimit(String gate, Verdict verdict, String why) {
     Run run = run(BLOCKED_CLIENT, gate);

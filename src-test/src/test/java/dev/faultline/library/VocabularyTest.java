@@ -104,13 +104,13 @@ class VocabularyTest {
     assertThatThrownBy(
             () -> parse(system("block-store", "replicas: 2, hdfs: { dfs.replication: 4 }")))
         .hasMessageEndingWith(
-            "system.config.replicas: it is another name of system.config.hdfs.dfs.replication, which is 4; keep only one of them");
+            "system.config.replicas: this key is an alias of system.config.hdfs.dfs.replication, which is already set to 4; keep only one of them");
     assertThatThrownBy(() ->
             parse(
                 system("block-store", ""),
                 "system.config.replicas=2",
                 "system.config.hdfs.dfs.replication=4"))
-        .hasMessageContaining("another name");
+        .hasMessageContaining("an alias");
   }
 
   @ParameterizedTest
@@ -160,7 +160,8 @@ class VocabularyTest {
   void aDefaultFactorBesideThoseOfRegionsIsRefused() {
     assertThatThrownBy(
             () -> parse(system("quorum-store", "replication: { replication_factor: 3, eu: 2 }")))
-        .hasMessageContaining("replication.replication_factor: must be the only number here");
+        .hasMessageContaining(
+            "replication.replication_factor: cannot be combined with other counts");
   }
 
   @Test
@@ -365,7 +366,7 @@ class VocabularyTest {
         .isEqualTo(parse("system: { protocol: mapreduce, nodes: 4 }"));
     assertThatThrownBy(
             () -> parse("system: { protocol: mapreduce, nodes: { datanodes: 4, workers: 5 } }"))
-        .hasMessageContaining("another name of system.nodes.workers");
+        .hasMessageContaining("an alias of system.nodes.workers");
     assertThatThrownBy(() ->
             parse(system("quorum-store", "") + "faults: [{ at: 1s, crash: { target: caches } }]"))
         .hasMessageContaining("there is no server in caches");

@@ -40,7 +40,7 @@ public record PerKeyChecker(HistoryChecker checker) implements HistoryChecker {
     return HistoryReport.undecided(
         model,
         report.operations(),
-        "each key passes separately, but processes interleave the keys, and "
+        "each key passes separately, which does not suffice: processes interleave the keys, and "
             + model.key()
             + " also orders operations on different keys");
   }

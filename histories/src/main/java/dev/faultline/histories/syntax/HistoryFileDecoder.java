@@ -54,7 +54,9 @@ final class HistoryFileDecoder extends Reader {
     if (characters > HistoryInputLimits.GZIP_FREE_LENGTH
         && characters > fileBytes * HistoryInputLimits.GZIP_RATIO) {
       throw new IOException(
-          "it expands more than " + HistoryInputLimits.GZIP_RATIO + " times; decompress it first");
+          "the gzip file expands more than "
+              + HistoryInputLimits.GZIP_RATIO
+              + " times; decompress it first");
     }
     return count;
   }

@@ -71,7 +71,7 @@ public final class ClientAdapterValidator {
         adapter
             + " takes "
             + operation
-            + ", which is no operation of the service "
+            + ", which is not an operation of the service "
             + service.name()
             + "; check workload.service");
     resultType(service)

@@ -30,7 +30,7 @@ public final class ConfigValidator {
     require(
         config.client().args().isEmpty(),
         "client.args",
-        "an adapter must not have arguments; use properties");
+        "a client adapter takes no arguments; use 'properties' instead");
     require(
         config.unavailable().stream().noneMatch(String::isBlank),
         "unavailable",
@@ -58,7 +58,7 @@ public final class ConfigValidator {
           require(
               name.matches(Target.Group.NAME),
               setting,
-              "expected a lower-case name that is not that of a node");
+              "a role needs a lower-case name that is not a node name such as n1");
           require(
               Target.Group.isFree(name) && !MustacheTemplateExpander.VARIABLES.contains(name),
               setting,

@@ -36,7 +36,7 @@ public final class ConfigWarnings {
                     warnings.add(
                         new Misfit(
                             prefix + "properties." + key,
-                            "the program sees it, but the JDK may not, because it reads most of its properties once for all nodes",
+                            "the program sees this property, but the JDK may not, because it reads most of its own properties once for all nodes",
                             false))));
     if (!run.disk().checksums()) {
       warnings.add(

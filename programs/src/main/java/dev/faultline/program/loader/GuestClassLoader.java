@@ -131,7 +131,7 @@ public final class GuestClassLoader extends URLClassLoader {
       try {
         each.reset().invokeExact();
       } catch (Throwable thrown) {
-        throw new IllegalStateException("cannot reset " + each.type(), thrown);
+        throw new IllegalStateException("cannot reset the static state of " + each.type(), thrown);
       }
     }
     for (Class<?> type : ids.keySet()) {

@@ -21,7 +21,8 @@ public final class NodeIpAddresses {
   public static InetAddress of(String node) {
     Matcher name = NODE.matcher(node);
     if (!name.matches()) {
-      throw new IllegalArgumentException("no address for " + node);
+      throw new IllegalArgumentException(
+          "cannot derive an IP address from '" + node + "': expected a node name such as n1");
     }
     int network =
         name.group(3) != null

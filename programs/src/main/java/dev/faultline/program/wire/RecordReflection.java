@@ -76,7 +76,8 @@ record RecordReflection(
     try {
       return constructor.newInstance(values);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalArgumentException("cannot decode " + constructor.getName(), e);
+      throw new IllegalArgumentException(
+          "cannot construct a decoded record of the type " + constructor.getName(), e);
     }
   }
 

@@ -62,7 +62,8 @@ public final class WireDecoder {
         case RECORD -> readRecord(readClass(in), in);
       };
     } catch (ReflectiveOperationException e) {
-      throw new IllegalArgumentException("cannot decode a value: " + e, e);
+      throw new IllegalArgumentException(
+          "cannot decode a value that was sent between the simulator and a worker JVM: " + e, e);
     }
   }
 

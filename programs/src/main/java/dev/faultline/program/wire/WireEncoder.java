@@ -74,7 +74,7 @@ public final class WireEncoder {
       }
       case null, default ->
           throw new IllegalArgumentException(
-              "expected records of numbers, strings, enums, optionals, lists and sorted collections, got "
+              "a value that is sent to or from a worker JVM must consist of records, numbers, strings, enums, optionals, lists and sorted collections, got "
                   + (value == null ? null : value.getClass().getName()));
     }
   }

@@ -108,7 +108,8 @@ final class GuestProcess {
       case ProcessInput.Disconnect disconnect -> network.disconnect(disconnect.peer());
       case ProcessInput.Invoke invoke -> client.invoke(invoke);
       case ProcessInput.Stop stop -> lifecycle.stop();
-      case ProcessInput.Destroy destroy -> throw new IllegalArgumentException("not an event");
+      case ProcessInput.Destroy destroy ->
+          throw new IllegalArgumentException("a process cannot handle Destroy as an event");
     }
   }
 

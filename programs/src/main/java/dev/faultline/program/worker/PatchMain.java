@@ -85,7 +85,9 @@ public final class PatchMain {
       write(classes, Path.of(arguments[0], module + ".jar"));
     }
     if (!rewriter.missingMembers().isEmpty()) {
-      System.err.println("it lacks " + String.join(", ", rewriter.missingMembers()));
+      System.err.println(
+          "this JDK lacks members that the simulator patches: "
+              + String.join(", ", rewriter.missingMembers()));
       System.exit(1);
     }
   }

@@ -27,7 +27,7 @@ final class ColumnWriter {
   void row(long... values) {
     if (values.length != kinds.size()) {
       throw new IllegalArgumentException(
-          values.length + " values for " + kinds.size() + " columns");
+          "a row needs a value for each of " + kinds.size() + " columns, got " + values.length);
     }
     for (int i = 0; i < values.length; i++) {
       write(kinds.get(i) == Kind.DELTA ? values[i] - before[i] : values[i], bytes.get(i));
@@ -38,7 +38,7 @@ final class ColumnWriter {
 
   private static void write(long value, ByteArrayOutputStream out) {
     if (value < 0) {
-      throw new IllegalArgumentException("a negative number: " + value);
+      throw new IllegalArgumentException("a value in a column must not be negative, got " + value);
     }
     long rest = value;
     while (rest >= 128) {

@@ -56,7 +56,7 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
       case CampaignEnd.Interrupted interrupted -> doubts.add("the campaign was interrupted");
       case CampaignEnd.Broke broke -> doubts.add("the campaign aborted at seed " + broke.seed());
       case CampaignEnd.CannotWrite trouble ->
-          doubts.add("the campaign ended because a failure could not be written");
+          doubts.add("the campaign ended because the files of a failure could not be written");
       case CampaignEnd.AllSeeds all -> {}
       case CampaignEnd.TimeUp up -> {}
       case CampaignEnd.EnoughFailures enough -> {}
@@ -76,7 +76,7 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
               + counts.total()
               + " seeds are undecided; at most "
               + maxUndecided
-              + " may be");
+              + " may be undecided");
     }
     if (counts.idle() == counts.total()) {
       doubts.add("no operation succeeded in any seed");
@@ -85,6 +85,9 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
 
   private static void checkCoverage(Coverage coverage, List<String> doubts) {
     coverage.checksNeverMade().forEach(check -> doubts.add(check + " was never evaluated"));
-    coverage.signsNeverSeen(true).forEach(sign -> doubts.add(sign + " never happened"));
+    coverage
+        .signsNeverSeen(true)
+        .forEach(
+            sign -> doubts.add(sign + " is required to happen in some seed, but never happened"));
   }
 }

@@ -63,7 +63,9 @@ public final class SeedRangeMerger {
   /** Adds a range, which must begin where the previous one ends. */
   public void add(SeedRangeResult range) {
     if (range.seeds().first() != settings.seeds().first() + added) {
-      throw new IllegalArgumentException("a range is missing before seed " + range.seeds().first());
+      throw new IllegalArgumentException(
+          "cannot merge the results: a range of seeds is missing before seed "
+              + range.seeds().first());
     }
     if (abort == null) {
       count(range);
@@ -92,7 +94,8 @@ public final class SeedRangeMerger {
   /** Repeats the shortest run of each failure group, and reports the groups to the watcher. */
   public Merged finish(CampaignWatcher watcher) {
     if (added != settings.seeds().count()) {
-      throw new IllegalStateException("the ranges do not cover the seeds of the campaign");
+      throw new IllegalStateException(
+          "cannot merge the results: the ranges do not cover the seeds of the campaign");
     }
     groups.attachRuns(this::rerun);
     List<SampledRun> sampled =

@@ -109,7 +109,7 @@ public final class ComparedScenarios {
             shortened(variant)
                 + ": runs without "
                 + String.join(", ", dropped)
-                + " of the first scenario; --with can set its own");
+                + " of the first scenario; set replacements in its --with");
       }
       return checks.scenario();
     } catch (ScenarioException e) {

@@ -111,7 +111,7 @@ public final class SharedComparisonConditions {
               + name
               + " are for "
               + NumberFormats.count(servers.size(), "server")
-              + ", and this has "
+              + ", but this scenario has "
               + other.system().nodes().size());
     }
   }

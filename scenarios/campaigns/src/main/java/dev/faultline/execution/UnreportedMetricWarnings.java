@@ -36,7 +36,7 @@ public final class UnreportedMetricWarnings {
           AvailableChecks.of(protocol, system, protocols.service(scenario)).guaranteed().stream()
               .map(ConsistencyModel::key);
       return Optional.of(
-          "writesLost will be undecided: "
+          "'writesLost' will be undecided: "
               + protocol
               + " does not count lost writes; use checks: "
               + Stream.concat(models, Stream.of(protocol)).toList()
@@ -44,7 +44,7 @@ public final class UnreportedMetricWarnings {
     }
     if (gate instanceof TimeToDetect && !system.detectsFailures() && !hasSuspicions(system)) {
       return Optional.of(
-          "timeToDetect will be undecided: "
+          "'timeToDetect' will be undecided: "
               + protocol
               + " declares no failure detection with these settings; use timeToRecover");
     }

@@ -117,7 +117,8 @@ public final class Grid {
     Place option = Place.whole("--at " + value);
     Axis axis =
         along.orElseThrow(() ->
-            new InputException(option, "expected a --vary option with several numeric values"));
+            new InputException(
+                option, "this option needs a --vary option with several numeric values"));
     int place = axis.values().stream().map(Axis::canonical).toList().indexOf(Axis.canonical(value));
     if (place < 0) {
       throw new InputException(

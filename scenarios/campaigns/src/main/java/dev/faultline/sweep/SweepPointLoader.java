@@ -85,7 +85,7 @@ public class SweepPointLoader {
         throw new ScenarioException(
             "--vary "
                 + axis.path()
-                + ": the scenario lists its operations, so no load is generated; expected one without 'operations'");
+                + ": the scenario lists its operations, so no load is generated; remove 'operations' from it");
       }
     }
   }

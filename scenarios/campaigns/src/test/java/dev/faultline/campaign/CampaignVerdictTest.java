@@ -41,7 +41,8 @@ class CampaignVerdictTest {
     assertThat(verdict(new SeedCounts(98, 0, 2, 0)))
         .isEqualTo(
             new CampaignVerdict(
-                Verdict.UNDECIDED, List.of("2 of 100 seeds are undecided; at most 1% may be")));
+                Verdict.UNDECIDED,
+                List.of("2 of 100 seeds are undecided; at most 1% may be undecided")));
   }
 
   @Test
@@ -59,7 +60,7 @@ class CampaignVerdictTest {
     assertThat(verdict(new CampaignEnd.AllSeeds(), FINE, coverage(0, 1)).doubts())
         .containsExactly("some/check was never evaluated");
     assertThat(verdict(new CampaignEnd.AllSeeds(), FINE, coverage(1, 0)).doubts())
-        .containsExactly("some/sign never happened");
+        .containsExactly("some/sign is required to happen in some seed, but never happened");
   }
 
   @Test

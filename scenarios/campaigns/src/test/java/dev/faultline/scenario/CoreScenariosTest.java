@@ -73,15 +73,14 @@ class CoreScenariosTest {
     assertThatThrownBy(() -> load(", config: { preVote: true }", ""))
         .isInstanceOf(ScenarioException.class)
         .hasMessage(
-            "core:3:11: recovery: under these settings raft may need more than a core to make"
-                + " progress");
+            "core:3:11: recovery: under these settings raft may need more than a quorum to make progress, and 'core' heals only a quorum");
     assertThatThrownBy(() ->
             load(
                 ", config: { preVote: true, checkQuorum: true }",
                 "faults: [{ at: 1s, add: { target: n6 } }]\n"))
         .isInstanceOf(ScenarioException.class)
         .hasMessage(
-            "core:3:11: recovery: core cannot be combined with membership changes, during which"
+            "core:3:11: recovery: 'core' cannot be combined with membership changes, during which"
                 + " the required quorum is unknown");
   }
 }

@@ -192,7 +192,7 @@ class DataFilesTest {
           "# t (s)"~1.5e+00~2.0e+00                                     |           | 1.5s 2s      | in s
           a,5~b,7                                                       | column: 2, unit: s | 5s 7s | column 2 in s
           time (ms)~5                                                   | unit: s   | 5s           | in s
-          5ms                                                           | unit: s   | 5ms          | unit has no effect
+          5ms                                                           | unit: s   | 5ms          | has no effect, because the column has no numbers without a unit
           """)
   void arrivalsAreRead(String text, @Nullable String options, String times, String remark)
       throws IOException {
@@ -232,8 +232,8 @@ class DataFilesTest {
           latency (ms)~#VALUE!~3            |                     | line 2: expected a duration
           latency (ms)~N/A~3ms              |                     | line 2: expected a duration
           1ms~oops~3ms                      |                     | line 2: expected a duration
-          id,latency (ticks)~1,5            |                     | in column 'latency (ticks)', got '5'; set its unit next to file
-          latency_min~5                     |                     | set its unit next to file
+          id,latency (ticks)~1,5            |                     | in column 'latency (ticks)', got '5'; add the key 'unit' beside 'file'
+          latency_min~5                     |                     | add the key 'unit' beside 'file'
           id,latency_ms~1,~2,5              |                     | line 2: expected a duration
           id,latency_ms~1,-5                |                     | got '-5'
           id,latency_ms~1,1,5               |                     | line 2: expected at most 2 cells, got 3
@@ -241,7 +241,7 @@ class DataFilesTest {
           latency_ms,text~5,a~6,"b~7,c      |                     | line 3: a quote is opened and never closed
           latency_ms,text~5,"a~6,b~7,"c"    |                     | line 2: expected a row of CSV
           latency (ms)~1.5~2,5              |                     | line 3: expected numbers with points or with commas
-          id,size~1,5                       |                     | set column next to file, with 'id' or 'size'
+          id,size~1,5                       |                     | add the key 'column' beside 'file', with 'id' or 'size'
           id,latency_ms~1,5                 | column: latncy_ms   | empirical.column: expected a column ('id' or 'latency_ms'), got 'latncy_ms'; did you mean
           id,latency_ms~1,5                 | unit: sec           | empirical.unit: expected ns, us, ms, s, m or h
           op,latency_ms~read,5              | where: { op: raed } | no row has 'raed' in column 'op'; did you mean 'read'?
@@ -267,7 +267,7 @@ class DataFilesTest {
           time~1772366401~1772366401000            | line 3: expected a time
           time_s~1772366401~0                      | line 3: expected a time within 1000h
           time~2026-02-30T12:00:00Z                | line 2: expected a time
-          timeout_ms,id~5,1                        | set column next to file
+          timeout_ms,id~5,1                        | add the key 'column' beside 'file'
           """)
   void arrivalsAreRefused(String text, String message) throws IOException {
     write(text);
@@ -288,8 +288,8 @@ class DataFilesTest {
           AWS regions (US)~,eu,us~eu,,80               |                | 80ms      | in ms (the default)
           Measured in us-east-1~,eu,us~eu,,80          |                | 80ms      | in ms (the default)
           Median over 60 seconds~,eu,us~eu,,80         |                | 80ms      | in ms (the default)
-          RTT (min),eu,us~eu,,80                       |                | 80ms      | 'min' in the corner is no known unit
-          rtt (ticks),eu,us~eu,,80                     |                | 80ms      | 'ticks' in the corner is no known unit
+          RTT (min),eu,us~eu,,80                       |                | 80ms      | 'min' in the top left cell is not a known unit
+          rtt (ticks),eu,us~eu,,80                     |                | 80ms      | 'ticks' in the top left cell is not a known unit
           rtt (ticks),eu,us~eu,,80                     | unit: us       | 80us      | in us
           from,eu,x,us~y,1,2,3~us,80,4,                |                | 80ms      | 1 round trip
           ,from,eu,us~,eu,,80~,us,90,                  |                | 80ms 90ms | 2 round trips

@@ -144,9 +144,9 @@ class LoadSettingsTest {
           """
           time 1 2   | file: line 2: expected a time such as 1.5s
           t_s 1,500  | can mean 1.500 or 1500
-          id,x 1,2   | a heading with time, date or arriv
+          id,x 1,2   | no heading has 'time', 'date' or 'arriv' in it
           time       | expected at least one time
-          9s         | which ends at 3s, and the first is 9s
+          9s         | it ends at 3s, and the first arrival is at 9s
           """)
   void aFileOfTimesThatCannotBeUsed(String lines, String message) throws IOException {
     Files.writeString(folder.resolve("times.csv"), lines.replace(' ', '\n'));
@@ -167,8 +167,8 @@ class LoadSettingsTest {
           workload.arrivals=constant | workload.arrivals: this arrival pattern also needs a rate
           workload.arrivals={ times: [2s, 1s] } | times[1]: expected times in ascending order
           workload.think=1s & workload.rate=1/s | a think time applies only to a closed loop
-          system.protocol=raft | operations of kv carry no work
-          system.protocol=raft & workload.open=1001 | has at most 1000; use more clients
+          system.protocol=raft | operations of kv take no processing time
+          system.protocol=raft & workload.open=1001 | must be at most 1000; use more clients
           system.nodes={ balancer: 2 } | did you mean 'balancers'?
           faults[0].crash.target=n1 | s1 to s4
           workload.open=1000000 | a closed loop must have at most 1000000 open operations
@@ -193,7 +193,7 @@ class LoadSettingsTest {
         "workload.measure.from=1s | it belongs at the top level",
         "rate=5/s | rate: unknown key here, it belongs at workload.rate",
         "system.config.speeds.s5=0.5 | expected s1 to s4",
-        "checks=[balancer, liveness] | leave it out of checks",
+        "checks=[balancer, liveness] | remove it from 'checks'",
         "system.config.policy=mine | a policy of your own needs --classpath",
         "system.config.policy=p3c | did you mean 'p2c'?"
       })

@@ -95,7 +95,8 @@ class ScenarioValidatorTest {
             .edited(draft -> draft.checks = checks);
     Swarm swarm = new Swarm(PROTOCOLS);
 
-    assertThat(validator.problem(base)).contains("a file cannot express this scenario");
+    assertThat(validator.problem(base))
+        .contains("this scenario cannot be written as a scenario file");
     assertThat(swarm.draw(base, 2).checks()).isEqualTo(checks);
     assertThat(swarm.draw(base, 2).network()).isNotEqualTo(base.network());
     assertThat(swarm.neverDrawn(base)).isEmpty();

@@ -129,17 +129,17 @@ class SlowNetworkTest {
   void warnings() {
     String slower = "network: { latency: 200ms }\n";
     String election =
-        "a round trip takes 400ms, electionTimeout is at most 300ms: no server can win an election";
+        "a round trip takes 400ms, but electionTimeout is at most 300ms: no server can win an election";
     assertThat(warnings(raft("", slower))).containsExactly(election);
     assertThat(warnings(read("system: { protocol: multi-paxos }\n" + slower)))
         .containsExactly(election);
     assertThat(warnings(raft("electionTimeout: 1s..2s, clientRetry: 100ms", SLOW + "workload: {}")))
         .containsExactly(
-            "a round trip takes 200ms, clientRetry is at most 100ms:"
+            "a round trip takes 200ms, but clientRetry is at most 100ms:"
                 + " clients retry on another server before the first can answer");
     assertThat(warnings(read("system: { protocol: paxos, config: { patience: 25ms } }\n" + SLOW)))
         .containsExactly(
-            "a round trip takes 200ms, timeout is at most 200ms: no ballot can succeed");
+            "a round trip takes 200ms, but timeout is at most 200ms: no ballot can succeed");
   }
 
   @ParameterizedTest
@@ -156,7 +156,7 @@ class SlowNetworkTest {
   void impatientCoordinators(String protocol, String consequence) {
     String system = "system: { protocol: " + protocol + ", nodes: 5";
     assertThat(warnings(read(system + ", config: { patience: 200ms } }\n" + SLOW)))
-        .containsExactly("a round trip takes 200ms, timeout is at most 200ms: " + consequence);
+        .containsExactly("a round trip takes 200ms, but timeout is at most 200ms: " + consequence);
     assertThat(warnings(read(system + " }\n" + SLOW))).isEmpty();
   }
 
@@ -176,7 +176,7 @@ class SlowNetworkTest {
         """;
     assertThat(warnings(read(saga + SLOW)))
         .containsExactly(
-            "a round trip takes 200ms, steps[1].within is at most 50ms:"
+            "a round trip takes 200ms, but steps[1].within is at most 50ms:"
                 + " orders time out before a step can complete");
   }
 

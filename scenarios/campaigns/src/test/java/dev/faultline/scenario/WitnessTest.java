@@ -62,7 +62,8 @@ class WitnessTest {
     assertThat(result.checks())
         .filteredOn(check -> check.name().equals(Found.WITNESS))
         .extracting(check -> check.why().orElseThrow())
-        .containsExactly("no longer reaches \"" + NEVER + "\"");
+        .containsExactly(
+            "the run no longer tests the bug, because it does not reach \"" + NEVER + "\"");
   }
 
   @Test

@@ -110,7 +110,9 @@ final class SecretArgumentMasker {
           || SecretKeyDetector.isSecretText(path)
           || SecretKeyDetector.areIn(text)) {
         throw new ScenarioException(
-            "--vary " + path + ": expected values between commas; put each password in quotes");
+            "--vary "
+                + path
+                + ": cannot split the values at their commas; put each password in quotes");
       }
       return text; // the command reports it
     }

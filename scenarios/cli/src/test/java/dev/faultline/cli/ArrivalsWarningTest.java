@@ -16,7 +16,7 @@ class ArrivalsWarningTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "duration=2s | the last arrival is at 3s, duration is 2s: 2 of 3 are left out",
+        "duration=2s | the last arrival is at 3s, and 'duration' is 2s: 2 of 3 are left out",
         "duration=7s | most of the run has no load",
         "duration=6s |",
         "workload.rate=5/s |"

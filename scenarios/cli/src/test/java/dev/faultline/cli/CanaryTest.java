@@ -55,7 +55,7 @@ class CanaryTest extends Fuzzing {
 
     assertThat(answer.err()).isEmpty();
     assertThat(answer.code()).isZero();
-    assertThat(answer.out()).contains("the runs were not compared with a second JVM: interrupted");
+    assertThat(answer.out()).contains("determinism was not checked: interrupted");
   }
 
   @Test

@@ -181,7 +181,7 @@ class CheckCommandTest {
           --model register --assume wfr-keys             | has no effect
           --model register --max-steps 0                 | steps
           --model list-append --classpath absent.jar     | there is no file 'absent.jar'
-          --model list-append --open --no-files          | --no-files forbids
+          --model list-append --open --no-files          | cannot be combined with --no-files
           --model register --settle-time 1s              | needs --consistency eventual
           --model list-append --consistency ,            | there is no ','
           --model list-append --exhaustive --jepsen-compatible | contradicts

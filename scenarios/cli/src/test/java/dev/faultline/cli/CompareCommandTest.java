@@ -248,7 +248,7 @@ class CompareCommandTest {
     assertThat(answer.code()).isEqualTo(64);
     assertThat(answer.out()).isEmpty();
     assertThat(answer.err())
-        .isEqualTo("five: the faults of sound are for 1 server, and this has 5\n");
+        .isEqualTo("five: the faults of sound are for 1 server, but this scenario has 5\n");
   }
 
   @Test

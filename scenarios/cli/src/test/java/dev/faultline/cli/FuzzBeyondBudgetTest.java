@@ -46,7 +46,7 @@ class FuzzBeyondBudgetTest extends Fuzzing {
 
     assertThat(answer.code()).isOne();
     assertThat(answer.out().replaceAll("\\s+", " "))
-        .contains("budget this failure needs conditions that the scenario states beyond the fault")
+        .contains("budget this failure needs conditions of the scenario that exceed what the")
         .contains("redlock relies on pauses of at most ");
     assertThat(Shell.read(only("locks", "redlock-").resolve("failure.txt"))).contains("  budget  ");
   }
@@ -57,7 +57,7 @@ class FuzzBeyondBudgetTest extends Fuzzing {
         campaignOver(LONG_PAUSES, "--seeds", "2..50", "--stop-after", "1", "--shrink-runs", "4");
 
     assertThat(answer.out().replaceAll("\\s+", " "))
-        .contains("budget this run has conditions that the scenario states beyond the fault");
+        .contains("budget this run has conditions of the scenario that exceed what the");
   }
 
   @Test

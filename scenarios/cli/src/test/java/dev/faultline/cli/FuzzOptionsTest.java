@@ -41,7 +41,7 @@ class FuzzOptionsTest extends Fuzzing {
     Path kept = shell.scenario(SOUND, forGood, "fuzz: { keep: [faults] }");
     assertThat(fuzz(kept, "--seeds", "1", "--no-shrink").err())
         .startsWith(
-            "faultline: warning: the scenario sections that sound keeps exceed what probe tolerates; a violation may not be"
+            "faultline: warning: the faults and settings that sound keeps in every seed exceed what probe tolerates; a violation may not be"
                 + " a bug\n");
 
     Path drawn = shell.scenario(SOUND, forGood, "fuzz: { faults: [] }");
@@ -50,7 +50,7 @@ class FuzzOptionsTest extends Fuzzing {
         .isEqualTo(
             "faultline: warning: the faults can stop 1 of 1 nodes at 1 s; probe tolerates 0\n");
     assertThat(fuzz(kept, "--seeds=1", "--no-shrink", "--beyond-budget").err())
-        .doesNotContain("keeps exceed");
+        .doesNotContain("in every seed exceed");
   }
 
   @Test

@@ -126,7 +126,7 @@ class GateCoverageTest extends GateScenarios {
                 "faults=[{ at: 3s, for: 5s, slow: { target: all, by: 5ms } }]",
                 "checks=[{ " + gate + ": \"< 2s\" }]"))
         .startsWith("UNDECIDED")
-        .contains("from when they were due");
+        .contains("from their scheduled start");
   }
 
   @ParameterizedTest
@@ -144,7 +144,7 @@ class GateCoverageTest extends GateScenarios {
                 "faults=[{ at: 4s, for: 4s, kill: { target: [s1, s2] } }]",
                 "checks=[" + check + "]"))
         .startsWith("UNDECIDED")
-        .contains("a larger share of their time");
+        .contains("more of their time on errors");
   }
 
   @Test
@@ -197,6 +197,6 @@ class GateCoverageTest extends GateScenarios {
                 "workload={ clients: 2, work: 1ms }",
                 "checks=[{ availability: { atLeast: 98% } }]"))
         .startsWith("UNDECIDED")
-        .contains("a larger share of their time");
+        .contains("more of their time on errors");
   }
 }

@@ -393,7 +393,7 @@ class GatesTest extends GatesFixture {
           """
           { latency: { p99: "< 1s", window: 101s } }               | window: expected at most the
           { availability: { atLeast: 9%, window: 1ms } }           | window: expected at least 10ms
-          { latency: { p99: "< 1s", window: 1s, during: faults } } | either window or during
+          { latency: { p99: "< 1s", window: 1s, during: faults } } | either 'window' or 'during'
           { latency: { window: 1s } }                              | expected a quantile
           { outcomes: { setAside: "<= 0" } }                       | setAside: no operation of the service
           { outcomes: { timeOut: "<= 0" } }                        | did you mean 'timedOut'?

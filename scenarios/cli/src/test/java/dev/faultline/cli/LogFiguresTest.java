@@ -72,7 +72,7 @@ class LogFiguresTest {
           """
           checks=[{ log: { topic: order, lost: "<= 0" } }]   | orders
           checks=[{ log: { group: biling, lag: "< 9" } }]    | billing
-          checks=[{ log: { group: billing, lost: "<= 0" } }] | a figure of a topic
+          checks=[{ log: { group: billing, lost: "<= 0" } }] | is measured for each topic
           checks=[{ log: { stall: "< 5" } }]                 | a duration
           system.protocol=raft                              | raft has no partitioned log
           """)

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NetworkWarningTest {
   private static final String CAUSE =
-      "warning: a round trip takes 400ms, electionTimeout is at most 300ms:"
+      "warning: a round trip takes 400ms, but electionTimeout is at most 300ms:"
           + " no server can win an election\n";
 
   @TempDir private Path folder;

@@ -215,7 +215,7 @@ class OtherProtocolTest {
     assertThat(type("compare", LOCK, "--with", "system.protocol=lock").err())
         .isEqualTo(
             "faultline: warning: with protocol=lock: runs without system.config.backOff"
-                + " of the first scenario; --with can set its own\n");
+                + " of the first scenario; set replacements in its --with\n");
     String own = "system.protocol=saga-by-events system.config.patience=700ms";
     assertThat(type("compare", LOAN, "--with", own).err()).isEmpty();
   }
@@ -258,6 +258,6 @@ class OtherProtocolTest {
 
     assertThat(type("compare", shop, "--with", COMMIT).code()).isZero();
     assertThat(type("sweep", shop, "--vary", "system.protocol=saga,two-phase-commit").err())
-        .contains("warning: the points run different services (orders, txn)");
+        .contains("warning: the points of the sweep use different services (orders, txn)");
   }
 }

@@ -27,7 +27,7 @@ class OutcomesGateTest extends GateScenarios {
       "system.config.steps[0].sticks=50%"
     };
 
-    assertThat(run(SOLD_OUT, stuck)).startsWith("UNDECIDED").contains("may be setAside");
+    assertThat(run(SOLD_OUT, stuck)).startsWith("UNDECIDED").contains("may count as 'setAside'");
     assertThat(run(SOLD_OUT, check, "faults[0].for=3s", "system.config.opening=100000"))
         .startsWith("PASS");
   }
@@ -43,7 +43,7 @@ class OutcomesGateTest extends GateScenarios {
                 "faults=[{ at: 5s, for: 3s, crash: { target: [shipping, c1, c2, c3, c4] } }]",
                 "checks=[{ outcomes: { compensated: \"<= 0\" } }]"))
         .startsWith("UNDECIDED")
-        .contains("may be compensated");
+        .contains("may count as 'compensated'");
   }
 
   @ParameterizedTest

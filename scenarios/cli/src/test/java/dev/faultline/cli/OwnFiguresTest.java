@@ -172,7 +172,7 @@ class OwnFiguresTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "true  | crashes: '<= 0'         | crashes is measured for each node; add of: n1",
+        "true  | crashes: '<= 0'         | crashes is measured for each node; name one, as in 'of: n1'",
         "true  | crashes: '<= 0', of: n3 | expected n1 or n2",
         "false | writes: '<= 0', of: n1  | writes is measured only for the whole system"
       })
@@ -282,7 +282,7 @@ class OwnFiguresTest {
       delimiter = '|',
       textBlock =
           """
-          kafka    | lag: '< 50'               | lag has another gate, as in { log: { lag: "< 50" } }
+          kafka    | lag: '< 50'               | lag must be limited with another gate, as in { log: { lag: "< 50" } }
           kafka    | lagg: '< 50'              | limit the figures of kafka with the gate log
           services | p99: '< 5ms', of: db      | or { service: { name: "db", p99: "< 5ms" } }
           services | p99: '< 5ms', of: api->db | { edge: { from: "api", to: "db", p99: "< 5ms" } } or

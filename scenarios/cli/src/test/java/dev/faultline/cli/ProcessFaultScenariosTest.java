@@ -121,7 +121,7 @@ class ProcessFaultScenariosTest {
     String faults = "faults=[{ " + fault + " }]";
 
     assertThat(run(faults.formatted("2s")).err())
-        .contains("grace, 2s, is longer than " + key, "killed after 500ms");
+        .contains("'grace' (2s) is longer than '" + key, "killed after 500ms");
     assertThat(run(faults.formatted("500ms")).err()).isEmpty();
   }
 
@@ -148,8 +148,8 @@ class ProcessFaultScenariosTest {
       delimiter = '|',
       textBlock =
           """
-          { target: all, down: 2s, every: 1s }                      | every must be at least down, 2s, got 1s
-          { target: all, down: 1s, every: 1s, by: kill, grace: 1s } | grace needs by: stop
+          { target: all, down: 2s, every: 1s }                      | every: must be at least the value of 'down', 2s, got 1s
+          { target: all, down: 1s, every: 1s, by: kill, grace: 1s } | grace: can be used only with 'by: stop'
           { target: all, down: 1s, every: 1s, by: kil }             | kill
           { target: all, down: 1s, every: 1s, batch: 0 }            | rollingRestart.batch
           """)

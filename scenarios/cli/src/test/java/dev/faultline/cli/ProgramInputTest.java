@@ -31,8 +31,8 @@ class ProgramInputTest {
           .client.main=@Store | does not implement
           .client.main=@Misbehaving$Unconnected | needs a public constructor
           .client.main=@Misbehaving$Mistyped | returns java.lang.String, but the service kv expects
-          workload={service: register} | which is no operation of the service register
-          .client.args=[a] | an adapter must not have arguments
+          workload={service: register} | which is not an operation of the service register
+          .client.args=[a] | a client adapter takes no arguments
           .args=['{{hots}}'] | args[0]: expected host, id, ip or servers, got 'hots'; did you mean 'host'?
           .args=['{{#server}}{{/server}}'] | did you mean 'servers'?
           .env={A: '{{#servers}}'} | env.A: is not a valid Mustache template

@@ -76,7 +76,7 @@ class RecoveryGateTest extends GateScenarios {
                 "faults=[{ at: 5500ms, for: 9s, crash: { target: all } }]",
                 "checks=[{ timeToRecover: \"< 2s\" }]"))
         .startsWith("UNDECIDED")
-        .contains("no operation that was due");
+        .contains("no operation that was scheduled");
   }
 
   @Test

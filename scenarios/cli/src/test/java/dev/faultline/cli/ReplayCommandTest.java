@@ -84,7 +84,9 @@ class ReplayCommandTest {
         shell.running(new Version("9.9", "c3d4")).probe("replay", shell.results("sound", 1));
 
     assertThat(answer.code()).isZero();
-    assertThat(answer.err()).isEqualTo("faultline: recorded with 9.9+abc1234, running 9.9+c3d4\n");
+    assertThat(answer.err())
+        .isEqualTo(
+            "faultline: the run was recorded with version 9.9+abc1234, but this is version 9.9+c3d4\n");
     assertThat(answer.out()).contains("the same run");
   }
 
@@ -107,7 +109,9 @@ class ReplayCommandTest {
     Answer answer = shell.running(new Version("10", "unknown")).probe("replay", recorded);
 
     assertThat(answer.code()).isZero();
-    assertThat(answer.err()).isEqualTo("faultline: recorded with 9.9+abc1234, running 10\n");
+    assertThat(answer.err())
+        .isEqualTo(
+            "faultline: the run was recorded with version 9.9+abc1234, but this is version 10\n");
     assertThat(answer.out()).contains("another run");
   }
 
@@ -167,7 +171,7 @@ class ReplayCommandTest {
     Answer answer = shell.probe("replay", shell.results("sound", 1));
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err()).isEqualTo(file + " is not a list of checkpoints\n");
+    assertThat(answer.err()).isEqualTo(file + " is damaged: expected a list of checkpoints\n");
   }
 
   @ParameterizedTest
@@ -178,7 +182,8 @@ class ReplayCommandTest {
     Answer answer = shell.probe("replay", shell.results("sound", 1));
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err()).isEqualTo(file + " is not ASCII text, so no run wrote it\n");
+    assertThat(answer.err())
+        .isEqualTo(file + " is not ASCII text, so it cannot be the file that a run wrote\n");
   }
 
   @Test

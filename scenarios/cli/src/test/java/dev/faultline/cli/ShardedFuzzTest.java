@@ -219,8 +219,8 @@ class ShardedFuzzTest extends Sharding {
           --shard=3                       | --shard: expected a shard such as 3/16, got '3'
           --shard=1/10001                 | --shard: expected 1 to 10000 shards, got 10001
           --shard=1/2 --stop-after=1      | --stop-after cannot be combined with --shard
-          --shard=1/2 --json              | pass this option to merge
-          --shard=1/2 --junit-xml=x.xml   | pass this option to merge
+          --shard=1/2 --json              | pass this option to the command 'merge'
+          --shard=1/2 --junit-xml=x.xml   | pass this option to the command 'merge'
           --shard=1/2 --strategy=coverage | its seeds depend on earlier ones
           --shard=1/2 --time=1m           | --time without --seeds cannot be combined
           """)
@@ -261,7 +261,7 @@ class ShardedFuzzTest extends Sharding {
     run(shell, "machines/2", command, "--shard=2/2");
     assertBadInput(
         run(shell, "out", List.of("merge", path("machines/2"), path("machines/3"))),
-        "it is shard 3/3");
+        "the numbers of shards differ, 3/3");
   }
 
   @Test

@@ -106,7 +106,7 @@ class ShardedSweepTest extends Sharding {
     assertBadInput(merge(), "has different contents here");
     shell.scenario(Behaviour.SOUND);
     Files.delete(part(2, 2).resolveSibling("runs.journal"));
-    assertBadInput(merge(), "runs.journal beside it lacks runs");
+    assertBadInput(merge(), "runs.journal in its folder is incomplete");
     assertThat(folder.resolve("out")).doesNotExist();
   }
 }

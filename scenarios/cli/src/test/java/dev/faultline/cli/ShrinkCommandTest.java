@@ -86,7 +86,7 @@ class ShrinkCommandTest {
     assertThat(lost.code()).isEqualTo(2);
     assertThat(lost.out())
         .startsWith("UNDECIDED")
-        .contains("no longer reaches \"n1 became leader of term 77\"")
+        .contains("does not reach \"n1 became leader of term 77\"")
         .contains("shrink again  ./faultline shrink " + file);
   }
 

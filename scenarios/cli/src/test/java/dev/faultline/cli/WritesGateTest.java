@@ -93,6 +93,8 @@ class WritesGateTest extends GateScenarios {
       "recovery=false"
     };
 
-    assertThat(run(FOUR_SERVERS, paused)).startsWith("UNDECIDED").contains("may hold more back");
+    assertThat(run(FOUR_SERVERS, paused))
+        .startsWith("UNDECIDED")
+        .contains("may still delay further requests");
   }
 }

@@ -249,7 +249,8 @@ class OwnProtocolTest {
     String scenario = STALE.replace(", flaw: Q1", "").replace("witness: [", "witness: [n1 flew, ");
 
     assertThatThrownBy(tests(scenario, 3).getLast().getExecutable()::execute)
-        .hasMessage("undecided: witness: no longer reaches \"n1 flew\"");
+        .hasMessage(
+            "undecided: witness: the run no longer tests the bug, because it does not reach \"n1 flew\"");
   }
 
   @Test

@@ -117,7 +117,7 @@ class TraitorFaultTest {
     assertThatThrownBy(() -> load("{ at: 0s, traitor: { target: n1, lies: [{ send: negate }] } }"))
         .hasMessageContainingAll("beacon.yaml:4:", "negated");
     assertThatThrownBy(() -> load("{ at: 0s, traitor: { target: n1 } }", "system.protocol=raft"))
-        .hasMessageContainingAll("beacon.yaml:4:", "raft supports no traitors");
+        .hasMessageContainingAll("beacon.yaml:4:", "raft supports no Byzantine faults");
   }
 
   @Test

@@ -54,7 +54,10 @@ final class BugPreconditionCheck implements FactObserver, Validation {
         : new Judgement(
             Verdict.UNDECIDED,
             requiredFacts.size(),
-            Optional.of("no longer reaches \"" + requiredFacts.get(reached) + "\""),
+            Optional.of(
+                "the run no longer tests the bug, because it does not reach \""
+                    + requiredFacts.get(reached)
+                    + "\""),
             Optional.empty());
   }
 }

@@ -63,7 +63,7 @@ final class CheckCodec implements Codec<Check> {
   private Check named(Value value, String name) {
     if (name.equals("liveness")) {
       throw value.error(
-          "liveness is checked automatically in the recovery phase; leave it out of checks");
+          "liveness is checked automatically in the recovery phase; remove it from 'checks'");
     }
     // A user's protocol or invariant may have the name of a model.
     boolean isOwn =

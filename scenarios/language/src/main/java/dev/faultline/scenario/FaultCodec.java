@@ -97,10 +97,7 @@ final class FaultCodec implements Codec<Fault> {
     rejectUnsupported(effect, written);
     String start = start(keys);
     if (effect.isAimedAt(new Target.Reporter()) && !WITH_REPORTER.contains(start)) {
-      throw written.error(
-          "the target 'reporter' can be used with "
-              + WordListFormatter.either(WITH_REPORTER)
-              + " only");
+      throw written.error("the target 'reporter' can be used only with the trigger 'on' or 'each'");
     }
     return switch (start) {
       case "at" -> once(id, new Anchor.At(keys.require("at", time)), keys, effect);
@@ -127,12 +124,12 @@ final class FaultCodec implements Codec<Fault> {
     }
     if ((effect instanceof Effect.Rollout || effect instanceof Effect.Drain)
         && !capabilities.containers()) {
-      throw written.error(capabilities.protocol() + " runs no containers");
+      throw written.error(capabilities.protocol() + " runs no containers, which this fault needs");
     }
     if (effect instanceof Effect.Traitor && capabilities.lieNames().isEmpty()) {
       throw written.error(
           capabilities.protocol()
-              + " supports no traitors; its deployment does not implement ByzantineFaults");
+              + " supports no Byzantine faults ('traitor'); its deployment does not implement ByzantineFaults");
     }
     if (effect instanceof Effect.Upgrade && !capabilities.upgrade()) {
       throw written.error("this fault needs system.upgrade, the configuration to upgrade to");
@@ -140,7 +137,7 @@ final class FaultCodec implements Codec<Fault> {
   }
 
   private static Fault once(String id, Anchor anchor, Keys keys, Effect effect) {
-    refuse(keys, RECURRING_KEYS, "each, every or random");
+    refuse(keys, RECURRING_KEYS, "'each', 'every' or 'random'");
     Optional<Duration> duration = keys.read("for", SINGLE_DURATION);
     return new Fault.Once(new FaultAction(id, anchor, duration, effect));
   }
@@ -150,7 +147,7 @@ final class FaultCodec implements Codec<Fault> {
       throw new IllegalArgumentException(
           "expected one duration, got '"
               + range
-              + "'; a range is allowed only with each, every or random");
+              + "'; a range is allowed only with 'each', 'every' or 'random'");
     }
     return range.min();
   }
@@ -158,13 +155,13 @@ final class FaultCodec implements Codec<Fault> {
   private Fault repeated(String id, Schedule schedule, Keys keys, Effect effect) {
     Optional<DurationRange> duration = keys.read("for", Codecs.RANGE);
     if (duration.isEmpty() && effect.isLasting()) {
-      throw keys.missing("for", "how long each lasts, such as 5s or 1s..3s");
+      throw keys.missing("for", "the duration of each occurrence, such as 5s or 1s..3s");
     }
     return new Fault.Repeated(new FaultRule(id, schedule, duration, effect));
   }
 
   private Schedule every(Keys keys) {
-    refuse(keys, List.of("stability"), "each or random");
+    refuse(keys, List.of("stability"), "'each' or 'random'");
     return new Every(keys.require("every", Codecs.LENGTH), from(keys), until(keys));
   }
 
@@ -190,7 +187,7 @@ final class FaultCodec implements Codec<Fault> {
   private Optional<Duration> until(Keys keys) {
     Optional<Duration> until = keys.read("until", Codecs.DURATION);
     if (until.isPresent() && until.get().compareTo(from(keys)) <= 0) {
-      throw keys.get("until").orElseThrow().expected("a time after the first");
+      throw keys.get("until").orElseThrow().expected("a time after 'from'");
     }
     return until;
   }
@@ -198,7 +195,7 @@ final class FaultCodec implements Codec<Fault> {
   private static void refuse(Keys keys, List<String> names, String goesWith) {
     for (String name : names) {
       if (keys.get(name).isPresent()) {
-        throw keys.get(name).orElseThrow().error("can be used with " + goesWith + " only");
+        throw keys.get(name).orElseThrow().error("can be used only with " + goesWith);
       }
     }
   }

@@ -45,9 +45,9 @@ record GateAliasCodec(GateAlias alias) implements Codec<MetricThreshold> {
             .orElseThrow()
             .error(
                 limit.figure().key()
-                    + " is a figure of a "
+                    + " is measured for each "
                     + own.getFirst()
-                    + ", not of a "
+                    + ", not for each "
                     + other);
       }
     }

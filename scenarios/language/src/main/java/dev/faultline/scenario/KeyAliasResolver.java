@@ -81,7 +81,8 @@ final class KeyAliasResolver {
             .anyMatch(KeyAliasResolver::isNumber)) {
       throw new InputException(
           stated.place(),
-          dotted(alias) + ": must be the only number here; give each name its own number instead");
+          dotted(alias)
+              + ": cannot be combined with other counts in this mapping; give each name its own count instead");
     }
   }
 
@@ -191,9 +192,9 @@ final class KeyAliasResolver {
         throw new InputException(
             stated.place(),
             dotted(alias)
-                + ": it is another name of "
+                + ": this key is an alias of "
                 + dotted(target.path())
-                + ", which is "
+                + ", which is already set to "
                 + YamlPrinter.inLine(other.get().value())
                 + "; keep only one of them");
       }

@@ -103,7 +103,9 @@ public final class LanguageExtensions {
                 .filter(section -> section.type().isInstance(value))
                 .findFirst()
                 .map(found -> Tree.entry(found.key(), found.codec().apply(codecs).write(value)))
-                .orElseThrow(() -> new IllegalStateException("no section for " + value)))
+                .orElseThrow(() ->
+                    new IllegalStateException(
+                        "no scenario section is registered that can write " + value)))
         .toList();
   }
 

@@ -63,7 +63,10 @@ record MetricThresholdValidator(
             .toList();
     if (subjects.isEmpty()) {
       throw check.error(
-          gate.key() + " is a figure of a " + keys.getFirst().key() + ", but the system has none");
+          gate.key()
+              + " is measured for each "
+              + keys.getFirst().key()
+              + ", but the system has none");
     }
     for (int i = 0; i < gate.subject().size(); i++) {
       List<String> before = gate.subject().subList(0, i);
@@ -129,7 +132,9 @@ record MetricThresholdValidator(
     }
     if (!examples.isEmpty()) {
       throw written.error(
-          gate.key() + " has another gate, as in " + WordListFormatter.either(examples));
+          gate.key()
+              + " must be limited with another gate, as in "
+              + WordListFormatter.either(examples));
     }
     if (areAllAliased && !gates.isEmpty()) {
       throw written.error(
@@ -161,10 +166,16 @@ record MetricThresholdValidator(
           if (of.isEmpty()) {
             String kind = named.getFirst().subject().kind();
             return written.error(
-                gate.key() + " is measured for each " + kind + "; add of: " + known.getFirst());
+                gate.key()
+                    + " is measured for each "
+                    + kind
+                    + "; name one, as in 'of: "
+                    + known.getFirst()
+                    + "'");
           }
           return known.isEmpty()
-              ? of.get().error(gate.key() + " is measured only for the whole system; remove of")
+              ? of.get()
+                  .error(gate.key() + " is measured only for the whole system; remove the key 'of'")
               : of.get().unknownWord(WordListFormatter.either(known), known);
         });
   }
@@ -173,7 +184,8 @@ record MetricThresholdValidator(
     for (MetricLimit one : limits) {
       for (MetricLimit other : limits) {
         if (one.isUpper() != other.isUpper() && !one.admits(other.in(unit), unit)) {
-          throw written.error("no value is " + one + " and " + other);
+          throw written.error(
+              "the limits contradict each other: no value is " + one + " and " + other);
         }
       }
     }

@@ -273,7 +273,7 @@ public record NetworkSection(
       for (String type : delays.get(i).messages()) {
         if (!seen.add(type)) {
           throw new IllegalArgumentException(
-              "delays[" + i + "].messages: " + type + " already has a delay");
+              "delays[" + i + "].messages: " + type + " already has a delay in an earlier entry");
         }
       }
     }

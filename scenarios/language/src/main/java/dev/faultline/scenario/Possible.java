@@ -16,7 +16,7 @@ public sealed interface Possible<T> {
     public OneOf {
       values = List.copyOf(values);
       if (values.isEmpty()) {
-        throw new IllegalArgumentException("oneOf must list at least one value");
+        throw new IllegalArgumentException("oneOf: must list at least one value");
       }
     }
   }

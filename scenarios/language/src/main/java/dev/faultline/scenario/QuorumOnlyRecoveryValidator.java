@@ -28,11 +28,11 @@ public class QuorumOnlyRecoveryValidator {
       return Optional.of(
           "under these settings "
               + scenario.system().protocol()
-              + " may need more than a core to make progress");
+              + " may need more than a quorum to make progress, and 'core' heals only a quorum");
     }
     return isUncertain(scenario.faults())
         ? Optional.of(
-            "core cannot be combined with membership changes, during which the required quorum"
+            "'core' cannot be combined with membership changes, during which the required quorum"
                 + " is unknown")
         : Optional.empty();
   }

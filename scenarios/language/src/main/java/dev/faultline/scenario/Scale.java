@@ -46,8 +46,9 @@ public record Scale<T>(Class<T> type, ToDoubleFunction<T> sizes, DoubleFunction<
   @SuppressWarnings("unchecked") // The class of a T is a Class<T> here.
   public static <T> Scale<T> of(T value) {
     return of((Class<T>) value.getClass())
-        .orElseThrow(
-            () -> new IllegalArgumentException("values of this type cannot be interpolated"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "values of the type " + value.getClass().getSimpleName() + " cannot form a range"));
   }
 
   public double size(T value) {

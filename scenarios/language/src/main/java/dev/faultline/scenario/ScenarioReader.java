@@ -53,7 +53,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
   /** Like {@link #read}, but does not require that this machine can run the scenario. */
   Scenario decode(Value written, String name) {
     if (!(written.tree() instanceof Mapping)) {
-      throw written.expected("a scenario, which has a system and more");
+      throw written.expected("a scenario: a mapping with keys such as 'system'");
     }
     Value root = KeyAliasResolver.resolve(written, protocols);
     Codecs codecs = formsWithoutNodes();
@@ -240,9 +240,9 @@ record ScenarioReader(Protocols protocols, Path folder) {
           .flatMap(workload -> workload.get("arrivals"))
           .orElseThrow()
           .error(
-              "times count from the start of the run, which ends at "
+              "no arrival is within the run: times count from its start, it ends at "
                   + Durations.format(scenario.duration())
-                  + ", and the first is "
+                  + ", and the first arrival is at "
                   + Durations.format(times.getFirst()));
     }
   }

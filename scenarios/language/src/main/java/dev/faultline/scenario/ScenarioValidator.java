@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * <p>It is stateless and thread-safe.
  */
 public final class ScenarioValidator {
-  private static final String INEXPRESSIBLE = "a file cannot express this scenario";
+  private static final String INEXPRESSIBLE = "this scenario cannot be written as a scenario file";
 
   private final Protocols protocols;
 

@@ -72,7 +72,7 @@ final class SloGateValidator {
             .duration()
             .minus(scenario.measure().map(MeasureSection::from).orElse(Duration.ZERO));
     if (window.compareTo(measured) > 0 && !scenario.isStored()) {
-      throw value.expected("at most the " + Durations.format(measured) + " that are measured");
+      throw value.expected("at most the measured part of the run, " + Durations.format(measured));
     }
     Duration shortest = measured.dividedBy(MAX_WINDOWS);
     if (window.compareTo(shortest) < 0) {

@@ -38,7 +38,7 @@ final class SloScopeSettings {
       return window.isEmpty() ? gate : new WindowedThreshold(gate, window);
     }
     if (window.isPresent()) {
-      throw keys.mapping().error("expected either window or during, got both");
+      throw keys.mapping().error("expected either 'window' or 'during', got both");
     }
     return new WindowedThreshold(gate, Optional.empty());
   }

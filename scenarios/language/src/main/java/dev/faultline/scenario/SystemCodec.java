@@ -105,7 +105,9 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
     if (deployment.administrator().isEmpty() && !system.spares().isEmpty()) {
       throw keys.get("spares")
           .orElseThrow()
-          .error(protocol.name() + " supports no admin commands, so a spare could never be added");
+          .error(
+              protocol.name()
+                  + " supports no admin commands, so a spare server could never be added");
     }
     keys.get("upgrade")
         .map(renamed::normalize)

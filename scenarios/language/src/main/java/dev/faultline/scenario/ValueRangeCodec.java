@@ -40,7 +40,8 @@ record ValueRangeCodec<T>(Codec<T> item, boolean numeric, OneOfCodec<Possible<T>
 
   private static <T> Possible<T> range(List<T> ends) {
     if (ends.size() != 2) {
-      throw new IllegalArgumentException("expected a minimum and a maximum, got " + ends.size());
+      throw new IllegalArgumentException(
+          "expected two values, a minimum and a maximum, got " + ends.size());
     }
     return new Possible.Between<>(ends.getFirst(), ends.getLast());
   }

@@ -69,7 +69,7 @@ record WorkloadSection(
         && open.filter(most -> !most.isUnlimited() && most.most() > SessionPool.LIMIT)
             .isPresent()) {
       throw new IllegalArgumentException(
-          "open: a client of this protocol needs a session for each open operation and has at most "
+          "open: a client of this protocol needs a session for each concurrent operation, so it must be at most "
               + SessionPool.LIMIT
               + "; use more clients");
     }
@@ -77,7 +77,7 @@ record WorkloadSection(
       throw new IllegalArgumentException(
           "work: operations of "
               + service
-              + " carry no work; system.serviceTime makes servers take time");
+              + " take no processing time of their own; set system.serviceTime instead");
     }
     return new WorkloadSettings(
         service,

@@ -102,7 +102,8 @@ class InlineSettingsTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> RecordShape.of(Wrong.class))
-        .withMessageEndingWith("Wrong.retry: @Inline needs another record");
+        .withMessageEndingWith(
+            "Wrong.retry: an @Inline component must be a record of another type");
   }
 
   private record Cluster(DeploymentSpec<String> spec) implements DeclaredDeployment<String> {}

@@ -38,7 +38,7 @@ public final class SparkMain {
 
   private static void requireSpark() {
     if (SparkMain.class.getResource("/org/apache/spark/SparkContext.class") == null) {
-      throw new IllegalArgumentException("expected to be started by spark-submit");
+      throw new IllegalArgumentException("this program must be started by spark-submit");
     }
   }
 

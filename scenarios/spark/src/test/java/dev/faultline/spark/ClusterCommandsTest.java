@@ -172,7 +172,8 @@ class ClusterCommandsTest {
     Output output = onCluster(command);
 
     assertThat(output.campaign().at("/findings").size()).isEqualTo(10);
-    assertThat(output.campaign().at("/notes").toString()).contains("ends after 10 seeds");
+    assertThat(output.campaign().at("/notes").toString())
+        .contains("giving up on the campaign after 10 seeds");
     assertThat(output.code()).as(output.err()).isOne();
   }
 

@@ -39,7 +39,9 @@ public record ConsistencyValidation(HistoryChecker checker, ConsistencyModel mod
     return switch (report.verdict()) {
       case PASS ->
           new Judgement(Verdict.PASS, report.operations(), remarks(report), Optional.empty());
-      case UNDECIDED -> undecided(report.operations(), report.reason().orElse("gave up"));
+      case UNDECIDED ->
+          undecided(
+              report.operations(), report.reason().orElse("the checker gave up without a verdict"));
       case VIOLATION -> {
         Violation violation = violation(report, end);
         yield new Judgement(

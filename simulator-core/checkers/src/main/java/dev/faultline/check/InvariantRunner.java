@@ -241,7 +241,8 @@ public class InvariantRunner implements Verdicts {
   @Override
   public Sighting sighting() {
     if (fact == null || node == null) {
-      throw new IllegalStateException("no fact is being checked");
+      throw new IllegalStateException(
+          "this method may be called only while an invariant is being checked");
     }
     if (sighting == null) {
       sighting = new Sighting(fact, node, time, event);
@@ -267,7 +268,8 @@ public class InvariantRunner implements Verdicts {
   /** Counts a violation of the current invariant, and returns whether it is one of those kept. */
   private boolean countViolation() {
     if (current == null) {
-      throw new IllegalStateException("no fact is being checked");
+      throw new IllegalStateException(
+          "this method may be called only while an invariant is being checked");
     }
     return current.violations++ < KEPT_PER_INVARIANT;
   }

@@ -123,7 +123,7 @@ final class ConsistencyAnalysis {
     }
     if (ReplicaAssumptions.constrainsReplicas(model) && decide(MONOTONIC_READS).isViolation()) {
       return ConsistencyVerdict.undecided(
-          "a session saw writes out of order, but reads are not monotonic, so it may only have moved to a replica that lags");
+          "a session saw writes out of order, but reads are not monotonic, so the cause may just be that it switched to a lagging replica");
     }
     violatedByAssumption.add(model);
     return assumed.withWarning(ReplicaAssumptions.warning(model));

@@ -252,7 +252,7 @@ final class EventualConvergenceCheck {
         : ConsistencyVerdict.undecided(
             "the last reads of "
                 + key
-                + " disagree or miss a write, but without a time to settle, the store may only be slow");
+                + " disagree or miss a write, but no settle time is given, so the store may just be slow");
   }
 
   private static ConsistencyVerdict stillPending(Object key) {

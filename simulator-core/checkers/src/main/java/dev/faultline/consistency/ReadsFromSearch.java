@@ -44,7 +44,8 @@ final class ReadsFromSearch {
         .orElseGet(() ->
             certain.unresolved().isEmpty()
                 ? ConsistencyVerdict.passed()
-                : ConsistencyVerdict.undecided("written values repeat"));
+                : ConsistencyVerdict.undecided(
+                    "the same value was written more than once, so some reads cannot be matched to their writes"));
   }
 
   /** Decides a history that {@link #withoutChoices} could not. */

@@ -57,7 +57,7 @@ final class WritesByValueIndex {
       case Access.Read read -> traceValue(read.value());
       case Access.Mismatch mismatch -> traceValue(mismatch.value());
       case Access.ReadSet read -> traceElements(read.elements());
-      default -> throw new IllegalArgumentException("not a read: " + access);
+      default -> throw new IllegalArgumentException("expected a read, got " + access);
     };
   }
 

@@ -93,7 +93,8 @@ public final class IsolationChecker implements HistoryChecker {
   @API(status = API.Status.INTERNAL)
   public IsolationChecker withInitialValues(Map<?, ?> byKey, Optional<?> otherwise) {
     if (type != KeyDataType.REGISTER) {
-      throw new IllegalStateException("only registers have initial values; lists start empty");
+      throw new IllegalStateException(
+          "an initial value can be given only for registers, because lists start empty");
     }
     InitialValues values = new InitialValues(Map.copyOf(byKey), otherwise);
     return new IsolationChecker(type, values, assumptions, mode, maxSteps, decoder);

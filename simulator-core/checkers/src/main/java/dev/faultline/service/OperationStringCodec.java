@@ -50,13 +50,14 @@ final class OperationStringCodec {
     // Sorted, so that of several unknown fields the same is named every time.
     for (String name : texts.keySet().stream().sorted().toList()) {
       if (!expected.contains(name)) {
-        throw fieldError(kind.name() + " has no '" + name + "'", expected);
+        throw fieldError(kind.name() + " has no field '" + name + "'", expected);
       }
     }
     if (kind.fields().stream().anyMatch(field -> field.type() != String.class)) {
       throw new IllegalArgumentException(
-          kind.name()
-              + " has fields that are not strings: construct a "
+          "the operation '"
+              + kind.name()
+              + "' cannot be created from text, because not all its fields are strings; call the constructor of "
               + kind.type().getSimpleName());
     }
     return (Record) RecordShape.of(kind.type()).make(expected.stream().map(texts::get).toArray());

@@ -134,7 +134,7 @@ public interface Service {
         return kind;
       }
     }
-    throw new ClassCastException(name() + " has no operation such as " + operation);
+    throw new ClassCastException(operation + " is not an operation of the service " + name());
   }
 
   /**

@@ -52,6 +52,8 @@ final class ClockFaultApplier {
             machine -> machine.clock().jump(nanos),
             (machine, cause) -> machine.clock().jump(-nanos))
         .idleIf(() -> nanos == 0, () -> "it needs a jump other than 0s")
-        .idleIf(reads::isZero, () -> "nothing read the wall clock; only drift changes timers");
+        .idleIf(
+            reads::isZero,
+            () -> "nothing read the wall clock, and a jump does not affect timers; 'drift' does");
   }
 }

@@ -131,7 +131,7 @@ public final class Cluster {
   /** Returns the machine that executes rollouts and drains; throws if the system has none. */
   Machine<?> operator() {
     if (operator == null) {
-      throw new IllegalArgumentException("the system runs no containers");
+      throw new IllegalArgumentException("this fault needs containers, but the system runs none");
     }
     return operator;
   }

@@ -17,7 +17,7 @@ record DiskFaultApplier(Effects effects, Cluster cluster) {
     return skippedUnless(
         nodes,
         Machine::syncs,
-        "no sync ended",
+        "no disk sync ended during the fault",
         () ->
             effects.each(
                 nodes,
@@ -79,7 +79,8 @@ record DiskFaultApplier(Effects effects, Cluster cluster) {
     return Effects.undo(cause -> {}, () -> skipped)
         .idleIf(
             () -> areReadsCounted && reads.isZero(),
-            () -> "no damaged record was read; add a later crash with for, so that it restarts");
+            () ->
+                "no damaged record was read; add a later crash with 'for', so that the node restarts and reads its disk");
   }
 
   /** Ends a disk fault, and restarts the node if the fault had crashed it. */

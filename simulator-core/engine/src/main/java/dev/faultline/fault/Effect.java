@@ -197,14 +197,15 @@ public sealed interface Effect {
   record RollingRestart(Effect each, Duration down, Duration every, int batch) implements Effect {
     public RollingRestart {
       if (!each.keepsDown()) {
-        throw new IllegalArgumentException("expected a crash, kill or stop, got " + each.kind());
+        throw new IllegalArgumentException(
+            "a rolling restart must use 'crash', 'kill' or 'stop', got " + each.kind());
       }
       Require.positive("down", down);
       Require.withinADay("every", every);
       Require.atLeast(1, "batch", batch);
       if (every.compareTo(down) < 0) {
         throw new IllegalArgumentException(
-            "every must be at least down, "
+            "every: must be at least the value of 'down', "
                 + Durations.format(down)
                 + ", got "
                 + Durations.format(every));

@@ -209,7 +209,8 @@ final class Effects {
             failed,
             machine -> Objects.requireNonNull(machine.container()).injectErrors(share),
             (machine, cause) -> Objects.requireNonNull(machine.container()).endErrors(share))
-        .idleIf(failed::isZero, () -> "it failed no request; raise share, for or workload.rate");
+        .idleIf(
+            failed::isZero, () -> "it failed no request; raise 'share', 'for' or 'workload.rate'");
   }
 
   void supportTraitors(ByzantineFaultInjector supported) {
@@ -219,7 +220,8 @@ final class Effects {
   /** Returns the traitors, or throws {@link IllegalArgumentException} if the system has none. */
   ByzantineFaultInjector traitors() {
     if (traitors == null) {
-      throw new IllegalArgumentException("the system supports no traitors");
+      throw new IllegalArgumentException(
+          "the system supports no Byzantine faults: its deployment does not implement ByzantineFaults");
     }
     return traitors;
   }
@@ -406,7 +408,7 @@ final class Effects {
             () ->
                 effect.duplicate().isPresent() && network.isTcp()
                     ? TCP_DISCARDS_DUPLICATES
-                    : "it changed no message; raise its values, or for");
+                    : "it changed no message; raise its values, or its duration 'for'");
   }
 
   /** Installs a rule that interferes with individual messages. */

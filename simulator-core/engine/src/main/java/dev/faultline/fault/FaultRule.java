@@ -50,7 +50,7 @@ public record FaultRule(
     public Every {
       if (period.isNegative() || period.isZero()) {
         throw new IllegalArgumentException(
-            "every must be above 0, got " + Durations.format(period));
+            "every: must be above 0, got " + Durations.format(period));
       }
       Require.notNegative("from", from);
     }

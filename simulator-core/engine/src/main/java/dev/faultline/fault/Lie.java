@@ -35,7 +35,7 @@ public record Lie(
       throw new IllegalArgumentException("share: expected more than 0%");
     }
     if (send.equals(NOTHING) && !after.isZero()) {
-      throw new IllegalArgumentException("after: has no effect with send: nothing");
+      throw new IllegalArgumentException("after: has no effect with 'send: nothing'");
     }
   }
 

@@ -44,14 +44,14 @@ record SlowdownFaultApplier(Effects effects, Cluster cluster) {
 
   private String whyNothingSlowed(List<NodeId> nodes, double factor, long byNanos) {
     if (factor == 1 && byNanos == 0) {
-      return "it needs a factor above 1x, or by";
+      return "it needs a 'factor' above 1x, or a delay in 'by'";
     }
     if (byNanos > 0 || cluster.machines(nodes).stream().anyMatch(Machine::takesTimeWhenSlowed)) {
       return "the target had nothing to handle";
     }
-    String cure = "nothing took time that factor could multiply; add by: 10ms";
+    String cure = "the target has no processing time for 'factor' to multiply; add 'by: 10ms'";
     if (nodes.stream().allMatch(cluster.containers()::covers)) {
-      return cure + ", or give its endpoints cpu or wait";
+      return cure + ", or set 'cpu' or 'wait' on its endpoints";
     }
     return nodes.stream().anyMatch(cluster::isServer) ? cure + ", or set system.serviceTime" : cure;
   }
@@ -71,7 +71,7 @@ record SlowdownFaultApplier(Effects effects, Cluster cluster) {
         .skippedUnless(
             nodes,
             machine -> machine.disk().syncsBegun() + machine.activity(NodeActivity.DISK_WAIT),
-            "no sync began",
+            "no disk sync began during the fault",
             slowed)
         .idleIf(() -> factor == 1, () -> "it needs a factor above 1x")
         .idleIf(

@@ -20,7 +20,7 @@ final class UnusedFaultTracker {
   record Occurrence(String id, String why) {}
 
   void at(FaultAction action, long nanos) {
-    add(action, () -> "the faults end before " + Durations.format(nanos));
+    add(action, () -> "the fault phase ends before " + Durations.format(nanos));
   }
 
   void onFact(FaultAction action, Anchor.OnFact anchor, TriggerRegistry.Subscription subscription) {
@@ -34,7 +34,7 @@ final class UnusedFaultTracker {
   }
 
   void rule(FaultRule rule) {
-    items.put(rule.id(), new Item(rule.effect(), () -> "the rule never fired"));
+    items.put(rule.id(), new Item(rule.effect(), () -> "its trigger never fired"));
   }
 
   private void add(FaultAction action, Supplier<String> why) {

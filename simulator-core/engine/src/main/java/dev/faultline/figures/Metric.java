@@ -35,7 +35,12 @@ public final class Metric {
   public Metric(String key, String description, MetricUnit unit) {
     this(key, description, unit, MetricSubject.SYSTEM, Optional.empty());
     if (key.isBlank() || key.equals(OF)) {
-      throw new IllegalArgumentException("the key of a metric must not be '" + key + "'");
+      throw new IllegalArgumentException(
+          "the key of a metric must be neither blank nor the reserved word '"
+              + OF
+              + "', got '"
+              + key
+              + "'");
     }
   }
 

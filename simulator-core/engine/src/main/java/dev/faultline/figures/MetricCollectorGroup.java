@@ -114,7 +114,7 @@ public final class MetricCollectorGroup {
     Measurements measure(long end) {
       if (firstFailure == null) {
         try {
-          return Objects.requireNonNull(collector.measure(end), "it must not return null");
+          return Objects.requireNonNull(collector.measure(end), "measure() must not return null");
         } catch (RuntimeException thrown) {
           failed("measure", thrown);
         }

@@ -30,7 +30,12 @@ public final class MetricSubject {
    */
   public static MetricSubject of(String kind, String... names) {
     if (kind.isBlank() || names.length == 0) {
-      throw new IllegalArgumentException("a subject must have a kind and at least one name");
+      throw new IllegalArgumentException(
+          "MetricSubject.of needs a kind and at least one name, as in of(\"topic\", \"orders\"); got '"
+              + kind
+              + "' and "
+              + names.length
+              + " names");
     }
     return new MetricSubject(kind, List.of(names));
   }

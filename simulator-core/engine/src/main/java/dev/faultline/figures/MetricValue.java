@@ -104,7 +104,9 @@ public final class MetricValue {
    */
   public double amount() {
     if (!isExact()) {
-      throw new IllegalStateException("no exact amount: " + this);
+      throw new IllegalStateException(
+          "amount() needs an exact value, but this one is a lower bound or was not measured: "
+              + this);
     }
     return amount.orElseThrow();
   }

@@ -93,7 +93,12 @@ public abstract class Panel {
       for (Interval interval : intervals) {
         if (!kinds.contains(interval.kind())) {
           throw new IllegalArgumentException(
-              "the kinds of the timeline '" + title + "' must include '" + interval.kind() + "'");
+              "the timeline '"
+                  + title
+                  + "' has an interval of the kind '"
+                  + interval.kind()
+                  + "', which is not among its kinds "
+                  + kinds);
         }
       }
       this.intervals = List.copyOf(intervals);

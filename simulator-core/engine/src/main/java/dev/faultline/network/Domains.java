@@ -63,7 +63,8 @@ public final class Domains {
     }
     for (String part : domain.parts()) {
       if (!below.contains(part)) {
-        throw invalid(name, "the next level of failure domains has no '" + part + "'");
+        throw invalid(
+            name, "it lists '" + part + "', which is not a failure domain of the next lower level");
       }
       claim(name, part, part);
     }

@@ -687,7 +687,7 @@ public final class Network implements Receiver {
     if (event.origin instanceof Addresses ends) {
       return ends.machine();
     }
-    throw new IllegalStateException("not a message");
+    throw new IllegalStateException("expected an event that delivers a message");
   }
 
   /** Returns the receiver of the message that an event carries. */
@@ -695,6 +695,6 @@ public final class Network implements Receiver {
     if (event.destination instanceof Endpoint endpoint) {
       return endpoint;
     }
-    throw new IllegalStateException("not a message");
+    throw new IllegalStateException("expected an event that delivers a message");
   }
 }

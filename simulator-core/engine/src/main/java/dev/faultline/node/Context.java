@@ -81,7 +81,8 @@ public interface Context<M> {
    * @throws IllegalStateException if this incarnation already has a pool
    */
   default <J> Workers<J> workers(WorkerSettings settings, Jobs<J> jobs) {
-    throw new UnsupportedOperationException(getClass().getName() + " has no workers");
+    throw new UnsupportedOperationException(
+        getClass().getName() + " does not support worker pools");
   }
 
   /** Reports a fact. Invariants see it when the handler returns. */

@@ -244,7 +244,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   /** Erases the disk; the machine must be down. */
   public void wipe() {
     if (current != null) {
-      throw new IllegalStateException(id + " is up");
+      throw new IllegalStateException("cannot erase the disk of " + id + " while it is up");
     }
     if (disk != null) {
       disk.wipe();

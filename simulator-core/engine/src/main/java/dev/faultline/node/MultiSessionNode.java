@@ -29,6 +29,10 @@ public interface MultiSessionNode<M> extends Node<M> {
         && session.machine().equals(incarnation.self())) {
       return new SessionContext<>(incarnation, session);
     }
-    throw new IllegalArgumentException(host.self() + " cannot run the session " + session);
+    throw new IllegalArgumentException(
+        host.self()
+            + " cannot run the session "
+            + session
+            + ": it must be one of the client's own, started from the client's own context");
   }
 }

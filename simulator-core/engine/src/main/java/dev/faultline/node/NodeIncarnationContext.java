@@ -51,7 +51,8 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
     if (context instanceof NodeIncarnationContext<M> incarnation) {
       return incarnation;
     }
-    throw new IllegalArgumentException("expected the context of a node, got an embedded one");
+    throw new IllegalArgumentException(
+        "expected the context that the simulator passed to the node, got a wrapper around it");
   }
 
   World world() {

@@ -73,7 +73,8 @@ public final class SimulatedContainer<M> implements Container<M>, ContainerProce
   @Override
   public void start(BiFunction<Context<M>, ContainerProcess, Node<M>> next, Runnable whenExited) {
     if (machine.isUp() || isStartRequested || isRemoved) {
-      throw new IllegalStateException(machine.id() + " is running or has been removed");
+      throw new IllegalStateException(
+          "cannot start the container " + machine.id() + ": it is running or has been removed");
     }
     program = next;
     exited = whenExited;
@@ -120,7 +121,8 @@ public final class SimulatedContainer<M> implements Container<M>, ContainerProce
   @Override
   public void remove() {
     if (machine.isUp() || isStartRequested) {
-      throw new IllegalStateException(machine.id() + " is running");
+      throw new IllegalStateException(
+          "cannot remove the container " + machine.id() + " while it is running");
     }
     isRemoved = true;
     program = null;

@@ -28,7 +28,8 @@ public sealed interface Order {
     public Members {
       servers = List.copyOf(servers);
       if (servers.stream().distinct().count() < servers.size()) {
-        throw new IllegalArgumentException("members must be distinct, got " + servers);
+        throw new IllegalArgumentException(
+            "members: each server must be named only once, got " + servers);
       }
     }
   }

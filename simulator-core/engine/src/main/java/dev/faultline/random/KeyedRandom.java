@@ -206,7 +206,8 @@ public final class KeyedRandom implements RandomGenerator {
   @SuppressWarnings("DoNotCallSuggester") // the core has no dependency on Error Prone
   public DoubleStream equiDoubles(
       double left, double right, boolean isLeftIncluded, boolean isRightIncluded) {
-    throw new UnsupportedOperationException("use doubles(origin, bound)");
+    throw new UnsupportedOperationException(
+        "equiDoubles is not supported; use doubles(origin, bound)");
   }
 
   private double scaled(double origin, double bound) {

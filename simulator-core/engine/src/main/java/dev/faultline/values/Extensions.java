@@ -25,7 +25,8 @@ public record Extensions(List<Record> values) {
   public Extensions {
     values = values.stream().sorted(Comparator.comparing(Extensions::className)).toList();
     if (values.stream().map(Record::getClass).distinct().count() < values.size()) {
-      throw new IllegalArgumentException("extensions must be of different classes, got " + values);
+      throw new IllegalArgumentException(
+          "there must be at most one extension of each class, got " + values);
     }
   }
 

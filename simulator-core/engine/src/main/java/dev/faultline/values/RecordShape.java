@@ -87,7 +87,10 @@ public final class RecordShape {
       if (component.isAnnotationPresent(Inline.class)) {
         if (!component.getType().isRecord() || component.getType() == type) {
           throw new IllegalArgumentException(
-              type.getName() + "." + component.getName() + ": @Inline needs another record");
+              type.getName()
+                  + "."
+                  + component.getName()
+                  + ": an @Inline component must be a record of another type");
         }
         RecordShape inner = of(component.getType());
         make = MethodHandles.collectArguments(make, flattened.size(), inner.constructor);
@@ -287,7 +290,7 @@ public final class RecordShape {
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {
-      throw new IllegalStateException("cannot make a " + type, e);
+      throw new IllegalStateException("cannot construct an instance of " + type, e);
     }
   }
 

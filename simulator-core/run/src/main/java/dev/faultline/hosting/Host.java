@@ -72,7 +72,7 @@ public final class Host<M> {
           if (thrown != null) {
             context.defer(() -> {
               throw new IllegalStateException(
-                  "a future that must succeed completed exceptionally", thrown);
+                  "a future that was passed to Host.expect completed exceptionally", thrown);
             });
           }
         });

@@ -115,7 +115,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
             == counts.of(OperationClass.SUCCEEDED) + counts.counted(OperationClass.OPEN_AT_END);
     return reading.verdict() == Verdict.VIOLATION && found.steadilySlow() && lostOnlyAtEnd
         ? reading.undecided(
-            "the others were open at the end, and there is no baseline latency, because nothing succeeded before the first fault; start the fault later")
+            "the others were still in progress when the run ended, and their normal latency is unknown because nothing succeeded before the first fault; start the fault later")
         : reading;
   }
 

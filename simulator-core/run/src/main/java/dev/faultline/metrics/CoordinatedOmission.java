@@ -15,7 +15,8 @@ import dev.faultline.history.Tally.Span;
  */
 record CoordinatedOmission(Disruptions found, int loops, Span measured) {
 
-  static final String WHY = "without workload.rate a client that waits sends nothing else";
+  static final String WHY =
+      "without workload.rate a client that waits sends nothing else (coordinated omission)";
 
   static CoordinatedOmission of(Ending ending) {
     return new CoordinatedOmission(
@@ -58,7 +59,8 @@ record CoordinatedOmission(Disruptions found, int loops, Span measured) {
     double brief = briefErrorNanos / loops / (double) (span.to() - span.from());
     return brief > 0 && brief + found.blocked().share(span, loops) > tolerated
         ? reading.undecided(
-            "clients spent a larger share of their time on errors and waiting, and " + WHY)
+            "clients spent more of their time on errors and waiting than the limit allows, and "
+                + WHY)
         : reading;
   }
 

@@ -113,7 +113,7 @@ public sealed interface ImpactThreshold extends Validation {
           .map(shared ->
               "the dip in "
                   + ThresholdResultBuilder.span(shared.from(), shared.to())
-                  + " is charged to a later fault, but may be due to "
+                  + " is attributed to a later fault, but may be due to "
                   + FaultImpact.inWords(shared.fault()));
     }
   }
@@ -142,7 +142,7 @@ public sealed interface ImpactThreshold extends Validation {
           .filter(lost -> lost > 0)
           .map(lost ->
               NumberFormats.count(lost)
-                  + " losses that no fault explains counted for the worst fault");
+                  + " lost operations that no fault explains were attributed to the worst fault");
     }
 
     @Override
@@ -224,7 +224,9 @@ public sealed interface ImpactThreshold extends Validation {
           .filter(impact -> ending.end() <= ending.duration() && !impact.fault().takesNodesDown())
           .filter(impact -> impact.fault().spent() >= ending.duration())
           .findFirst()
-          .map(impact -> impact.inWords() + " may hold more back, and the run has no recovery");
+          .map(impact ->
+              impact.inWords()
+                  + " may still delay further requests, and the run has no recovery phase");
     }
   }
 
@@ -259,12 +261,11 @@ public sealed interface ImpactThreshold extends Validation {
       if (unsettled > 0) {
         return Optional.of(
             unsettled
-                + " more had not reached their servers when the run ended; the checks of the"
-                + " protocol wait for them");
+                + " more writes had not reached their servers when the run ended; the protocol's own checks would wait for them");
       }
       for (FaultImpact impact : FaultImpact.of(ending)) {
         if (impact.fault().effectKind() == EffectKind.WIPE) {
-          return Optional.of(impact.inWords() + " may have taken the only copy of others");
+          return Optional.of(impact.inWords() + " may have erased the only copy of other writes");
         }
         boolean hasRecovery = ending.end() > ending.duration();
         boolean isBack = !impact.recover().stayedOut() && !impact.recover().equals(TimeTo.UNTOLD);
@@ -290,7 +291,8 @@ public sealed interface ImpactThreshold extends Validation {
     List<FaultImpact> impacts =
         all.stream().filter(impact -> !figure.apply(impact).equals(TimeTo.UNTOLD)).toList();
     if (impacts.isEmpty()) {
-      return ThresholdResultBuilder.undecided("no fault has a time of " + what);
+      return ThresholdResultBuilder.undecided(
+          "the time to " + what + " could not be measured for any fault");
     }
     Threshold limit = check.threshold();
     Comparator<TimeTo> severity =
@@ -306,7 +308,8 @@ public sealed interface ImpactThreshold extends Validation {
             + ThresholdResultBuilder.time(time.nanos());
     if (time.stayedOut()
         && limit.admits((double) time.nanos()) != limit.admits(Double.POSITIVE_INFINITY)) {
-      return ThresholdResultBuilder.undecided(words + ", too short to decide");
+      return ThresholdResultBuilder.undecided(
+          words + "; it was not observed for long enough to decide");
     }
     return ThresholdResultBuilder.judgement(
         check.name(),

@@ -74,7 +74,9 @@ final class LingeringDegradationFinder {
     // The next fault also holds up the operations that are in progress when it begins.
     long undisturbedUntil = next == ending.duration() ? next : next - found.outageThreshold();
     if (omitted.exceeds(0, new Span(back, Math.min(back + SECOND, undisturbedUntil)))) {
-      return Optional.of("clients still waited at the limit, and " + CoordinatedOmission.WHY);
+      return Optional.of(
+          "clients were still waiting when the time limit was reached, and "
+              + CoordinatedOmission.WHY);
     }
     long slowUntil = found.slowUntil(impact.until(), next, Bucket::slow, Disruptions.SLOW_SHARE);
     return hang(back, slowUntil)
@@ -87,14 +89,14 @@ final class LingeringDegradationFinder {
   private Optional<String> lastingSlowdown(FaultImpact impact, long back, long until) {
     if (periods.isSlow(found, impact, back, until, FaultImpactPeriods.byTime(omitted.loops()))) {
       return Optional.of(
-          "after the limit clients still spent more than a tenth of their time on slow answers, and "
+          "after the time limit, clients still spent more than a tenth of their time on slow answers, and "
               + CoordinatedOmission.WHY);
     }
     return periods.isSlow(found, impact, back, until, FaultImpactPeriods.byCount(Bucket::slow))
         ? Optional.of(
-            "after the limit more than a tenth of the successes still took "
+            "after the time limit, more than a tenth of the successes still took "
                 + ThresholdResultBuilder.time(found.outageThreshold())
-                + " or more from when they were due; workload.open: unlimited leaves out waits for busy clients")
+                + " or more from their scheduled start; 'workload.open: unlimited' excludes the wait for a busy client")
         : Optional.empty();
   }
 
@@ -118,7 +120,7 @@ final class LingeringDegradationFinder {
    */
   private static Optional<String> nothingServed(FaultImpact impact, long back) {
     return impact.served() == 0 && impact.lost() > 0 && back < impact.until()
-        ? Optional.of("no operation that was due while it lasted succeeded")
+        ? Optional.of("no operation that was scheduled during the fault succeeded")
         : Optional.empty();
   }
 
@@ -127,7 +129,7 @@ final class LingeringDegradationFinder {
         .filter(bucket -> bucket.slowest() >= hang)
         .findFirst()
         .map(bucket ->
-            "an operation that was due after "
+            "an operation that was scheduled after "
                 + ThresholdResultBuilder.time(bucket.from())
                 + " still took "
                 + ThresholdResultBuilder.time(bucket.slowest()));
@@ -145,11 +147,12 @@ final class LingeringDegradationFinder {
             .toList();
     if (isUnsettled && buckets.stream().mapToLong(Bucket::lost).sum() > ServiceDipFinder.STRAY) {
       return Optional.of(
-          "operations were lost after the limit, and the system had not settled before the first"
+          "operations were lost after the time limit, and the system had not settled before the first"
               + " fault; start the faults later");
     }
     return baseline.isExceededBy(buckets, impacts.size())
-        ? Optional.of("after the limit more operations were still lost than before the faults")
+        ? Optional.of(
+            "after the time limit, more operations were still lost than before the faults")
         : Optional.empty();
   }
 }

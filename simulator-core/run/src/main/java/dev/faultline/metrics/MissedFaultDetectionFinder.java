@@ -58,7 +58,7 @@ final class MissedFaultDetectionFinder {
     return hiddenDegradation
         .get()
         .caveat(impact -> impact.detect().stayedOut() && impact.detect().nanos() > limit)
-        .map(why -> "detection may have been needed; " + why);
+        .map(why -> "the fault was not detected, although service may have depended on it; " + why);
   }
 
   /** Finds a fault that degraded service to its end while some of its nodes were not suspected. */
@@ -73,7 +73,7 @@ final class MissedFaultDetectionFinder {
                 + suspected(impact)
                 + " of the "
                 + affected(impact).size()
-                + " nodes of "
+                + " nodes hit by "
                 + impact.inWords()
                 + " were suspected, and service stayed degraded");
   }
@@ -118,9 +118,9 @@ final class MissedFaultDetectionFinder {
               .filter(each -> each.time() - impact.fault().from() > limit)
               .map(each ->
                   each.suspect()
-                      + " of "
+                      + ", hit by "
                       + impact.inWords()
-                      + " was suspected only after "
+                      + ", was suspected only after "
                       + ThresholdResultBuilder.time(each.time() - impact.fault().from())
                       + ", and service was not back within the limit");
         })

@@ -137,7 +137,7 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements WorstCase
     ClassCounts counts = stats.counts();
     if (counts.total() == 0) {
       return ThresholdResultBuilder.undecided(
-          "no operation was due" + ThresholdResultBuilder.afterWarmUp(ending));
+          "no operation was scheduled" + ThresholdResultBuilder.afterWarmUp(ending));
     }
     List<Bound> missed = bounds.stream().filter(bound -> !bound.holds(counts, 0)).toList();
     List<Bound> shown = missed.isEmpty() ? bounds : missed;
@@ -164,10 +164,14 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements WorstCase
     for (Bound bound : bounds) {
       long unresolved = unresolved(bound, counts, ending);
       if (reading.verdict() == Verdict.PASS && !bound.holds(counts, unresolved)) {
-        reading = reading.undecided(unresolved + " more got no answer, and may be " + bound.key());
+        reading =
+            reading.undecided(
+                unresolved + " more got no answer, and may count as '" + bound.key() + "'");
       } else if (reading.verdict() == Verdict.PASS
           && !bound.holds(counts, unresolved + unstarted)) {
-        reading = reading.undecided("those might have been " + bound.key());
+        reading =
+            reading.undecided(
+                "the operations that never started might have counted as '" + bound.key() + "'");
       }
     }
     reading = withWarmUp(reading, Traffic.of(ending).classes());

@@ -51,8 +51,8 @@ final class PassVerdictDowngrader {
     long lost = impacts.lossesOutsidePeriods();
     String why =
         impacts.hidesDips()
-            ? " cannot be distinguished from a peak of losses before the faults; let the system settle first"
-            : " are more than before the faults, perhaps a lasting effect of one";
+            ? " cannot be distinguished from a peak of losses before the faults; start the faults later, when the system has settled"
+            : " exceed the losses before the faults, and may be a lasting effect of a fault";
     return lost < UnexplainedLoss.MIN_LOST
         ? Optional.empty()
         : Optional.of(lost + " operations that were lost later" + why);
@@ -69,7 +69,7 @@ final class PassVerdictDowngrader {
                     + ": its "
                     + impact.lost()
                     + " lost operations cannot be distinguished from a peak of losses before the faults;"
-                    + " let the system settle first"))
+                    + " start the faults later, when the system has settled"))
         .orElse(judgement);
   }
 

@@ -56,7 +56,7 @@ record SloGateMeasurement(
   SloGateMeasurement onLiveClients(OperationStats stats) {
     long died = stats.counts().of(OperationClass.CLIENT_DIED);
     return verdict == Verdict.PASS && died > stats.counts().counted()
-        ? undecided(died + " more were lost with their clients")
+        ? undecided(died + " more operations could not be judged, because their clients were down")
         : this;
   }
 

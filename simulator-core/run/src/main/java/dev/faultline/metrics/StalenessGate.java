@@ -22,7 +22,7 @@ public record StalenessGate() implements GateAlias {
 
   @Override
   public String absence() {
-    return "cannot measure staleness with this workload: staleness needs reads that can be traced to writes, such as those of kv";
+    return "cannot measure staleness with this workload: staleness needs reads that can be traced to writes, such as those of the service 'kv'";
   }
 
   @Override

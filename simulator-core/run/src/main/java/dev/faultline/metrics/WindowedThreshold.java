@@ -38,7 +38,9 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
 
   public WindowedThreshold {
     if (!(gate instanceof AvailabilityThreshold || gate instanceof LatencyThreshold)) {
-      throw new IllegalArgumentException("expected availability or latency, got " + gate.name());
+      throw new IllegalArgumentException(
+          "only 'availability' and 'latency' can be limited per window or fault, got "
+              + gate.name());
     }
     window.ifPresent(length -> Require.positive("window", length));
   }

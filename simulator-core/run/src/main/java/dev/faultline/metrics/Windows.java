@@ -25,7 +25,10 @@ public record Windows(long length, int count) {
   public Windows {
     if (length < 1 || count < 0) {
       throw new IllegalArgumentException(
-          "invalid time windows: length " + length + "ns, " + count + " windows");
+          "time windows need a length above 0 and a count of at least 0, got "
+              + length
+              + "ns and "
+              + count);
     }
   }
 

@@ -35,7 +35,8 @@ public record ByzantineFaultSupport(int tolerated, SequencedMap<String, Forgery<
   private static SequencedMap<String, Forgery<?>> checkedForgeries(ByzantineFaults<?> system) {
     SequencedMap<String, Forgery<?>> forgeries = new LinkedHashMap<>(system.forgeries());
     if (forgeries.containsKey(Lie.NOTHING) || forgeries.containsKey(Lie.ORIGINAL)) {
-      throw new IllegalArgumentException("the lie names 'nothing' and 'original' are reserved");
+      throw new IllegalArgumentException(
+          "a forgery of ByzantineFaults must not be named 'nothing' or 'original', which are reserved");
     }
     return forgeries;
   }

@@ -77,13 +77,16 @@ final class FaultFreeBaseline {
   /** Returns an undecided verdict if the load is too high even without faults. */
   Optional<LivenessResult> undecidedByLoad(GoodputSample last) {
     if (withoutFaults(last).succeeded() == 0) {
-      return Optional.of(undecided("no operation succeeds by then in a fault-free run either"));
+      return Optional.of(
+          undecided("no operation succeeds by that time even in a run without faults"));
     }
     return faultFree()
         .busierThan(SATURATED)
         .filter(server -> !isStrict && !load.isClosedLoop())
         .map(server ->
-            undecided(server + " is so busy without faults that it has no time to catch up"));
+            undecided(
+                server
+                    + " is saturated even without faults, so it has no spare capacity to work off a backlog"));
   }
 
   boolean mayBeNoise(GoodputSample last) {

@@ -112,7 +112,7 @@ final class GoodputRecoveryCheck {
    */
   LivenessResult check(long boundNanos, LongSupplier backlog) {
     if (clients.isEmpty()) {
-      return FaultFreeBaseline.undecided("no client is up");
+      return FaultFreeBaseline.undecided("no client is running, so goodput cannot be checked");
     }
     long bound = boundStart + slots(boundNanos);
     if (simulation.settings().semantics().isAtLeast(Semantics.V2)) {

@@ -24,7 +24,10 @@ final class ServerGroupValidator {
     Set<NodeId> known = new HashSet<>(servers);
     groups.forEach((name, some) -> {
       if (!Target.Group.isFree(name)) {
-        throw new IllegalArgumentException("no group can be called '" + name + "'");
+        throw new IllegalArgumentException(
+            "a group of servers cannot be called '"
+                + name
+                + "': the name is reserved, or is not a valid group name");
       }
       if (some.isEmpty() || !known.containsAll(some)) {
         throw new IllegalArgumentException(

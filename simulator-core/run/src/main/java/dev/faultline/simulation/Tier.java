@@ -25,7 +25,9 @@ public record Tier(String name, char letter, int usual, int least) {
   public Tier {
     if (letter < 'a' || letter > 'z' || letter == 'c') {
       throw new IllegalArgumentException(
-          "letter must be one of a to z and not c, got '" + letter + "'");
+          "letter: the prefix of node names must be one of 'a' to 'z', except 'c', which is reserved for clients; got '"
+              + letter
+              + "'");
     }
     Require.atLeast(0, "least", least);
     Require.atLeast(least, "usual", usual);
@@ -50,7 +52,8 @@ public record Tier(String name, char letter, int usual, int least) {
             || tiers.getFirst().least == 0
             || tiers.stream().map(Tier::letter).distinct().count() < tiers.size())) {
       throw new IllegalArgumentException(
-          "each tier needs its own letter, and the first needs at least one server, got " + tiers);
+          "a protocol's tiers must have different node name prefixes, and the first must have at least one server; got "
+              + tiers);
     }
     return tiers;
   }

@@ -198,10 +198,11 @@ public final class Ledger {
   public void reconcile(ClassCounts classes) {
     if (owed != 0 || classes.total() != scheduledInFaultPhase) {
       throw new IllegalStateException(
-          scheduledInFaultPhase
+          "each operation must be counted exactly once, but "
+              + scheduledInFaultPhase
               + " operations were scheduled, "
               + owed
-              + " have no entry, and the classes are "
+              + " have no recorded outcome, and the counts by outcome are "
               + classes);
     }
   }

@@ -100,7 +100,7 @@ public record WorkloadSettings(
     }
     if (think.isPresent() && (rate.isPresent() || arrivals.isPresent())) {
       throw new IllegalArgumentException(
-          "think: a think time applies only to a closed loop; remove it, or remove rate and arrivals");
+          "think: a think time applies only to a closed loop; remove it, or remove 'rate' and 'arrivals'");
     }
   }
 

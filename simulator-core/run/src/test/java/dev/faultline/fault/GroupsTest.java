@@ -95,7 +95,10 @@ class GroupsTest {
     stage.grouping(name, 0, "n5");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> stage.play(runs()))
-        .withMessage("no group can be called '" + name + "'");
+        .withMessage(
+            "a group of servers cannot be called '"
+                + name
+                + "': the name is reserved, or is not a valid group name");
   }
 
   @Test

@@ -110,12 +110,12 @@ class IdleFaultsTest {
     assertThat(simulation.run().idleFaults())
         .extracting(IdleFault::id, IdleFault::why)
         .containsExactly(
-            tuple("idle slow", "no sync began"),
-            tuple("idle failing", "no sync ended"),
+            tuple("idle slow", "no disk sync began during the fault"),
+            tuple("idle failing", "no disk sync ended during the fault"),
             tuple("idle full", "nothing was written"),
             tuple(
                 "rot",
-                "no damaged record was read; add a later crash with for, so that it restarts"),
+                "no damaged record was read; add a later crash with 'for', so that the node restarts and reads its disk"),
             tuple("idle rot", "nothing was damaged"));
   }
 
@@ -187,7 +187,7 @@ class IdleFaultsTest {
     assertThat(simulation.run().idleFaults())
         .containsExactly(
             new IdleFault("leaderless", "crash leader", "there was no leader"),
-            new IdleFault("after the end", "crash n1", "the faults end before 300ms"));
+            new IdleFault("after the end", "crash n1", "the fault phase ends before 300ms"));
   }
 
   @Test
@@ -207,7 +207,7 @@ class IdleFaultsTest {
     assertThat(stage.play(runs).run().idleFaults())
         .containsExactly(
             new IdleFault("b", "crash leader", "there was no leader"),
-            new IdleFault("c", "crash n1", "the rule never fired"));
+            new IdleFault("c", "crash n1", "its trigger never fired"));
   }
 
   @Test

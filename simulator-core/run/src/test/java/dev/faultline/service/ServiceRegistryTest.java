@@ -120,7 +120,8 @@ class ServiceRegistryTest {
     assertThatThrownBy(
             () -> new Accounts().operation("move", Map.of("from", "a", "to", "b", "amount", "7")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("move has fields that are not strings: construct a Move");
+        .hasMessage(
+            "the operation 'move' cannot be created from text, because not all its fields are strings; call the constructor of Move");
   }
 
   @Test
@@ -160,9 +161,9 @@ class ServiceRegistryTest {
           kv       | puts  | key,value     | kv has no operation 'puts': expected get, put, append or cas
           kv       | put   | key           | put needs 'value': expected key and value
           kv       | cas   | key,value     | cas needs 'expected': expected key, expected and value
-          kv       | get   | key,zoo,value | get has no 'value': expected key
-          register | read  | key           | read has no 'key': expected no fields
-          register | write | key,value     | write has no 'key': expected value
+          kv       | get   | key,zoo,value | get has no field 'value': expected key
+          register | read  | key           | read has no field 'key': expected no fields
+          register | write | key,value     | write has no field 'key': expected value
           """)
   void anInvalidOperationIsRefusedWithItsReason(
       String service, String kind, String fields, String message) {

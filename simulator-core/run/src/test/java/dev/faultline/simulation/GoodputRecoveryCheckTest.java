@@ -234,7 +234,7 @@ class GoodputRecoveryCheckTest {
     assertThat(liveness(OneQueue.of(10), runs).why())
         .get()
         .asString()
-        .endsWith("no time to catch up");
+        .endsWith("no spare capacity to work off a backlog");
   }
 
   @Test

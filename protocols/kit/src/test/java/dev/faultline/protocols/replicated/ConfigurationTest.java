@@ -25,7 +25,7 @@ class ConfigurationTest {
         .withMessage("voters must be distinct, got n1 n2 n1");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Order.Members(List.of(N1, N1)))
-        .withMessage("members must be distinct, got [n1, n1]");
+        .withMessage("members: each server must be named only once, got [n1, n1]");
     Member replaced = new Member(N1, 7);
     assertThat(start.jointWith(List.of(replaced)).hasVoter(N1)).isTrue();
   }

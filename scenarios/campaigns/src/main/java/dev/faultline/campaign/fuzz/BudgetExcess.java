@@ -43,7 +43,7 @@ public record BudgetExcess(List<String> reasons, boolean isNeeded) {
   /** Returns a sentence for the user, followed by the reasons. */
   public String describe() {
     return (isNeeded ? "this failure needs" : "this run has")
-        + " conditions that the scenario states beyond the fault budget, so it may not be a bug in the protocol: "
+        + " conditions of the scenario that exceed what the protocol tolerates, so it may not be a bug in the protocol: "
         + String.join("; ", reasons);
   }
 }

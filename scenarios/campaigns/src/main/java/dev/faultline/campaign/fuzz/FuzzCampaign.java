@@ -47,7 +47,7 @@ import java.util.stream.Collectors;
  */
 public final class FuzzCampaign {
   private static final String NOT_COMPARED =
-      "the runs were not compared with a second JVM: interrupted";
+      "determinism was not checked: interrupted before the runs were compared with a second JVM";
 
   /** A sampled seed runs three more times, so this adds about a tenth to a campaign of programs. */
   private static final int EXTERNAL_SEEDS_PER_SAMPLE = 32;
@@ -111,7 +111,8 @@ public final class FuzzCampaign {
 
   private static void requireIndependentSeeds(FuzzPlan plan) {
     if (plan.strategy().learns() || plan.settings().stopAfter().isPresent()) {
-      throw new IllegalArgumentException("the seeds of this campaign depend on earlier ones");
+      throw new IllegalArgumentException(
+          "this campaign cannot be split into ranges, because its seeds depend on earlier ones");
     }
   }
 
@@ -198,7 +199,7 @@ public final class FuzzCampaign {
     }
     if (merged.ignoredFailures() > 0) {
       listener.warning(
-          "later shards are not counted after a seed that ends the campaign; failed seeds in them: "
+          "a seed ended the campaign, so the shards after it are not counted; failed seeds in those shards: "
               + merged.ignoredFailures());
     }
     return merged;
@@ -244,9 +245,9 @@ public final class FuzzCampaign {
   private void warnIfBeyondBudget(Scenario drawn) {
     if (!FaultBudgetCheck.permits(drawn, protocols)) {
       listener.warning(
-          "the scenario sections that "
+          "the faults and settings that "
               + scenario.name()
-              + " keeps exceed what "
+              + " keeps in every seed exceed what "
               + scenario.system().protocol()
               + " tolerates; a violation may not be a bug");
     }
@@ -325,7 +326,7 @@ public final class FuzzCampaign {
     nondeterminism.map(NondeterministicSeed::message).ifPresent(doubts::add);
     doubts.addAll(corpus.doubts());
     if (canaryFailed) {
-      doubts.add("the runs could not be compared with a second JVM");
+      doubts.add("determinism was not checked: the runs could not be compared with a second JVM");
     }
     CampaignVerdict verdict = CampaignVerdict.of(search, plan.maxUndecided());
     for (String doubt : doubts) {

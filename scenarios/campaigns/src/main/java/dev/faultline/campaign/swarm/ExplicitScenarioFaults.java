@@ -64,8 +64,8 @@ record ExplicitScenarioFaults(List<Fault> faults, boolean isBeyondBudget) {
     return unused.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "only the seeds that run the scenario as written get "
+            "only the seeds that run the scenario as written get these faults: "
                 + String.join(", ", unused)
-                + ": the others lack the nodes or the time for that, so widen the section fuzz");
+                + ". The other seeds have too few nodes or are too short for that; widen the ranges in the 'fuzz' section");
   }
 }

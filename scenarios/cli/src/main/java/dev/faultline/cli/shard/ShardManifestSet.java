@@ -97,7 +97,8 @@ public record ShardManifestSet(List<ShardManifestSet.Stored> all) {
     if (!one.command().equals(other.command())) {
       difference = "it ran `" + text(other) + "`, not `" + text(one) + "`";
     } else if (first.part.shard().count() != next.part.shard().count()) {
-      difference = "it is shard " + next.part.shard() + ", and that is " + first.part.shard();
+      difference =
+          "the numbers of shards differ, " + next.part.shard() + " against " + first.part.shard();
     } else if (!one.code().equals(other.code())) {
       difference = "it ran different code, in Faultline or in --classpath";
     } else if (!one.equals(other)) {

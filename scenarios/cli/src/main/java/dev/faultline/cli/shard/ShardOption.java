@@ -34,9 +34,9 @@ public final class ShardOption {
     if (text == null) {
       return Optional.empty();
     }
-    refuse("--json", "a single shard has no verdict; pass this option to merge");
-    refuse("--junit-xml", "a single shard has no verdict; pass this option to merge");
-    refuse("--no-files", "a shard's only result is a file");
+    refuse("--json", "a single shard has no verdict; pass this option to the command 'merge'");
+    refuse("--junit-xml", "a single shard has no verdict; pass this option to the command 'merge'");
+    refuse("--no-files", "a shard must write its result to a file");
     refuse("--stop-after", "a shard does not know the failures of the others");
     try {
       return Optional.of(WorkShard.parse(text));

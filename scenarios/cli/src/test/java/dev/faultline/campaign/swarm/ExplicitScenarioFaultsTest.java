@@ -236,7 +236,7 @@ class ExplicitScenarioFaultsTest {
     assertThat(new Swarm(PROTOCOLS).neverDrawn(base))
         .singleElement()
         .asString()
-        .startsWith("only the seeds that run the scenario as written get own-cut: ");
+        .startsWith("only the seeds that run the scenario as written get these faults: own-cut. ");
     assertThat(new Swarm(PROTOCOLS).neverDrawn(load(CUT_AND_CRASH))).isEmpty();
   }
 

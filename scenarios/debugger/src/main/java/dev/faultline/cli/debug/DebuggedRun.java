@@ -78,14 +78,14 @@ final class DebuggedRun implements AutoCloseable {
 
   void crash(NodeId node) {
     if (!isUp(node)) {
-      throw new CommandException(node + " is down");
+      throw new CommandException(node + " is already down");
     }
     long now = faultTime();
     change(
         edits.and(new ManualFault.Stopped(node, now)),
         now,
         run -> !run.isUp(node),
-        node + " is still up");
+        "cannot crash " + node + ": it is still up after the fault");
   }
 
   void restart(NodeId node) {

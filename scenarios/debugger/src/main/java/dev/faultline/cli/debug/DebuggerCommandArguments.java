@@ -72,7 +72,8 @@ final class DebuggerCommandArguments {
               "there is no " + what + " '" + word + "'" + SpellingSuggester.hint(word, known));
       case 1 -> matches.getFirst();
       default ->
-          throw new CommandException("'" + word + "' may be " + String.join(" or ", matches));
+          throw new CommandException(
+              "'" + word + "' is ambiguous: it may be " + String.join(" or ", matches));
     };
   }
 

@@ -78,9 +78,7 @@ final class RunCursor implements AutoCloseable {
   void requireMore() {
     if (here.result().isPresent()) {
       throw new CommandException(
-          "the run is over, with event "
-              + here.events()
-              + "; 'back' and 'goto' lead to earlier ones");
+          "the run ended with event " + here.events() + "; 'back' and 'goto' lead to earlier ones");
     }
   }
 

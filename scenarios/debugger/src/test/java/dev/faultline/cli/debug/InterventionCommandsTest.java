@@ -181,6 +181,6 @@ class InterventionCommandsTest {
   void tooLate() {
     Talk calm = Talk.about(Talk.CALM);
     assertThat(calm.answerTo("goto 1001ms", "crash n1")).startsWith("the fault phase is over");
-    assertThat(calm.answerTo("run", "crash n1")).startsWith("the run is over");
+    assertThat(calm.answerTo("run", "crash n1")).startsWith("the run ended with event");
   }
 }

@@ -52,7 +52,7 @@ public class ArrivalTimesPrecheck {
     String ends =
         "the last arrival is at "
             + Durations.format(Duration.ofMillis(times.getLast().toMillis()))
-            + ", duration is "
+            + ", and 'duration' is "
             + Durations.format(duration)
             + ": ";
     long late = times.stream().filter(time -> time.compareTo(duration) >= 0).count();

@@ -51,11 +51,11 @@ public final class RestartTimingPrecheck {
             && !stop.grace().equals(Effect.Stop.USUAL_GRACE)
             && stop.grace().compareTo(down) > 0
         ? Optional.of(
-            "grace, "
+            "'grace' ("
                 + Durations.format(stop.grace())
-                + ", is longer than "
+                + ") is longer than '"
                 + key
-                + ": a node that has not exited is killed after "
+                + "': a node that has not exited is killed after "
                 + Durations.format(down)
                 + " at the latest")
         : Optional.empty();
@@ -70,9 +70,9 @@ public final class RestartTimingPrecheck {
         .map(end ->
             "the rolling restart at "
                 + Durations.words(start)
-                + " is cut short: its last turn would end at "
+                + " is cut short: its last restart would end at "
                 + Durations.words(end)
-                + ", and duration is "
+                + ", but 'duration' is "
                 + Durations.words(run.duration()));
   }
 

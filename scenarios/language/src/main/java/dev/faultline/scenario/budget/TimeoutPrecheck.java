@@ -63,7 +63,7 @@ public final class TimeoutPrecheck {
       ignored.add("network.fifo has no effect with network.tcp, which keeps the order anyway");
     }
     if (links.stream().anyMatch(link -> !link.duplicate().isNone()) || duplicatesByFault()) {
-      ignored.add("duplicate has no effect with network.tcp, which discards copies");
+      ignored.add("'duplicate' has no effect with network.tcp, which discards copies");
     }
     return ignored.stream();
   }
@@ -110,7 +110,7 @@ public final class TimeoutPrecheck {
   private static String sentence(Timeout timeout, Duration soonest, RenamedScenarioKeys renamed) {
     return "a round trip takes "
         + Durations.format(soonest)
-        + ", "
+        + ", but "
         + renamed.currentPath(timeout.setting())
         + " is at most "
         + Durations.format(timeout.longest())

@@ -14,6 +14,6 @@ interface ContainerFaultDescriptor<E extends Effect> extends FaultDescriptor<E> 
 
   @Override
   default String whyNever(String protocol) {
-    return protocol + " runs no containers";
+    return protocol + " runs no containers, which this fault needs";
   }
 }

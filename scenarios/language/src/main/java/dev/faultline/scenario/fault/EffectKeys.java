@@ -40,7 +40,7 @@ final class EffectKeys {
     Slow {
       if (factor == 1 && by.isZero()) {
         throw new IllegalArgumentException(
-            "expected the key factor (above 1x) or the key by (an added delay), got neither");
+            "expected the key 'factor' (above 1x) or the key 'by' (an added delay), got neither");
       }
     }
 
@@ -137,7 +137,7 @@ final class EffectKeys {
     Links {
       if (Stream.of(latency, loss, duplicate, corrupt, burst).allMatch(Optional::isEmpty)) {
         throw new IllegalArgumentException(
-            "expected at least one of latency, loss, duplicate, corrupt or burst, got none");
+            "expected at least one of the keys 'latency', 'loss', 'duplicate', 'corrupt' or 'burst', got none");
       }
     }
 

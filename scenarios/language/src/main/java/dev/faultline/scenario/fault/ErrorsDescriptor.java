@@ -52,7 +52,7 @@ record ErrorsDescriptor() implements ContainerFaultDescriptor<Effect.Errors> {
     if (!isPods) {
       throw new IllegalArgumentException(
           names.services().isEmpty()
-              ? "the system runs no containers"
+              ? "the system runs no containers, which this fault needs"
               : "expected a service, its pods, or { random: 1, of: "
                   + names.services().getFirst()
                   + " }");

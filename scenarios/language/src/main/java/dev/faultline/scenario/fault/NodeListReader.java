@@ -23,7 +23,7 @@ final class NodeListReader {
     for (Value item : value.items(list)) {
       for (NodeId read : entry.read(item)) {
         if (!nodes.add(read) || others.contains(read)) {
-          throw item.error("names " + read + " twice");
+          throw item.error("each node may be named only once, got " + read + " twice");
         }
       }
     }

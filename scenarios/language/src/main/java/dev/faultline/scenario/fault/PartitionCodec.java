@@ -105,7 +105,7 @@ final class PartitionCodec implements Codec<Cut> {
             : written.tree() instanceof Sequence && written.items(target).size() > 1;
     if (several) {
       throw written.error(
-          "expected one region, zone or rack; use split to cut off several together, or groups such as [eu, us, asia] to separate them");
+          "expected one region, zone or rack; use 'split' to cut off several together, or groups such as [eu, us, asia] to separate them");
     }
     return new Split(isolated);
   }

@@ -27,7 +27,8 @@ record RollingRestartDescriptor() implements FaultDescriptor<RollingRestart> {
           Optional<Duration> grace) {
     RestartKeys {
       if (grace.isPresent() && !by.equals("stop")) {
-        throw new IllegalArgumentException("grace needs by: stop, got by: " + by);
+        throw new IllegalArgumentException(
+            "grace: can be used only with 'by: stop', got 'by: " + by + "'");
       }
     }
 

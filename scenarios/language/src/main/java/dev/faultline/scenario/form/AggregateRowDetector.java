@@ -68,7 +68,7 @@ final class AggregateRowDetector {
               + firstMetric
               + " and "
               + metric
-              + "; select one with where: { "
+              + "; select one with the key where: { "
               + headings.get(metricColumn)
               + ": "
               + firstMetric

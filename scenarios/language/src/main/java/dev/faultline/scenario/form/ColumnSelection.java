@@ -68,9 +68,9 @@ record ColumnSelection(
         columns.count() == 1 ? List.of(0) : kind.candidates(columns.headings());
     if (candidates.isEmpty()) {
       throw new IllegalArgumentException(
-          "expected one column, or a heading with "
+          "cannot tell which column to read: no heading has "
               + kind.examples()
-              + " in it; set column next to file, with "
+              + " in it; add the key 'column' beside 'file', with "
               + columns.all());
     }
     return candidates;

@@ -34,7 +34,8 @@ public record EnumCodec<T>(SequencedMap<String, T> words) implements Codec<T> {
           ? spelled.value()
           : constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     } catch (NoSuchFieldException impossible) {
-      throw new IllegalStateException("cannot find the field of an enum constant", impossible);
+      throw new IllegalStateException(
+          "cannot find the field of the enum constant " + constant.name(), impossible);
     }
   }
 

@@ -47,7 +47,8 @@ record FailureDomainsCodec(Extent extent, Roster roster, List<String> parts)
   private String name(Value value) {
     String name = value.scalar(this, Tree.Kind.TEXT);
     if (!name.matches("[a-z][a-z0-9-]{0,62}")) {
-      throw value.expected("a name of up to 63 small letters, digits and '-', a letter first");
+      throw value.expected(
+          "a name of up to 63 lower-case letters, digits and '-' that begins with a letter");
     }
     boolean likeNode =
         name.matches(".[0-9]+")

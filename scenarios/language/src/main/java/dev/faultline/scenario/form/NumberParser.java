@@ -22,7 +22,7 @@ final class NumberParser {
   record Amount(BigDecimal number, Optional<DataFileTimeUnit> unit) {}
 
   private static final String ADVICE =
-      "name the decimal mark: { file: …, decimal: point }, or comma";
+      "set the decimal mark, as in { file: …, decimal: point } or 'decimal: comma'";
   private static final Pattern AMOUNT =
       Pattern.compile("\\+?([0-9.,'’ ]{0,39}[0-9])([eE][+-]?[0-9]{1,3})? *(\\p{L}*)");
   private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}");

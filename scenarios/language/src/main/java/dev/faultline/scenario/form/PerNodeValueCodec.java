@@ -37,7 +37,8 @@ record PerNodeValueCodec<T>(List<NodeId> servers, Codec<T> item)
             new NodeRangeCodec(server, new LinkedHashMap<>(), new Roster(List.of(), List.of()))
                 .read(key)) {
           if (inRanges.put(member, shared) != null) {
-            throw key.error("expected ranges that do not overlap, got " + member + " in two");
+            throw key.error(
+                "expected ranges that do not overlap, got " + member + " in two ranges");
           }
         }
       } else {

@@ -350,7 +350,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
     } catch (IllegalArgumentException invalid) {
       throw invalid;
     } catch (RuntimeException e) {
-      throw new IllegalStateException("cannot make a " + type, e);
+      throw new IllegalStateException("cannot construct an instance of " + type, e);
     }
   }
 }

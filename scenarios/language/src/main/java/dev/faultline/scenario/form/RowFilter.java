@@ -86,7 +86,7 @@ final class RowFilter {
                   + "' in column "
                   + condition.name()
                   + (hint.isEmpty() && !others.isEmpty()
-                      ? "; select rows with where, by values such as "
+                      ? "; select rows with the key 'where', by values such as "
                           + WordListFormatter.either(others)
                       : hint));
         }

@@ -29,7 +29,7 @@ record RttMatrixCodec(Path folder, List<String> regions) implements Codec<List<R
   @Override
   public List<RoundTrip> read(Value value) {
     if (regions.isEmpty()) {
-      throw value.error("the network has no regions");
+      throw value.error("round trips between regions need network.regions, which is not set");
     }
     List<RoundTrip> cells =
         namesFile(value)

@@ -164,7 +164,12 @@ final class RttMatrixFile {
     }
     for (String region : regions) {
       if (!here.contains(key(region))) {
-        warnings.add("there is no " + side + " for " + region + ", so the other direction is used");
+        warnings.add(
+            "there is no "
+                + side
+                + " for "
+                + region
+                + ", so the round trips of the opposite direction are used");
       }
     }
   }
@@ -272,12 +277,12 @@ final class RttMatrixFile {
       remarks.add(
           "'"
               + brackets.getLast()
-              + "' in the corner is no known unit, so numbers are read as ms; to choose, write { file: "
+              + "' in the top left cell is not a known unit, so numbers are read as ms; to choose, write { file: "
               + options.name()
               + ", unit: ms }");
     }
     if (!plainNumbers && options.unit().isPresent()) {
-      remarks.add("unit has no effect, because the table has no plain numbers");
+      remarks.add("'unit' has no effect, because the table has no numbers without a unit");
     }
     numbers.ambiguity().ifPresent(remarks::add);
     remarks.addAll(warnings);

@@ -61,7 +61,7 @@ final class TimeCellParser {
     }
     Optional<DataFileTimeUnit> unit = selection.unit().or(() -> epoch);
     if (unit.isEmpty() || (plainUnit.isPresent() && !plainUnit.equals(unit))) {
-      throw unreadable(cell, "; set its unit next to file, such as unit: ms");
+      throw unreadable(cell, "; add the key 'unit' beside 'file', such as 'unit: ms'");
     }
     plainUnit = unit;
     return unit.get().toNanos(amount.number());

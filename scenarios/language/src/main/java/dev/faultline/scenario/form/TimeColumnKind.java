@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /** The kinds of time column, arrival times and durations, and how their headings are matched. */
 enum TimeColumnKind {
-  ARRIVALS("arrivals", "time, date or arriv") {
+  ARRIVALS("arrivals", "'time', 'date' or 'arriv'") {
     @Override
     int rank(String words) {
       if (words.contains("arriv")) {
@@ -28,7 +28,7 @@ enum TimeColumnKind {
     }
   },
 
-  DURATIONS("durations", "latency, duration or elapsed") {
+  DURATIONS("durations", "'latency', 'duration' or 'elapsed'") {
     @Override
     int rank(String words) {
       if (words.matches(".*(latency|duration).*")) {

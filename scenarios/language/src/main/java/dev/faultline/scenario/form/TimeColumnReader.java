@@ -98,10 +98,11 @@ final class TimeColumnReader {
               ? "expected at least one time, got none"
               : selection.filter().unmatched().stream()
                   .findFirst()
-                  .orElse("there is no row where " + selection.filter().description()));
+                  .orElse("no row matches the condition: " + selection.filter().description()));
     }
     if (last != null && TOTAL.matcher(last.cell(0)).matches()) {
-      throw last.error("expected a row for each request, got '" + last.cell(0) + "'; remove it");
+      throw last.error(
+          "expected a row for each request, got the summary row '" + last.cell(0) + "'; remove it");
     }
     Arrays.sort(nanos, 0, count);
     List<Duration> times = kind == TimeColumnKind.ARRIVALS ? arrivals() : durations();
@@ -202,10 +203,10 @@ final class TimeColumnReader {
               + " is read, not "
               + WordListFormatter.either(
                   selection.alternatives().stream().map(selection.columns()::name).toList())
-              + "; to choose, set column next to file");
+              + "; to choose, add the key 'column' beside 'file'");
     }
     if (options.unit().isPresent() && !cells.hadPlainNumbers()) {
-      warnings.add("unit has no effect, because the column has no plain numbers");
+      warnings.add("'unit' has no effect, because the column has no numbers without a unit");
     }
     numbers.ambiguity().ifPresent(warnings::add);
     warnings.addAll(selection.filter().unmatched());

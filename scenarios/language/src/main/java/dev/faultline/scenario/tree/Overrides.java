@@ -127,7 +127,7 @@ public final class Overrides {
               step,
               "is " + scalar.description() + ", which has no keys or entries; set it as a whole");
       case Sequence sequence ->
-          throw invalidPath(step, "is a list; name an entry by its number, [0]");
+          throw invalidPath(step, "is a list; select an entry by its index, such as [0]");
       case Mapping mapping -> throw invalidPath(step, "is not a list");
     };
   }
@@ -146,7 +146,10 @@ public final class Overrides {
     if (index >= sequence.items().size()) {
       int size = sequence.items().size();
       throw invalidPath(
-          step, "has " + NumberFormats.count(size, "entry", "entries") + ", from [0]");
+          step,
+          "has "
+              + NumberFormats.count(size, "entry", "entries")
+              + ", and the first has the index [0]");
     }
     List<Tree> items = new ArrayList<>(sequence.items());
     if (removes(step)) {

@@ -46,7 +46,7 @@ public final class OverrideWarnings {
               start
                   + " changes nothing in "
                   + name
-                  + ", which already has that value; if it is drawn, set it in the fuzz section"));
+                  + ", which already has that value; if seeds choose it at random, set it in the 'fuzz' section"));
     }
     // Stated faults are not replaced, but join the generated ones.
     if (!override.startsWith("faults")

@@ -73,7 +73,7 @@ public class RegressionCorpus {
       warnings.accept(
           "regression corpus: "
               + CampaignFolder.FOUND
-              + " is run instead of "
+              + " is run instead of a scenario that does not load: "
               + invalid.getMessage());
       return recording;
     }

@@ -48,7 +48,7 @@ public record CheckpointFile(boolean keepGoing, List<Checkpoint> checkpoints) {
       }
       return new CheckpointFile(keptGoing(lines.getFirst()), checkpoints);
     } catch (RuntimeException e) {
-      throw new IOException(file + " is not a list of checkpoints", e);
+      throw new IOException(file + " is damaged: expected a list of checkpoints", e);
     }
   }
 

@@ -35,7 +35,8 @@ public final class RecordedRun {
     try {
       return Files.readAllLines(file, StandardCharsets.US_ASCII);
     } catch (CharacterCodingException e) {
-      throw new IOException(file + " is not ASCII text, so no run wrote it", e);
+      throw new IOException(
+          file + " is not ASCII text, so it cannot be the file that a run wrote", e);
     }
   }
 

@@ -34,7 +34,7 @@ public final class BrowserLauncher {
             .start();
     try {
       if (opener.waitFor(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS) && opener.exitValue() != 0) {
-        throw new IOException(words.getFirst() + " ended with " + opener.exitValue());
+        throw new IOException(words.getFirst() + " ended with exit code " + opener.exitValue());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

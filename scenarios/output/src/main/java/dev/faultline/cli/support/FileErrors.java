@@ -33,7 +33,7 @@ public final class FileErrors {
       return "no permission";
     }
     if (failure instanceof FileAlreadyExistsException) {
-      return "a file is in the way";
+      return "a file with that name already exists";
     }
     @Nullable String reason =
         failure instanceof FileSystemException file ? file.getReason() : failure.getMessage();

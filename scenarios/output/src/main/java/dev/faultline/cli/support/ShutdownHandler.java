@@ -57,7 +57,7 @@ public final class ShutdownHandler implements InterruptHandler {
    * halts the JVM. That thread can no longer report it.
    */
   private static void reportExit(StackTraceElement caller) {
-    System.err.println("faultline: the system called System.exit, at " + caller);
+    System.err.println("faultline: the system under test called System.exit, at " + caller);
     Runtime.getRuntime().halt(ExitCode.NOT_AS_EXPECTED);
   }
 

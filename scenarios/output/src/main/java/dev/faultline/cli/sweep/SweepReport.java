@@ -128,7 +128,7 @@ public record SweepReport(
       notes.add(
           "nothing was tried between "
               + String.join(", or between ", gaps)
-              + ", so fewer may be enough");
+              + ", so a value in between may be enough");
     }
     return notes;
   }

@@ -134,7 +134,9 @@ final class CampaignSeedRanges
     }
     if (fatal.size() >= SeedRangeScheduler.MAX_FATAL) {
       listener.note(
-          "a campaign ends after " + fatal.size() + " seeds that cannot be run to their end");
+          "giving up on the campaign after "
+              + fatal.size()
+              + " seeds that cannot be run to their end");
       return rest(SeedRangeResult.End.ENOUGH_FAILURES);
     }
     while (true) {

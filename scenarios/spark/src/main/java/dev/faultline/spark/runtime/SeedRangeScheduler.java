@@ -238,7 +238,8 @@ final class SeedRangeScheduler implements AutoCloseable {
     switch (reply.status()) {
       case ANSWERED -> answered(attempt, WorkerResponse.parse(reply.text()));
       case JVM_LOST -> {
-        suspect(attempt.range.end() - 1, "was the last of a range that was lost: " + reply.text());
+        suspect(
+            attempt.range.end() - 1, "was the last of a range whose JVM was lost: " + reply.text());
         lost(attempt, reply.text(), Isolation.OWN_JVM);
       }
       case EXECUTOR_LOST -> lost(attempt, reply.text(), Isolation.EXCLUSIVE);

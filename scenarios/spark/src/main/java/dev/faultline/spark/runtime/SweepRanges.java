@@ -48,7 +48,7 @@ record SweepRanges(
       }
     }
     environment.complain(
-        "faultline: a sweep ends after "
+        "faultline: giving up on the sweep after "
             + SeedRangeScheduler.MAX_FATAL
             + " runs that cannot be run to their end");
     return Optional.empty();

@@ -63,7 +63,7 @@ public final class AlertGateSyntax implements FamilyLanguage {
     if (!scenario.isStored() && !ids.contains(id)) {
       Value keys = check.get(TIME_TO_PAGE).orElseThrow();
       throw ids.isEmpty()
-          ? keys.error("the scenario has no faults")
+          ? keys.error("this gate names a fault, but the scenario has no faults")
           : keys.get(TimeToPageCodec.FAULT)
               .orElseThrow()
               .unknownWord(WordListFormatter.either(ids), ids);

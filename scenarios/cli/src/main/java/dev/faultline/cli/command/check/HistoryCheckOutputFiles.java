@@ -53,7 +53,8 @@ final class HistoryCheckOutputFiles {
   /** Rejects contradictory options, and an output file that is a history. */
   void validate(List<HistorySource> histories, CommandLine command) {
     if (open && noFiles) {
-      throw new ParameterException(command, "--open shows a file, which --no-files forbids");
+      throw new ParameterException(
+          command, "--open cannot be combined with --no-files, because it opens a written file");
     }
     Set<Path> inputs =
         histories.stream()
@@ -61,7 +62,8 @@ final class HistoryCheckOutputFiles {
             .collect(Collectors.toSet());
     for (Path target : targets(histories)) {
       if (Files.exists(target) && inputs.contains(HistorySource.realPath(target))) {
-        throw new ParameterException(command, "writing " + target + " would replace the history");
+        throw new ParameterException(
+            command, "writing " + target + " would overwrite the history that is being checked");
       }
     }
   }

@@ -135,7 +135,8 @@ final class FuzzOptions {
           "--strategy " + strategy, "its seeds depend on earlier ones; use random or pct");
     }
     if (shard.isPresent() && time != null && seeds == null) {
-      throw shardOption.conflict("--time without --seeds", "shards divide a number of seeds");
+      throw shardOption.conflict(
+          "--time without --seeds", "the shards need a fixed number of seeds to divide");
     }
     return shard;
   }

@@ -147,7 +147,7 @@ public final class TraceCommand implements Callable<Integer> {
     if (entries.size() > MAX_ENTRIES) {
       throw new ParameterException(
           spec.commandLine(),
-          "more than " + MAX_ENTRIES + " steps: choose some with --from, --to and --node");
+          "more than " + MAX_ENTRIES + " steps to show: select fewer with --from, --to and --node");
     }
     if (filter.unseen().isPresent()) {
       environment.complain("faultline: " + filter.unseen().get());

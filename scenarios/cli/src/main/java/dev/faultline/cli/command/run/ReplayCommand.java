@@ -166,7 +166,10 @@ public final class ReplayCommand implements Callable<Integer> {
     boolean same = recording.version().equals(running);
     if (!same) {
       environment.complain(
-          "faultline: recorded with " + recording.version() + ", running " + running);
+          "faultline: the run was recorded with version "
+              + recording.version()
+              + ", but this is version "
+              + running);
     }
     return same;
   }

@@ -127,11 +127,13 @@ public final class RunCommand implements Callable<Integer> {
   private void checkOptions() {
     if (trace && noFiles) {
       throw new ParameterException(
-          spec.commandLine(), "--trace writes a file, which --no-files forbids");
+          spec.commandLine(),
+          "--trace cannot be combined with --no-files, because it writes a file");
     }
     if (open && noFiles) {
       throw new ParameterException(
-          spec.commandLine(), "--open shows a file, which --no-files forbids");
+          spec.commandLine(),
+          "--open cannot be combined with --no-files, because it opens a written file");
     }
   }
 

@@ -54,7 +54,8 @@ public final class RunDeterminismVerifier {
     try (DelayedProgressBar bar = environment.startTask("verifying")) {
       return report(verification.verify(bar));
     } catch (IOException e) {
-      environment.complain("faultline: cannot verify: " + e.getMessage());
+      environment.complain(
+          "faultline: cannot verify determinism in a second JVM: " + e.getMessage());
       return ExitCode.INTERNAL_ERROR;
     }
   }
@@ -86,8 +87,7 @@ public final class RunDeterminismVerifier {
       }
       case Finding.Elusive(String where) -> {
         environment.complain(
-            "faultline: nondeterminism: a second JVM ran differently, but not when every event was"
-                + " compared: "
+            "faultline: nondeterminism: a second JVM ran differently, but the difference did not recur in an event-by-event comparison: "
                 + where);
         yield ExitCode.NONDETERMINISM;
       }

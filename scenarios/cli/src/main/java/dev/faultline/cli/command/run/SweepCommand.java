@@ -289,9 +289,9 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
     boolean asked = sweep.grid().axes().stream().map(Axis::path).anyMatch(SERVICE_PATHS::contains);
     if (services.size() > 1 && !asked) {
       environment.warn(
-          "the points run different services ("
+          "the points of the sweep use different services ("
               + String.join(", ", services)
-              + "); set workload.service to compare them under one");
+              + "); set workload.service to compare them on the same service");
     }
   }
 

@@ -58,7 +58,8 @@ final class SweepShards {
     for (ShardManifestSet.Stored stored : parts.all()) {
       SweepFolder folder = new SweepFolder(stored.file().resolveSibling(""));
       if (stored.part().problem().isEmpty() && !folder.hasAll(stored.part().shard().slice(runs))) {
-        throw stored.damaged("runs.journal beside it lacks runs; copy the shard's whole folder");
+        throw stored.damaged(
+            "the file runs.journal in its folder is incomplete; copy the shard's whole folder");
       }
       folders.add(folder);
     }

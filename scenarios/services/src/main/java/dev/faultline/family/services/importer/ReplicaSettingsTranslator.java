@@ -72,7 +72,8 @@ final class ReplicaSettingsTranslator {
         spec.get("maxReplicas")
             .integer()
             .filter(given -> given >= min)
-            .orElseThrow(() -> spec.get("maxReplicas").invalid("expected at least minReplicas"));
+            .orElseThrow(() ->
+                spec.get("maxReplicas").invalid("expected at least the value of 'minReplicas'"));
     if (service.replicas == 0) {
       service.ignored(autoscaler + ", which is inactive at 0 replicas");
       spec.use();

@@ -65,7 +65,8 @@ final class CallGraphEstimator {
       if (!graph.extents.containsKey(address)) {
         warnings.add(
             samples.getFirst().span().place(),
-            address + " is left out: only failed requests or calls that are left out reach it");
+            address
+                + " is left out, because it is reached only by failed requests or by calls that are left out");
       }
     });
     if (graph.extents.values().stream().anyMatch(extent -> extent.calls() > MAX_CALLS)) {
@@ -73,7 +74,7 @@ final class CallGraphEstimator {
           file,
           "a request could cause more than "
               + MAX_CALLS
-              + " calls, so repeated calls keep only their mean number");
+              + " calls, so a repeated call is always made its mean number of times");
       graph
           .services
           .values()
@@ -162,7 +163,7 @@ final class CallGraphEstimator {
           samples.getFirst().span().place(),
           "less than 1% of the requests to "
               + samples.getFirst().address()
-              + " time out, which its wait may be too coarse to reproduce");
+              + " time out; the imported distribution of 'wait' may be too coarse to reproduce that");
     }
     if (meanNanos(errors) > SLOW_FAILURE * meanNanos(clean)) {
       warnings.add(
@@ -171,7 +172,7 @@ final class CallGraphEstimator {
               + errors.getFirst().address()
               + " take "
               + Math.round(meanNanos(errors) / 1e6)
-              + "ms on average, but its errors fail at once; if they are timeouts, set wait and timeout");
+              + "ms on average, but simulated errors fail at once; if they are timeouts, set 'wait' and 'timeout'");
     }
     return new Endpoint(
         (clean.isEmpty() ? samples : clean).stream().map(this::selfNanos).sorted().toList(),

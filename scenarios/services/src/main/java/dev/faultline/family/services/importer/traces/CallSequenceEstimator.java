@@ -168,7 +168,11 @@ final class CallSequenceEstimator {
     if (counts.getMax() > MAX_TIMES) {
       warnings.add(
           requests.getFirst().span().place(),
-          "the calls of one request to " + usage.callee + " are limited to " + MAX_TIMES);
+          "a request calls "
+              + usage.callee
+              + " more than "
+              + MAX_TIMES
+              + " times; the import keeps only that many calls");
     }
     Optional<Duration> timeout = usage.timeout();
     if (timeout.isEmpty() && usage.attempts.stream().anyMatch(Attempt::timedOut)) {
@@ -178,7 +182,7 @@ final class CallSequenceEstimator {
               + requests.getFirst().address()
               + " to "
               + usage.callee
-              + " time out, but others succeed later, so they get no timeout");
+              + " time out, but others succeed after a longer time, so no timeout is imported for them");
     }
     int times = Math.min(counts.getMax(), MAX_TIMES);
     return new Call(

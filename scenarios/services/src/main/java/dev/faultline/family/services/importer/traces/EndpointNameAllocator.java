@@ -37,7 +37,7 @@ final class EndpointNameAllocator {
           service
               + " has more than "
               + MAX_PER_SERVICE
-              + " operations; the rest are the endpoint other");
+              + " operations; the rest are merged into the endpoint 'other'");
       return new Address(service, "other");
     }
     if (taken.size() > ServicesConfig.MAX_SERVICES || byOperation.size() == MAX_TOTAL) {

@@ -48,7 +48,7 @@ final class JaegerSpanDecoder {
     }
     JsonValue id = span.get("processID");
     if (!trace.get("processes").has(id.text())) {
-      throw id.expected("a key of processes");
+      throw id.expected("an id that is listed in the trace's 'processes'");
     }
     return trace.get("processes").get(id.text());
   }

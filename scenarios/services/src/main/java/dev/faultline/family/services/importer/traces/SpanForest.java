@@ -36,7 +36,7 @@ final class SpanForest {
         roots.add(span);
       } else if (span.kind() == Kind.CONSUMER) {
         warnings.add(
-            span.place(), "a consumer of messages is not awaited, so its span counts as a root");
+            span.place(), "no caller waits for a message consumer, so its span counts as a root");
         roots.add(span);
       } else if (byId.containsKey(parent)) {
         children.computeIfAbsent(parent, id -> new ArrayList<>()).add(span);

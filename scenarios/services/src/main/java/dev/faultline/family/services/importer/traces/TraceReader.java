@@ -49,7 +49,7 @@ public final class TraceReader {
     if (isSelection) {
       warnings.add(
           place,
-          "the traces of a run favour failed and slow requests, so errors and times are overstated");
+          "these traces come from a simulated run, which keeps failed and slow requests preferentially, so errors and times are overstated");
     }
     List<Call> routes = routes(requests.arrivals());
     return new ObservedCallGraph(

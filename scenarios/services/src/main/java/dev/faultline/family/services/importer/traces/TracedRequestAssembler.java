@@ -133,7 +133,7 @@ final class TracedRequestAssembler {
           span.place(),
           "a request to "
               + address
-              + " ends at its deadline, so its full time is unknown; the guess is 10% more");
+              + " ends at its deadline, so its full duration is unknown; it is assumed to be 10% longer");
     }
     all.add(new TracedRequest(address, span, failed && !timedOut, timedOut, missing, attempts));
     return new Attempt(

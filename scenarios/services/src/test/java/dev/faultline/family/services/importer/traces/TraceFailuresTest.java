@@ -183,7 +183,8 @@ class TraceFailuresTest extends TraceFixture {
 
     assertThat(endpoint(read(), "api", "order").steps()).containsExactly(List.of(once("pay")));
     assertThat(endpoint(read(), "api", "order").errorShare()).isEqualTo(1.0 / 3);
-    assertThat(read().warnings()).anyMatch(line -> line.contains("so they get no timeout"));
+    assertThat(read().warnings())
+        .anyMatch(line -> line.contains("so no timeout is imported for them"));
   }
 
   @Test
