@@ -2,6 +2,7 @@ package dev.faultline.execution;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -14,6 +15,7 @@ import dev.faultline.scenario.budget.ByzantineBudgetCheck;
 import dev.faultline.scenario.budget.FaultBudgetPrecheck;
 import dev.faultline.scenario.budget.RestartTimingPrecheck;
 import dev.faultline.scenario.budget.TimeoutPrecheck;
+import dev.faultline.simulation.MetricCollectorLookup;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.ServerTraits;
 import dev.faultline.values.NodeId;
@@ -110,9 +112,12 @@ public final class ScenarioWarnings {
     if (scenario.isStored() || !scenario.history().equals(Optional.of(Retention.SUMMARY))) {
       return Optional.empty();
     }
+    List<MetricCollector> collectors =
+        MetricCollectorLookup.of(
+            run.deployment(), scenario.extensions(), 0, scenario.duration().toNanos(), List.of());
     List<String> checks =
         run.validations().stream()
-            .filter(Validation::readsHistory)
+            .filter(check -> MetricCollectorLookup.needsHistory(check, collectors))
             .map(Validation::name)
             .distinct()
             .toList();

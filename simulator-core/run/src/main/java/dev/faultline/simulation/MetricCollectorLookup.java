@@ -5,6 +5,7 @@ import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricCollectorGroup;
+import dev.faultline.metrics.HistoryMetricCollector;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.StalenessCollector;
@@ -62,6 +63,14 @@ public final class MetricCollectorLookup {
   /** Returns new collectors of how far the responses of a service are from linearizable ones. */
   static Stream<MetricCollector> ofService(Service service, long warmUpNanos, long durationNanos) {
     return Stream.of(new StalenessCollector(service, warmUpNanos, durationNanos));
+  }
+
+  /** Returns whether a check reads the history, or limits a metric of a collector that does. */
+  public static boolean needsHistory(Validation check, List<MetricCollector> collectors) {
+    return check.readsHistory()
+        || collectors.stream()
+            .anyMatch(
+                each -> each instanceof HistoryMetricCollector && isGated(each, List.of(check)));
   }
 
   /** Returns whether a gate limits one of the metrics of a collector. */

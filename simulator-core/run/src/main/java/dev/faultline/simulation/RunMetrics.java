@@ -77,10 +77,7 @@ final class RunMetrics {
     this.collectors = new MetricCollectorGroup(all);
     boolean keepsHistory =
         settings.history() == Retention.FULL
-            || gates.stream().anyMatch(Validation::readsHistory)
-            || all.stream()
-                .filter(HistoryMetricCollector.class::isInstance)
-                .anyMatch(collector -> MetricCollectorLookup.isGated(collector, gates));
+            || gates.stream().anyMatch(gate -> MetricCollectorLookup.needsHistory(gate, all));
     this.closedLoops =
         settings
             .workload()
