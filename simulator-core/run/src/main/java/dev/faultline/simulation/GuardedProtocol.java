@@ -124,6 +124,11 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   }
 
   @Override
+  public boolean pollsContinuously() {
+    return call("pollsContinuously", protocol::pollsContinuously, false);
+  }
+
+  @Override
   public List<Tier> tiers() {
     return call("tiers", () -> Tier.checked(protocol.tiers()), List.of(Tier.SERVERS));
   }
@@ -196,6 +201,7 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
     collecting.services();
     collecting.flaws();
     boolean multiplexes = collecting.multiplexes();
+    collecting.pollsContinuously();
     collecting.tiers();
     collecting.tierAliases();
     collecting.defaults(Duration.ZERO);

@@ -46,6 +46,14 @@ public interface Protocol<C extends Record> {
   }
 
   /**
+   * Returns whether nodes poll each other even when they are idle. A long list of the steps of a
+   * shrunk failure then omits the messages and timers that led to no fact.
+   */
+  default boolean pollsContinuously() {
+    return false;
+  }
+
+  /**
    * Returns the kinds of servers, each with its own name prefix. The first tier has at least one
    * server; a plain node count, spares and the sizes that campaigns vary all refer to it.
    */

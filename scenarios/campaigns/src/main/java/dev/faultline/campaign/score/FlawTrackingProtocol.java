@@ -60,6 +60,11 @@ final class FlawTrackingProtocol<C extends Record> implements Protocol<C> {
   }
 
   @Override
+  public boolean pollsContinuously() {
+    return protocol.pollsContinuously();
+  }
+
+  @Override
   public List<Tier> tiers() {
     return protocol.tiers();
   }

@@ -16,7 +16,7 @@ public final class MinimalScenarioFormatter {
   /**
    * Beyond this many steps, connecting and polling would bury what happens to a partitioned log.
    */
-  private static final int MAX_LOG_STEPS = 30;
+  private static final int MAX_UNABRIDGED_STEPS = 30;
 
   /** Comments count towards the size limit of a file, and a long run has many steps. */
   private static final int MAX_STEP_CHARACTERS = 100_000;
@@ -84,7 +84,8 @@ public final class MinimalScenarioFormatter {
     String count = NumberFormats.count(steps.size(), "step");
     comment("What has to happen, in " + count + rest, 0);
     boolean isAbridged =
-        minimal.scenario().system().protocol().equals("kafka") && steps.size() > MAX_LOG_STEPS;
+        steps.size() > MAX_UNABRIDGED_STEPS
+            && protocols.guarded(minimal.scenario().system().protocol()).pollsContinuously();
     if (isAbridged) {
       comment("Messages and timers that led to no fact are not listed.", 0);
     }

@@ -30,7 +30,6 @@ import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Healing;
-import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.RequiredFeatures;
 import dev.faultline.values.Drift;
@@ -296,8 +295,7 @@ public final class ScenarioGenerator {
         vocabulary.messages(),
         draft.duration,
         deployment.budget(),
-        placement.sites().stream().filter(site -> !site.servers().isEmpty()).toList(),
-        Orchestration.of(deployment).map(Orchestration::services).orElse(List.of()));
+        placement.sites().stream().filter(site -> !site.servers().isEmpty()).toList());
   }
 
   /** Returns the servers whose group's fault budget allows a lost disk. */

@@ -73,4 +73,11 @@ public record Scene(
         members, servers, clients, groups, losable, facts, messages, duration, budget, sites,
         List.of());
   }
+
+  /** Returns a copy for a system that runs these services. */
+  public Scene withServices(List<NodeId> names) {
+    return new Scene(
+        members, servers, clients, groups, losable, facts, messages, duration, budget, sites,
+        names);
+  }
 }

@@ -55,6 +55,7 @@ public final class RunFolder {
    * @param trace the steps before the first violation, or before the end if that was requested
    * @param page the data of {@code report.html}; empty when there is no memory for it
    * @param divergence where the rerun for the page and the trace differed; both are then omitted
+   * @param logs the nodes' logs, which are recorded together with the page
    */
   public record Contents(
       CompletedRun run,
@@ -63,7 +64,8 @@ public final class RunFolder {
       Optional<Service> service,
       Optional<Trace> trace,
       Optional<PageRun> page,
-      Optional<ReplayDivergence> divergence) {
+      Optional<ReplayDivergence> divergence,
+      List<NodeLog> logs) {
     /** Creates the contents of a run whose rerun did not diverge. */
     public Contents(
         CompletedRun run,
@@ -72,7 +74,11 @@ public final class RunFolder {
         Optional<Service> service,
         Optional<Trace> trace,
         Optional<PageRun> page) {
-      this(run, json, yaml, service, trace, page, Optional.empty());
+      this(run, json, yaml, service, trace, page, Optional.empty(), logsOf(page));
+    }
+
+    private static List<NodeLog> logsOf(Optional<PageRun> page) {
+      return page.map(shown -> shown.account().recording().logs()).orElse(List.of());
     }
 
     /** Returns the contents without the report page and the trace, which require a rerun. */
@@ -99,7 +105,8 @@ public final class RunFolder {
           again.traced()
               ? wanted
               : recorded.flatMap(each -> wanted.map(kind -> kind.withStepsOf(each.recording())));
-      return new Contents(run, json, yaml, service, steps, shown, again.divergence());
+      return new Contents(
+          run, json, yaml, service, steps, shown, again.divergence(), logsOf(shown));
     }
 
     /**
@@ -118,14 +125,9 @@ public final class RunFolder {
           .with(RecordingRerunResult.of(run, execution, trace, progress), trace, version, replay);
     }
 
-    /** Returns the nodes' logs, which are recorded together with the page. */
-    public List<NodeLog> logs() {
-      return page.map(shown -> shown.account().recording().logs()).orElse(List.of());
-    }
-
     /** Returns a copy without the page, which releases its recording. */
     public Contents withoutPage() {
-      return new Contents(run, json, yaml, service, trace, Optional.empty(), divergence);
+      return new Contents(run, json, yaml, service, trace, Optional.empty(), divergence, logs);
     }
 
     /** Describes the {@link #divergence}, if there is one. */

@@ -308,11 +308,15 @@ final class SweepChartData {
     return caption;
   }
 
-  /** The nodes of a system of services are hosts, which readers must not take for its pods. */
+  /** A system with one tier names its servers, such as hosts, which are not its pods. */
   private String nodeNoun() {
-    return scenarios().allMatch(each -> each.system().protocol().equals("services"))
-        ? "host"
-        : "server";
+    return common(
+            scenarios().map(each -> report.protocols().guarded(each.system().protocol()).tiers()))
+        .filter(tiers -> tiers.size() == 1)
+        .map(tiers -> tiers.getFirst().name())
+        .filter(plural -> plural.endsWith("s"))
+        .map(plural -> plural.substring(0, plural.length() - 1))
+        .orElse("server");
   }
 
   /** Returns the latency limits by percentile, if all points have the same ones. */

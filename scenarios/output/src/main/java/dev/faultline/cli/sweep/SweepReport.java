@@ -4,6 +4,7 @@ import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.cli.terminal.ClientLoadWarnings;
 import dev.faultline.reports.problems.UngatedProblem;
 import dev.faultline.scenario.Check;
+import dev.faultline.scenario.Protocols;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Grid;
 import dev.faultline.sweep.Standing;
@@ -23,11 +24,25 @@ import java.util.stream.Collectors;
  *
  * @param command the command that repeats the sweep
  * @param replayer returns the command that repeats one run
+ * @param protocols must include those of the sweep's scenarios
  */
 public record SweepReport(
-    SweepResult result, String version, String command, Function<Sweep.Run, String> replayer) {
+    SweepResult result,
+    String version,
+    String command,
+    Function<Sweep.Run, String> replayer,
+    Protocols protocols) {
 
   private static final int MAX_IDLE_FAULTS = 10;
+
+  /**
+   * @deprecated Pass the protocols; this knows only the installed ones.
+   */
+  @Deprecated
+  public SweepReport(
+      SweepResult result, String version, String command, Function<Sweep.Run, String> replayer) {
+    this(result, version, command, replayer, Protocols.installed());
+  }
 
   /** Returns the command for one run, which continues after a violation as in the sweep. */
   String replay(SweepResult.Row row) {

@@ -50,6 +50,11 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
   }
 
   @Override
+  public boolean pollsContinuously() {
+    return true;
+  }
+
+  @Override
   public List<InactiveSetting> inactiveSettings(KafkaConfig config, RunSettings run) {
     return Stream.of(
             KafkaConfigWarnings.inactiveSettings(config, run).stream(),

@@ -20,6 +20,7 @@ import dev.faultline.scenario.Possible.Between;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioDraft;
+import dev.faultline.scenario.fault.Scene;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Healing;
@@ -96,11 +97,11 @@ record ContainerScenarioGenerator(
     }
     draft.recovery = beyondBudget || base.recovery() == Healing.NONE ? Healing.NONE : Healing.ALL;
     draft.faults = new ArrayList<>(pinned.includes(Kept.FAULTS) ? base.faults() : List.of());
+    Orchestration system = Orchestration.of(deployment).orElseThrow();
+    Scene scene = ScenarioGenerator.scene(draft, deployment).withServices(system.services());
     ContainerFaultGenerator faults =
         new ContainerFaultGenerator(
-            new FaultParameterGenerator(
-                ScenarioGenerator.scene(draft, deployment), world, USUAL, false),
-            Orchestration.of(deployment).orElseThrow());
+            new FaultParameterGenerator(scene, world, USUAL, false), system);
     draft.faults.addAll(
         faults.draw(ScenarioGenerator.possibleKinds(fuzz, deployment, false), random.at("faults")));
     if (beyondBudget) {

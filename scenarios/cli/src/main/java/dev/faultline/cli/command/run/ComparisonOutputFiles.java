@@ -1,7 +1,6 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.cli.record.ComparisonFolder;
-import dev.faultline.cli.record.NodeLogFileWriter;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
@@ -13,7 +12,6 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
-import dev.faultline.recording.NodeLog;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Charts;
 import dev.faultline.reports.ReportException;
@@ -26,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SequencedMap;
 
 /**
@@ -50,7 +47,6 @@ record ComparisonOutputFiles(
             ? "Different work, not comparable: " + subject
             : subject;
     SequencedMap<Path, RunFolder.Contents> runs = new LinkedHashMap<>();
-    Map<Path, List<NodeLog>> logs = new LinkedHashMap<>();
     List<PackedRun> pages = new ArrayList<>();
     List<String> divergences = new ArrayList<>();
     try (DelayedProgressBar bar = environment.startTask("recording")) {
@@ -62,7 +58,6 @@ record ComparisonOutputFiles(
             .page()
             .ifPresent(page -> pages.add(PackedRun.of(page.labelled(label(side)), sides.size())));
         contents.nondeterminism().ifPresent(words -> divergences.add(side.name() + ": " + words));
-        logs.put(folder.relativize(place), contents.logs());
         runs.put(place, contents.withoutPage());
       }
     }
@@ -73,9 +68,6 @@ record ComparisonOutputFiles(
           json,
           runs,
           fresh -> {
-            for (var run : logs.entrySet()) {
-              NodeLogFileWriter.write(fresh.resolve(run.getKey()), run.getValue());
-            }
             draw(title, sides, fresh);
             if (!pages.isEmpty()) {
               ReportPage.write(fresh.resolve(ReportPage.FILE), title, pages);

@@ -222,7 +222,7 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
       } else {
         result = runner.run(sweep, jobs, hangTimeout.duration());
       }
-      report(result, runner, folder);
+      report(result, protocols, runner, folder);
       runner.rethrow();
       codes.add(runner.unended().isPresent() ? ExitCode.NOT_AS_EXPECTED : code(result));
       return ExitCode.mostSevere(codes);
@@ -295,11 +295,16 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
     }
   }
 
-  private void report(SweepResult result, SweepRunner runner, Optional<SweepFolder> folder)
+  private void report(
+      SweepResult result, Protocols protocols, SweepRunner runner, Optional<SweepFolder> folder)
       throws IOException {
     SweepReport report =
         new SweepReport(
-            result, environment.version(), options.command(environment.command()), this::replay);
+            result,
+            environment.version(),
+            options.command(environment.command()),
+            this::replay,
+            protocols);
     environment.print(
         json
             ? SweepJson.of(report)
