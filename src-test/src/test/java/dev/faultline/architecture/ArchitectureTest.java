@@ -10,10 +10,20 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.faultline.campaign.Shape;
+import dev.faultline.documentation.Modules;
 import dev.faultline.node.Node;
 import dev.faultline.outside.NondeterminismDetector;
+import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.testkit.scenario.Scenarios;
 import dev.faultline.trace.Fact;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the structure in ARCHITECTURE.md. {@link RulesTest} shows that each rule can fail. */
@@ -78,6 +88,27 @@ class ArchitectureTest {
   @Test
   void thePlatformDependsOnNoFamily() {
     Rules.platformKnowsNoFamily(FamilyCode::includes, FamilyCode.EXCEPTIONS).check(CLASSES);
+  }
+
+  /** Bytecode does not show what a string is compared with, so this reads the sources. */
+  @Test
+  void thePlatformTestsForNoProtocolsName() throws IOException {
+    List<String> protocols = Protocols.installed().all().stream().map(Protocol::name).toList();
+    List<String> testing = new ArrayList<>();
+    for (Path module : Modules.ofProduct()) {
+      Path sources = Scenarios.ROOT.resolve(module).resolve("src/main/java");
+      if (FamilyCode.isModuleOfAFamily(module) || !Files.exists(sources)) {
+        continue;
+      }
+      try (Stream<Path> files = Files.walk(sources)) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          if (!FamilyCode.comparisons(Files.readString(file), protocols).isEmpty()) {
+            testing.add(file.getFileName().toString());
+          }
+        }
+      }
+    }
+    assertThat(testing).as("only the choice of a template").containsExactly("NewCommand.java");
   }
 
   @Test

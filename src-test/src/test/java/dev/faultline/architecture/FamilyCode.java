@@ -3,8 +3,11 @@ package dev.faultline.architecture;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,18 +43,9 @@ final class FamilyCode {
   /** Do not add to these: use a capability of the deployment, or a family's service interface. */
   static final Set<String> EXCEPTIONS =
       Stream.of(
-              "campaign.swarm.ScenarioGenerator",
               "fault.ContainerGroups",
               "history.Readings",
-              "scenario.ScenarioGrammar",
               "scenario.fault.ContainerFaultDescriptor",
-              "scenario.fault.ErrorsDescriptor",
-              "scenario.fault.TargetCodec",
-              "scenario.form.Codecs",
-              "scenario.form.NodeCodec",
-              "scenario.form.NodeRangeCodec",
-              "scenario.form.Roster",
-              "scenario.form.ServerGroupCodec",
               "simulation.RunResult",
               "simulation.SimulationAssembler")
           .map(ROOT::concat)
@@ -59,8 +53,22 @@ final class FamilyCode {
 
   private FamilyCode() {}
 
+  static boolean isModuleOfAFamily(Path module) {
+    return Stream.of("protocols", "programs", "scenarios/services").anyMatch(module::startsWith);
+  }
+
   static boolean includes(JavaClass type) {
     return (PACKAGES.test(type) && !KIT.test(type))
         || (type.getName().startsWith(ROOT) && NAMES.matcher(type.getSimpleName()).matches());
+  }
+
+  /** Returns the places in Java source that compare a string with the name of a protocol. */
+  static List<String> comparisons(String source, List<String> protocols) {
+    String name = "\"(" + String.join("|", protocols) + ")(/[^\"]*)?\"";
+    return Pattern.compile("(equals\\(|startsWith\\(|case )" + name + "|" + name + "\\.equals")
+        .matcher(source)
+        .results()
+        .map(MatchResult::group)
+        .toList();
   }
 }

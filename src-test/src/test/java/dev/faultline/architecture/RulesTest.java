@@ -79,6 +79,17 @@ class RulesTest {
         .contains("low.Library needs no exception");
   }
 
+  @Test
+  void comparisonWithAProtocolsNameIsCaught() {
+    String source =
+        """
+        a.equals("kafka") || "kafka".equals(b) || check.startsWith("program/")
+        case "program" -> at("kafka").equals("kafka-like");
+        """;
+
+    assertThat(FamilyCode.comparisons(source, List.of("kafka", "program"))).hasSize(4);
+  }
+
   private static ArchRule platformKnowsNoFamily(String... exceptions) {
     return Rules.platformKnowsNoFamily(
         resideInAPackage(FIXTURE + ".order.high"),

@@ -1,7 +1,9 @@
 package dev.faultline.scenario;
 
+import dev.faultline.scenario.form.FamilyNames;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.simulation.Deployment;
+import java.util.Optional;
 
 /** What a family adds to the scenario language. Every provider is asked about every scenario. */
 public interface FamilyLanguage {
@@ -9,6 +11,11 @@ public interface FamilyLanguage {
   /** Returns the language with the family's sections, faults and gates. */
   default LanguageExtensions extend(LanguageExtensions language) {
     return language;
+  }
+
+  /** Returns the names that faults can use in a system of this family; empty for other systems. */
+  default Optional<FamilyNames> names(Deployment<?> system) {
+    return Optional.empty();
   }
 
   /**

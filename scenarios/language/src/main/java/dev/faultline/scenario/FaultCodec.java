@@ -10,6 +10,7 @@ import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.fault.FaultRule.Schedule;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.TriggerKeys.RecurringTrigger;
+import dev.faultline.scenario.fault.FaultDescriptor;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -57,11 +59,7 @@ final class FaultCodec implements Codec<Fault> {
    * @param lieNames what its traitors can send; empty if it supports none
    */
   record Capabilities(
-      String protocol,
-      boolean adminCommands,
-      boolean upgrade,
-      boolean containers,
-      List<String> lieNames) {}
+      String protocol, Predicate<FaultDescriptor<?>> supports, List<String> lieNames) {}
 
   FaultCodec(
       Capabilities capabilities,
@@ -119,20 +117,14 @@ final class FaultCodec implements Codec<Fault> {
   }
 
   private void rejectUnsupported(Effect effect, Value written) {
-    if (effect instanceof Effect.Order && !capabilities.adminCommands()) {
-      throw written.error(capabilities.protocol() + " supports no admin commands");
-    }
-    if ((effect instanceof Effect.Rollout || effect instanceof Effect.Drain)
-        && !capabilities.containers()) {
-      throw written.error(capabilities.protocol() + " runs no containers, which this fault needs");
+    FaultDescriptor<?> kind = FaultDescriptor.of(effect);
+    if (!capabilities.supports().test(kind)) {
+      throw written.error(kind.whyNever(capabilities.protocol()));
     }
     if (effect instanceof Effect.Traitor && capabilities.lieNames().isEmpty()) {
       throw written.error(
           capabilities.protocol()
               + " supports no Byzantine faults ('traitor'); its deployment does not implement ByzantineFaults");
-    }
-    if (effect instanceof Effect.Upgrade && !capabilities.upgrade()) {
-      throw written.error("this fault needs system.upgrade, the configuration to upgrade to");
     }
   }
 

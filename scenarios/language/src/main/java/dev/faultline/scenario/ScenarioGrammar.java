@@ -8,16 +8,16 @@ import dev.faultline.random.Chance;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
+import dev.faultline.scenario.form.FamilyNames;
 import dev.faultline.scenario.form.GeographyCodecs;
 import dev.faultline.scenario.form.LazyCodec;
-import dev.faultline.scenario.form.OrchestratedNames;
 import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Healing;
-import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.simulation.TierNames;
@@ -96,8 +96,7 @@ record ScenarioGrammar(
         new Roster(system.servers(), Roster.numbered("c", clients), deployment.groups())
             .withTiers(tiers);
     GeographyCodecs geography =
-        new GeographyCodecs(
-            folder, roster.with(OrchestratedNames.of(deployment)), domains.apply(roster));
+        new GeographyCodecs(folder, roster.with(familyNames(deployment)), domains.apply(roster));
     Codecs codecs = geography.codecs();
     SystemCodec systems = new SystemCodec(protocols, codecs);
     Optional<Service> service = workload.map(settings -> protocols.service(settings.service()));
@@ -120,15 +119,20 @@ record ScenarioGrammar(
         Vocabulary.of(deployment),
         new FaultCodec.Capabilities(
             protocol.name(),
-            deployment.administrator().isPresent(),
-            system.upgrade().isPresent(),
-            Orchestration.of(deployment).isPresent(),
+            kind -> kind.isSupported(deployment, system.upgrade().isPresent()),
             ByzantineFaultSupport.of(deployment)
                 .map(ByzantineFaultSupport::lieNames)
                 .orElse(List.of())),
         new VirtualTimeCodec(end),
         fuzz,
         protocols.language());
+  }
+
+  private static FamilyNames familyNames(Deployment<?> system) {
+    return PluginLoader.providers(FamilyLanguage.class).stream()
+        .flatMap(family -> family.names(system).stream())
+        .findFirst()
+        .orElse(FamilyNames.NONE);
   }
 
   /** Returns the grammar that covers all protocols, for the JSON Schema. */
@@ -144,7 +148,7 @@ record ScenarioGrammar(
         services,
         new AvailableChecks("", List.of(), List.of(), true, true),
         Vocabulary.ANY,
-        new FaultCodec.Capabilities("the protocol", true, true, true, List.of()),
+        new FaultCodec.Capabilities("the protocol", kind -> true, List.of()),
         new VirtualTimeCodec(Optional.empty()),
         FuzzCodec.of(new FuzzConfigCodec(Optional.empty()), services, MAX_DRIFT, codecs),
         protocols.language());

@@ -106,7 +106,7 @@ record AdminCommandDescriptor(
   }
 
   @Override
-  public boolean isPossible(Deployment<?> system, boolean upgradable) {
+  public boolean isSupported(Deployment<?> system, boolean upgradable) {
     return system.administrator().isPresent();
   }
 

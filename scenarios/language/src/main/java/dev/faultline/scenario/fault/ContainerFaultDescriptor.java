@@ -8,7 +8,7 @@ import dev.faultline.simulation.Orchestration;
 interface ContainerFaultDescriptor<E extends Effect> extends FaultDescriptor<E> {
 
   @Override
-  default boolean isPossible(Deployment<?> system, boolean upgradable) {
+  default boolean isSupported(Deployment<?> system, boolean upgradable) {
     return Orchestration.of(system).isPresent();
   }
 

@@ -4,7 +4,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.form.Codec;
-import dev.faultline.scenario.form.OrchestratedNames;
+import dev.faultline.scenario.form.FamilyNames;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
@@ -30,7 +30,7 @@ record ErrorsDescriptor() implements ContainerFaultDescriptor<Effect.Errors> {
 
   @Override
   public Codec<Effect.Errors> codec(FaultCodecs codecs) {
-    OrchestratedNames names = codecs.all().roster().orchestrated();
+    FamilyNames names = codecs.all().roster().familyNames();
     return codecs
         .all()
         .record(Errors.class)
@@ -41,20 +41,20 @@ record ErrorsDescriptor() implements ContainerFaultDescriptor<Effect.Errors> {
             effect -> new Errors(effect.target(), effect.share()));
   }
 
-  private static Target requirePods(Target target, OrchestratedNames names) {
+  private static Target requirePods(Target target, FamilyNames names) {
     boolean isPods =
         switch (target) {
           case Target.Named(List<NodeId> nodes) ->
-              nodes.stream().map(NodeId::name).allMatch(names::isServiceOrPod);
-          case Target.RandomOf(int count, String group) -> names.isService(group);
+              nodes.stream().map(NodeId::name).allMatch(names::isGroupOrMember);
+          case Target.RandomOf(int count, String group) -> names.isGroup(group);
           default -> false;
         };
     if (!isPods) {
       throw new IllegalArgumentException(
-          names.services().isEmpty()
+          names.groups().isEmpty()
               ? "the system runs no containers, which this fault needs"
               : "expected a service, its pods, or { random: 1, of: "
-                  + names.services().getFirst()
+                  + names.groups().getFirst()
                   + " }");
     }
     return target;

@@ -35,12 +35,17 @@ public interface FaultDescriptor<E extends Effect> {
   }
 
   /**
-   * Returns whether the system tolerates some faults of this kind.
+   * Returns whether faults of this kind can act on the system; a scenario may state only those.
    *
    * @param upgradable whether the scenario defines an upgrade
    */
-  default boolean isPossible(Deployment<?> system, boolean upgradable) {
+  default boolean isSupported(Deployment<?> system, boolean upgradable) {
     return true;
+  }
+
+  /** Returns whether the system supports and tolerates some faults of this kind. */
+  default boolean isPossible(Deployment<?> system, boolean upgradable) {
+    return isSupported(system, upgradable);
   }
 
   /** Returns the reason to report when {@link #isPossible} is false. */

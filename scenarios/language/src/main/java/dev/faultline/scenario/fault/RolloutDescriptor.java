@@ -1,14 +1,17 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.Target;
 import dev.faultline.order.Release;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,13 +55,21 @@ record RolloutDescriptor() implements ContainerFaultDescriptor<Effect.Rollout> {
     return codecs
         .all()
         .record(Rollout.class)
-        .with("target", codecs.all().service().as(NodeId::of, NodeId::name))
+        .with(
+            "target",
+            service(codecs.all().roster().familyNames().groups()).as(NodeId::of, NodeId::name))
         .orElse("restart", false)
         .orElse("errors", Share.NONE)
         .with("slowdown", Codecs.FACTOR)
         .orElse("slowdown", 1.0)
         .orElse("neverReady", false)
         .as(Rollout::effect, Rollout::of);
+  }
+
+  private static Codec<String> service(List<String> names) {
+    return names.isEmpty()
+        ? Codecs.pattern("the name of a service", "^" + Target.Group.NAME + "$")
+        : EnumCodec.of(names);
   }
 
   @Override

@@ -16,7 +16,7 @@ import dev.faultline.network.Placement;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
-import dev.faultline.scenario.form.OrchestratedNames;
+import dev.faultline.scenario.form.FamilyNames;
 import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Schemas;
@@ -44,24 +44,24 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
     implements Codec<Target> {
-  /** The limit of {@code random} for a service, whose number of pods changes during a run. */
-  private static final int MAX_PODS = 10_000;
+  /** The limit of {@code random} for a group whose size changes during a run. */
+  private static final int MAX_MEMBERS = 10_000;
 
   static TargetCodec servers(Codecs codecs) {
-    return servers(codecs, codecs.roster().orchestrated());
+    return servers(codecs, codecs.roster().familyNames());
   }
 
-  /** Like {@link #servers}, but without services, pods and infrastructure nodes. */
+  /** Like {@link #servers}, but without the names that a family adds. */
   static TargetCodec hosts(Codecs codecs) {
-    return servers(codecs, OrchestratedNames.NONE);
+    return servers(codecs, FamilyNames.NONE);
   }
 
-  private static TargetCodec servers(Codecs codecs, OrchestratedNames orchestrated) {
+  private static TargetCodec servers(Codecs codecs, FamilyNames familyNames) {
     Roster all = codecs.roster();
     return new TargetCodec(
         codecs.with(
             new Roster(all.servers(), List.of(), all.groups())
-                .with(orchestrated)
+                .with(familyNames)
                 .withTiers(all.tierNames())),
         all.sites(),
         "ServerTarget");
@@ -72,7 +72,7 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
     return new TargetCodec(
         codecs.with(
             new Roster(all.servers(), all.clients(), all.groups())
-                .with(all.orchestrated())
+                .with(all.familyNames())
                 .withTiers(all.tierNames())),
         all.sites(),
         "Target");
@@ -133,7 +133,7 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
     if (known
         || roster.tier(value).isPresent()
         || word.contains("..")
-        || roster.orchestrated().find(word).isPresent()) {
+        || roster.familyNames().find(word).isPresent()) {
       return new Named(codecs.nodes().read(value));
     }
     List<String> words =
@@ -141,7 +141,7 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
                 roles().words().keySet(),
                 roster.groupsAndClients().keySet(),
                 roster.tierNames().keySet(),
-                roster.orchestrated().words())
+                roster.familyNames().words())
             .flatMap(Collection::stream)
             .toList();
     throw value.unknownWord(what(), words);
@@ -168,7 +168,7 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
         Stream.of(
                 levels,
                 codecs.roster().groupsAndClients().keySet().stream(),
-                codecs.roster().orchestrated().serviceNames().stream())
+                codecs.roster().familyNames().groups().stream())
             .flatMap(names -> names)
             .toList());
   }
@@ -178,8 +178,8 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
     Roster roster = codecs.roster();
     Optional<String> of =
         drawn(1).keys(value).read("of", sites.isEmpty() ? codecs.group() : groupOrLevel());
-    if (of.filter(roster.orchestrated()::isService).isPresent()) {
-      return MAX_PODS;
+    if (of.filter(roster.familyNames()::isGroup).isPresent()) {
+      return MAX_MEMBERS;
     }
     return of.flatMap(group -> Optional.ofNullable(roster.groupsAndClients().get(group)))
         .orElse(roster.servers())

@@ -28,7 +28,7 @@ record UpgradeFaultDescriptor() implements FaultDescriptor<Upgrade> {
   }
 
   @Override
-  public boolean isPossible(Deployment<?> system, boolean upgradable) {
+  public boolean isSupported(Deployment<?> system, boolean upgradable) {
     return upgradable;
   }
 

@@ -1,6 +1,5 @@
 package dev.faultline.scenario.form;
 
-import dev.faultline.fault.Target;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.tree.Tree;
@@ -149,7 +148,7 @@ public final class Codecs {
   }
 
   private NodeCodec oneNode() {
-    return new NodeCodec(roster.servers(), roster.clients(), roster.orchestrated());
+    return new NodeCodec(roster.servers(), roster.clients(), roster.familyNames());
   }
 
   /** Returns the codec for a node, a range such as {@code c1..c30}, a group, or a list of these. */
@@ -172,14 +171,6 @@ public final class Codecs {
   /** Returns the codec for the name of a server group, or {@code clients}. */
   public Codec<String> group() {
     return new ServerGroupCodec(roster);
-  }
-
-  /** Returns the codec for the name of a service in a system that runs containers. */
-  public Codec<String> service() {
-    List<String> names = roster.orchestrated().serviceNames();
-    return names.isEmpty()
-        ? pattern("the name of a service", "^" + Target.Group.NAME + "$")
-        : EnumCodec.of(names);
   }
 
   Path folder() {

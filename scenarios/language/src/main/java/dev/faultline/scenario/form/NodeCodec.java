@@ -9,21 +9,21 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for the name of one of the given servers and clients. */
-record NodeCodec(List<NodeId> servers, List<NodeId> clients, OrchestratedNames orchestrated)
+record NodeCodec(List<NodeId> servers, List<NodeId> clients, FamilyNames familyNames)
     implements Codec<NodeId> {
 
   NodeCodec(List<NodeId> servers, List<NodeId> clients) {
-    this(servers, clients, OrchestratedNames.NONE);
+    this(servers, clients, FamilyNames.NONE);
   }
 
   @Override
   public String what() {
     String kind = clients.isEmpty() ? "a server" : servers.isEmpty() ? "a client" : "a node";
-    String pods =
-        orchestrated.services().isEmpty()
-            ? ""
-            : ", a service, a pod such as " + orchestrated.services().getFirst() + "-1";
-    return kind + " (" + Roster.span(servers, clients) + ")" + pods;
+    return kind
+        + " ("
+        + Roster.span(servers, clients)
+        + ")"
+        + familyNames.what().map(", "::concat).orElse("");
   }
 
   @Override
@@ -35,7 +35,7 @@ record NodeCodec(List<NodeId> servers, List<NodeId> clients, OrchestratedNames o
     return Stream.concat(servers.stream(), clients.stream())
         .filter(node -> node.name().equals(name))
         .findFirst()
-        .or(() -> orchestrated.find(name));
+        .or(() -> familyNames.find(name));
   }
 
   @Override

@@ -50,7 +50,7 @@ record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups,
   }
 
   private List<String> words() {
-    return Stream.concat(groups.keySet().stream(), node.orchestrated().words().stream()).toList();
+    return Stream.concat(groups.keySet().stream(), node.familyNames().words().stream()).toList();
   }
 
   /** Returns the inclusive range; empty if an end is unknown or the ends are reversed. */

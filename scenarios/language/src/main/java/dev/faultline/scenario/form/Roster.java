@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param groups the system's server groups, then the servers of each region, zone and rack
  * @param sites the regions, zones and racks
- * @param orchestrated the further names of a system that runs containers
+ * @param familyNames the further names of the system's family
  * @param tierNames the servers of each tier by all its names, which apply where nothing else has
  *     them
  */
@@ -29,7 +29,7 @@ public record Roster(
     List<NodeId> clients,
     SequencedMap<String, List<NodeId>> groups,
     List<Placement.Site> sites,
-    OrchestratedNames orchestrated,
+    FamilyNames familyNames,
     Map<String, List<NodeId>> tierNames) {
   public Roster {
     tierNames = Collections.unmodifiableMap(new LinkedHashMap<>(tierNames));
@@ -49,7 +49,7 @@ public record Roster(
       List<NodeId> clients,
       SequencedMap<String, List<NodeId>> groups,
       List<Placement.Site> sites) {
-    this(servers, clients, groups, sites, OrchestratedNames.NONE, Map.of());
+    this(servers, clients, groups, sites, FamilyNames.NONE, Map.of());
   }
 
   public Roster(List<NodeId> servers, List<NodeId> clients) {
@@ -63,22 +63,21 @@ public record Roster(
     placed.stream()
         .filter(site -> !site.servers().isEmpty())
         .forEach(site -> all.put(site.name(), site.servers()));
-    return new Roster(servers, clients, all, placed, orchestrated, tierNames);
+    return new Roster(servers, clients, all, placed, familyNames, tierNames);
   }
 
-  /** Returns a copy that also has the names of a system that runs containers. */
-  public Roster with(OrchestratedNames names) {
+  /** Returns a copy that also has the names that a family adds. */
+  public Roster with(FamilyNames names) {
     return new Roster(servers, clients, groups, sites, names, tierNames);
   }
 
   /** Returns a copy that has these names of tiers. */
   public Roster withTiers(Map<String, List<NodeId>> names) {
-    return new Roster(servers, clients, groups, sites, orchestrated, names);
+    return new Roster(servers, clients, groups, sites, familyNames, names);
   }
 
   /**
-   * Returns the servers of the tier that a word names, unless a group, site or service has that
-   * name.
+   * Returns the servers of the tier that a word names, unless a group or site has that name.
    *
    * @throws dev.faultline.scenario.tree.InputException if the tier has no servers
    */
@@ -87,7 +86,7 @@ public record Roster(
     List<NodeId> nodes = tierNames.get(name);
     if (nodes == null
         || groups.containsKey(name)
-        || orchestrated.isService(name)
+        || familyNames.isGroup(name)
         || sites.stream().anyMatch(site -> site.name().equals(name))) {
       return Optional.empty();
     }

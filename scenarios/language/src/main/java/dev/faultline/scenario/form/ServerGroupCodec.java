@@ -29,7 +29,7 @@ record ServerGroupCodec(Roster roster) implements Codec<String> {
 
   private Set<String> known() {
     Set<String> known = new LinkedHashSet<>(roster.groupsAndClients().keySet());
-    known.addAll(roster.orchestrated().serviceNames());
+    known.addAll(roster.familyNames().groups());
     return known;
   }
 
