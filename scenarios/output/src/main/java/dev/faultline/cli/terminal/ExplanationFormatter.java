@@ -2,6 +2,9 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.check.Violation;
 import dev.faultline.reports.anomaly.HistoryReportView;
+import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.ExplanationBuilder;
+import dev.faultline.reports.story.NodeLogExcerpt;
 import dev.faultline.reports.story.Story;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
@@ -22,6 +25,13 @@ public final class ExplanationFormatter {
     this.ink = ink;
     this.story = story;
     this.rows = new Rows(ink);
+  }
+
+  /** Explains a run, and appends what its nodes logged about it. */
+  public static String of(Account account, NodeNames names, Ink ink) {
+    Story story = ExplanationBuilder.of(account);
+    return of(story, account.result(), names, ink)
+        + ProgramOutputFormatter.logs(NodeLogExcerpt.of(account, story), ink);
   }
 
   /** Returns the explanation, or the list of faults if nothing went wrong. */

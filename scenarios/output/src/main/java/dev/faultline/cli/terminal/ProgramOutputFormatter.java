@@ -6,7 +6,7 @@ import dev.faultline.values.NumberFormats;
 import java.util.List;
 
 /** Formats the stacks and logs of programs. Lines are not wrapped, so they can be searched for. */
-public final class ProgramOutputFormatter {
+final class ProgramOutputFormatter {
   private static final int MAX_LINE_LENGTH = 240;
 
   private ProgramOutputFormatter() {}
@@ -25,7 +25,7 @@ public final class ProgramOutputFormatter {
   }
 
   /** Returns a paragraph for each node. */
-  public static String logs(List<NodeLogExcerpt> excerpts, Ink ink) {
+  static String logs(List<NodeLogExcerpt> excerpts, Ink ink) {
     Rows rows = new Rows(ink);
     int width =
         excerpts.stream()

@@ -11,14 +11,10 @@ import dev.faultline.cli.support.ScenarioSource;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.ExplanationFormatter;
-import dev.faultline.cli.terminal.ProgramOutputFormatter;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.reports.story.Account;
-import dev.faultline.reports.story.ExplanationBuilder;
-import dev.faultline.reports.story.NodeLogExcerpt;
-import dev.faultline.reports.story.Story;
 import dev.faultline.values.NodeNames;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -66,19 +62,14 @@ public final class ExplainCommand implements Callable<Integer> {
       RunRecording recorded =
           WatchdogTaskRunner.call(
               hangTimeout.duration(), listener -> execution.withListener(listener).record(bar));
-      explanation = explain(recorded.account(), recorded.run().names());
+      explanation =
+          ExplanationFormatter.of(recorded.account(), recorded.run().names(), environment.ink());
     } catch (HangException hung) {
       Account upTo =
           HungRunRecorder.record(hung.hang(), source.protocols()).orElseThrow(() -> hung).account();
-      explanation = explain(upTo, NodeNames.NONE);
+      explanation = ExplanationFormatter.of(upTo, NodeNames.NONE, environment.ink());
     }
     environment.print(explanation + new Rows(environment.ink()).gap().whole("replay", replay));
     return ExitCode.AS_EXPECTED;
-  }
-
-  private String explain(Account account, NodeNames names) {
-    Story story = ExplanationBuilder.of(account);
-    return ExplanationFormatter.of(story, account.result(), names, environment.ink())
-        + ProgramOutputFormatter.logs(NodeLogExcerpt.of(account, story), environment.ink());
   }
 }
