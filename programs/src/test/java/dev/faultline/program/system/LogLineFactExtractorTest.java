@@ -2,10 +2,10 @@ package dev.faultline.program.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.campaign.swarm.ExplicitFuzzSettings;
 import dev.faultline.program.config.ProgramConfig;
-import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
-import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,14 +21,8 @@ class LogLineFactExtractorTest {
   @Test
   void triggersKnowTheFactsByTheNamesOfTheirClasses() {
     ProgramConfig config =
-        (ProgramConfig)
-            new ScenarioLoader(Protocols.installed())
-                .parse(
-                    "{system: {protocol: program, config: {main: Main, facts: {leader: a, follower: b}}}}",
-                    "test.yaml",
-                    List.of())
-                .system()
-                .config();
+        ExplicitFuzzSettings.with(
+            ProgramConfig.DEFAULT, "facts", new TreeMap<>(Map.of("leader", "a", "follower", "b")));
 
     assertThat(config.factNames())
         .containsExactly(
