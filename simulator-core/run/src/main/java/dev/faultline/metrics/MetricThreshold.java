@@ -45,7 +45,7 @@ public record MetricThreshold(
     MetricSubject subject = metric.subject();
     Optional<String> namespace = metric.alias().map(MetricAlias::namespace);
     if (namespace.isEmpty()) {
-      String of = subject.isSystem() ? "" : ", of: \"" + subject + "\"";
+      String of = subject.isSystem() ? "" : ", of: " + quoted(subject.toString());
       return "{ " + Metric.GATE + ": { " + entry + of + " } }";
     }
     List<GateAlias.SubjectKey> keys =
@@ -57,9 +57,13 @@ public record MetricThreshold(
             .subject();
     String names =
         IntStream.range(0, subject.names().size())
-            .mapToObj(i -> keys.get(i).key() + ": \"" + subject.names().get(i) + "\", ")
+            .mapToObj(i -> keys.get(i).key() + ": " + quoted(subject.names().get(i)) + ", ")
             .collect(Collectors.joining());
     return "{ " + namespace.get() + ": { " + names + entry + " } }";
+  }
+
+  private static String quoted(String name) {
+    return '"' + name.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 
   /** Returns the name of the metric that it limits. */

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -109,11 +110,21 @@ final class SweepCsvTable {
 
   /** Lower bounds get a column of their own, so that no formula takes them for exact values. */
   private void figure(Metric figure) {
-    String heading = "figure_" + figure.name().replace('.', '_') + figure.unit().columnSuffix();
+    String heading = heading(figure, columns.keySet());
     columns.put(heading, row -> amount(row, figure, MetricValue::isExact));
     if (result.rows().anyMatch(row -> amount(row, figure, MetricValue::isLowerBound).isPresent())) {
       columns.put(heading + "_at_least", row -> amount(row, figure, MetricValue::isLowerBound));
     }
+  }
+
+  /** Numbers a heading that is taken, as those of the subjects {@code a.b} and {@code a_b} are. */
+  static String heading(Metric figure, Set<String> taken) {
+    String name = "figure_" + figure.name().replace('.', '_');
+    String heading = name + figure.unit().columnSuffix();
+    for (int number = 2; taken.contains(heading); number++) {
+      heading = name + "_" + number + figure.unit().columnSuffix();
+    }
+    return heading;
   }
 
   private static Optional<BigDecimal> amount(Row row, Metric figure, Predicate<MetricValue> kind) {
