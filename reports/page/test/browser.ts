@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
 import type { HistoryPageData } from '../src/anomalies/data.ts';
 import type { PageData } from '../src/data.ts';
 import { html } from './html.ts';
@@ -48,16 +48,27 @@ export interface Look {
 export const DESK: Look = { width: 1280, height: 720 };
 export const PHONE: Look = { width: 390, height: 844 };
 
+/**
+ * Returns the context that the pages of a browser share; they store nothing in it. A new window
+ * takes several times as long as a new tab, so an empty tab keeps the window open.
+ */
+async function sharedContext(browser: Browser): Promise<BrowserContext> {
+  const [existing] = browser.contexts();
+  if (existing) return existing;
+  const context = await browser.newContext();
+  await context.newPage();
+  return context;
+}
+
 /** Opens a page; `errors` fills with what goes wrong in it. */
 export async function open(
   browser: Browser,
   url: string,
   { width, height, dark = false }: Look,
 ): Promise<{ page: Page; errors: string[] }> {
-  const page = await browser.newPage({
-    viewport: { width, height },
-    colorScheme: dark ? 'dark' : 'light',
-  });
+  const page = await (await sharedContext(browser)).newPage();
+  await page.setViewportSize({ width, height });
+  await page.emulateMedia({ colorScheme: dark ? 'dark' : 'light' });
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
   page.on('console', (message) => {
