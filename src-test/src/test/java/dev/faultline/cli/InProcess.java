@@ -45,9 +45,8 @@ public final class InProcess {
 
   /** Parses a command without running it; throws if it is not valid. */
   public static ParseResult parse(List<String> arguments) {
-    return program(LIBRARY, "", new StringWriter())
-        .command()
-        .parseArgs(arguments.toArray(String[]::new));
+    String[] words = arguments.toArray(String[]::new);
+    return program(LIBRARY, "", new StringWriter()).command(words).parseArgs(words);
   }
 
   private static Faultline program(Path library, String input, StringWriter output) {

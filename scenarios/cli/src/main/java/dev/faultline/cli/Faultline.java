@@ -40,9 +40,12 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -81,7 +84,7 @@ public final class Faultline {
   /** Also catches JVM errors such as a stack overflow, which bypass picocli's handlers. */
   private int execute(SecretVariables secrets, String... arguments) {
     try {
-      return command()
+      return command(arguments)
           .setExecutionStrategy(parsed -> executeWithoutSecrets(parsed, secrets))
           .execute(arguments);
     } catch (StackOverflowError | OutOfMemoryError | LinkageError e) {
@@ -89,38 +92,17 @@ public final class Faultline {
     }
   }
 
-  CommandLine command() {
+  /** Returns the parser for these arguments. */
+  CommandLine command(String... arguments) {
+    List<Object> commands = commands();
+    // Reading the options of all commands takes longer than many of them run.
+    List<Object> named =
+        commands.stream()
+            .filter(each -> !(each instanceof CompletionCommand)) // it lists the others
+            .filter(each -> arguments.length > 0 && name(each).equals(arguments[0]))
+            .toList();
     CommandLine root = new CommandLine(new RootCommand());
-    List.of(
-            new RunCommand(environment),
-            new FuzzCommand(environment, cluster),
-            new MergeCommand(environment),
-            new ReplayCommand(environment),
-            new CompareCommand(environment),
-            new SweepCommand(environment, cluster),
-            new ShrinkCommand(environment),
-            new BisectCommand(environment),
-            new ToleratesCommand(environment),
-            new ScoreCommand(environment),
-            new CheckCommand(environment),
-            new ListCommand(environment),
-            new ValidateCommand(environment),
-            new ShowCommand(environment),
-            new ExplainCommand(environment),
-            new TraceCommand(environment),
-            new DebugCommand(environment),
-            new NewCommand(environment))
-        .forEach(root::addSubcommand);
-    for (FamilyCommand family : PluginLoader.providers(FamilyCommand.class)) {
-      root.addSubcommand(family.create(environment));
-    }
-    List.of(
-            new SchemaCommand(environment),
-            new CompletionCommand(environment),
-            new VerificationRerunCommand(environment),
-            new CampaignRerunCommand(environment),
-            new BisectStepCommand(environment))
-        .forEach(root::addSubcommand);
+    (named.isEmpty() ? commands : named).forEach(root::addSubcommand);
     root.setCaseInsensitiveEnumValuesAllowed(true);
     HelpLayout.apply(root, environment.version());
     root.setColorScheme(
@@ -130,6 +112,47 @@ public final class Faultline {
     root.setParameterExceptionHandler((exception, words) -> usageError(exception));
     root.setExecutionExceptionHandler((exception, failed, result) -> failed(exception));
     return root;
+  }
+
+  private static String name(Object command) {
+    return command instanceof CommandLine parser
+        ? parser.getCommandName()
+        : command.getClass().getAnnotation(Command.class).name();
+  }
+
+  private List<Object> commands() {
+    List<Object> commands = new ArrayList<>();
+    Collections.addAll(
+        commands,
+        new RunCommand(environment),
+        new FuzzCommand(environment, cluster),
+        new MergeCommand(environment),
+        new ReplayCommand(environment),
+        new CompareCommand(environment),
+        new SweepCommand(environment, cluster),
+        new ShrinkCommand(environment),
+        new BisectCommand(environment),
+        new ToleratesCommand(environment),
+        new ScoreCommand(environment),
+        new CheckCommand(environment),
+        new ListCommand(environment),
+        new ValidateCommand(environment),
+        new ShowCommand(environment),
+        new ExplainCommand(environment),
+        new TraceCommand(environment),
+        new DebugCommand(environment),
+        new NewCommand(environment));
+    for (FamilyCommand family : PluginLoader.providers(FamilyCommand.class)) {
+      commands.add(family.create(environment));
+    }
+    Collections.addAll(
+        commands,
+        new SchemaCommand(environment),
+        new CompletionCommand(environment),
+        new VerificationRerunCommand(environment),
+        new CampaignRerunCommand(environment),
+        new BisectStepCommand(environment));
+    return commands;
   }
 
   private int executeWithoutSecrets(ParseResult parsed, SecretVariables secrets) {
