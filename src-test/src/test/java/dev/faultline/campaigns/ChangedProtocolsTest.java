@@ -18,14 +18,24 @@ class ChangedProtocolsTest {
   }
 
   @Test
+  void aChangedFamilySelectsItsDirectAndIndirectDependents() {
+    assertThat(ChangedProtocols.of("protocols/consensus"))
+        .contains("raft", "kafka", "stream")
+        .doesNotContain("balancer", "link");
+  }
+
+  @Test
   void everyProtocolBelongsToAFamily() throws IOException {
     try (Stream<Path> modules = Files.list(Scenarios.ROOT.resolve("protocols"))) {
       assertThat(
               modules
                   .map(module -> "protocols/" + module.getFileName())
                   .filter(module -> !module.endsWith("kit"))
-                  .flatMap(module -> ChangedProtocols.of(module).stream()))
-          .containsExactlyInAnyOrderElementsOf(BuiltInModels.names());
+                  .flatMap(ChangedProtocols::providers))
+          .containsOnlyOnceElementsOf(
+              BuiltInModels.names().stream()
+                  .map(name -> Scenarios.PROTOCOLS.require(name).getClass().getName())
+                  .toList());
     }
   }
 
