@@ -42,14 +42,15 @@
     <faultline.build>target</faultline.build>
     <faultline.werror>true</faultline.werror>
     <faultline.skippedTags>nightly,system</faultline.skippedTags>
-    <!-- The profile `system` builds the Javadoc jars. -->
+    <!-- -Dmaven.javadoc.skip=false builds the Javadoc jars. JavadocTest checks the same comments sooner. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- It also runs Error Prone and NullAway, which take three times as long as the compiler itself. -->
+    <!-- The profile `system` runs Error Prone and NullAway, which take three times as long as the compiler itself. -->
     <faultline.testChecks>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</faultline.testChecks>
     <faultline.mainChecks>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin,picocli.CommandLine.ArgGroup -Xep:RequireExplicitNullMarking:ERROR -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:InlineMeSuggester:OFF -Xep:ReferenceEquality:OFF</faultline.mainChecks>
-    <!-- Tests are over before the second compiler pays; the core that it would take runs more of them.
-         The initial sizes avoid full collections while the heap and the metaspace grow. -->
-    <faultline.testJvm>-XX:+UseParallelGC -Xms1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:TieredStopAtLevel=1</faultline.testJvm>
+    <!-- The initial sizes avoid full collections while the heap and the metaspace grow. Only Linux has huge pages. -->
+    <faultline.testHeap>-XX:+UseParallelGC -Xms1g -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</faultline.testHeap>
+    <!-- Tests are over before the second compiler pays; the core that it would take runs more of them. -->
+    <faultline.testJvm>${faultline.testHeap} -XX:ReservedCodeCacheSize=240m -XX:TieredStopAtLevel=1</faultline.testJvm>
     <argLine>${faultline.testJvm}</argLine>
     <!-- The argLine of the modules whose system tests take minutes. -->
     <faultline.longTestJvm>${faultline.testJvm}</faultline.longTestJvm>
@@ -773,8 +774,7 @@
         <faultline.skippedTags>nightly</faultline.skippedTags>
         <!-- Long enough for the second compiler to pay; with less inlining it is done sooner.
              Tests read stack traces, which it would otherwise drop from frequent exceptions. -->
-        <faultline.longTestJvm>-XX:+UseParallelGC -Xms1g -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=1000 -XX:FreqInlineSize=120 -XX:-OmitStackTraceInFastThrow</faultline.longTestJvm>
-        <maven.javadoc.skip>false</maven.javadoc.skip>
+        <faultline.longTestJvm>${faultline.testHeap} -XX:InlineSmallCode=1000 -XX:FreqInlineSize=120 -XX:-OmitStackTraceInFastThrow</faultline.longTestJvm>
       </properties>
       <build>
         <plugins>

@@ -19,6 +19,8 @@
     <!-- An example: it is built, and not installed. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
+    <!-- These tests end before the C2 compiler pays off. Remove this for campaigns that take minutes. -->
+    <argLine>-XX:+UseParallelGC -XX:TieredStopAtLevel=1</argLine>
   </properties>
 
   <dependencies>
