@@ -21,4 +21,5 @@ jobs:
           cache: maven
       # The guides name the jars of the adapters.
       - run: mvn -B -Dquick -DskipTests package
-      - run: mvn -B -Dquick -Dnightly test -pl src-test,src-test/guests/zookeeper -am
+      - run: mvn -B -Dquick -Dnightly -Pspark verify
+      - run: mvn -B -Dquick -DskipTests -Dmaven.javadoc.skip=false -Pspark verify

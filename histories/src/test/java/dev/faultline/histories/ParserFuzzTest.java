@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,12 +53,14 @@ class ParserFuzzTest extends HistoryFileFixture {
           "invoke",
           "\u001b");
 
+  @Tag("system")
   @ParameterizedTest
   @EnumSource
   void mutatedSyntaxIsReadOrRefused(HistoryFormat format) {
     fuzz("cas-register", Samples.of(format));
   }
 
+  @Tag("system")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -27,7 +27,7 @@ public final class CalibrationPage {
       about one interval in twenty misses by chance. After a warm-up each seed has 50 000 requests, 100 000 with several workers,
       and 400 000 at ρ = 0.9. No figure depends on the machine.
 
-      `CalibrationTest` holds each row to its tolerance; those at ρ = 0.9 run [every night](../../CONTRIBUTING.md#the-checks).
+      `CalibrationTest` holds each row to its tolerance; most rows of queues and balancers run only [every night](../../CONTRIBUTING.md#the-checks).
 
       ## One server
 

@@ -16,16 +16,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs give the numbers of theory. */
 class CalibrationTest {
-  private static Stream<Experiment> all() {
+  static Stream<Experiment> all() {
     return Stream.concat(Experiments.queues().stream(), Experiments.balancers().stream());
   }
 
-  static Stream<Experiment> moderate() {
-    return all().filter(experiment -> !experiment.rig().isLong());
-  }
-
-  static Stream<Experiment> heavy() {
-    return all().filter(experiment -> experiment.rig().isLong());
+  /** The first experiment of each name, which is the one with the lowest load. */
+  static Stream<Experiment> sample() {
+    return Stream.of("M/M/1", "M/M/2", "M/M/1/5", "M/D/1", "2 choices, N = 100")
+        .map(name -> all().filter(each -> each.name().equals(name)).findFirst().orElseThrow());
   }
 
   static Stream<Figure> figures() {
@@ -69,15 +67,15 @@ class CalibrationTest {
 
   @Tag("system")
   @ParameterizedTest
-  @MethodSource("moderate")
-  void queuesAgreeWithTheoryUnderModerateLoad(Experiment experiment) {
+  @MethodSource("sample")
+  void aSampleOfQueuesAgreesWithTheory(Experiment experiment) {
     assertAgrees(experiment);
   }
 
   @Tag("nightly")
   @ParameterizedTest
-  @MethodSource("heavy")
-  void queuesAgreeWithTheoryUnderHeavyLoad(Experiment experiment) {
+  @MethodSource("all")
+  void allQueuesAgreeWithTheory(Experiment experiment) {
     assertAgrees(experiment);
   }
 

@@ -40,10 +40,6 @@ record Rig(int servers, int workers, double load, int requests, List<String> set
     return load > 0.8;
   }
 
-  boolean isLong() {
-    return isHeavy(load);
-  }
-
   /** A run for each of the seeds from 1 on. */
   List<RunResult> run() {
     long rate = Math.round(100 * load * servers * workers);

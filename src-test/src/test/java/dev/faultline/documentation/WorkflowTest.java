@@ -63,6 +63,7 @@ class WorkflowTest {
     executor.close();
   }
 
+  @Tag("nightly")
   @Test
   void theNightlyMatrixRunsAndMerges() throws IOException, InterruptedException {
     JsonNode jobs = YAML.readTree(read(WORKFLOW)).at("/jobs");

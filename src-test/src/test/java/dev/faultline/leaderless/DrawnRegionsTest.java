@@ -10,6 +10,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DrawnRegionsTest {
@@ -24,6 +25,7 @@ class DrawnRegionsTest {
     return drawn;
   }
 
+  @Tag("system")
   @Test
   void theDefaultCampaignDrawsRegionsAndTheirLevels() {
     assertThat(draw(200))

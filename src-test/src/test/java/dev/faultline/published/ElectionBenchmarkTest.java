@@ -39,6 +39,7 @@ class ElectionBenchmarkTest {
     assertThat(ElectionTrials.quantile(millis, 0.5)).isGreaterThan(10_000);
   }
 
+  @Tag("nightly")
   @Test
   @DisplayName(
       "the figure tells whether a candidate's vote is on disk before it asks: 287 ms or 120")

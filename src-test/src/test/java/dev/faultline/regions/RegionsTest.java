@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,6 +149,7 @@ class RegionsTest {
         .isEqualTo(tolerated);
   }
 
+  @Tag("system")
   @Test
   void campaignsStrikeZonesWithAnyNumberOfNodes() throws IOException {
     Scenario base = load(NESTED);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.campaign.Shape;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.testkit.scenario.Scenarios;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ShardFailureSignatureTest {
@@ -15,6 +16,7 @@ class ShardFailureSignatureTest {
     return Shape.of(Scenarios.run(scenario).violations().getFirst());
   }
 
+  @Tag("system")
   @Test
   void oneBugIsOneFailureWhateverTheBoundsOfTheShard() {
     assertThat(signature(1)).isEqualTo(signature(2));

@@ -114,6 +114,7 @@ class ClusterCommandsTest {
     assertThat(campaign.at("/notes").toString()).doesNotContain("consecutive");
   }
 
+  @Tag("nightly")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -142,6 +143,7 @@ class ClusterCommandsTest {
     assertThat(output.code()).isOne();
   }
 
+  @Tag("nightly")
   @ParameterizedTest
   @ValueSource(strings = {"fuzz", "sweep"})
   void aLeakThatNoSingleSeedRepeatsGivesNoPass(String name) throws IOException {
@@ -164,6 +166,7 @@ class ClusterCommandsTest {
     assertThat(output.code()).isEqualTo(70);
   }
 
+  @Tag("nightly")
   @Test
   void aCampaignEndsAfterTenFatalSeeds() throws IOException {
     List<String> command = command("fuzz", Mode.ALWAYS_EXITING, "--seeds=1000000");

@@ -83,6 +83,7 @@ class SparkSubmitTest {
     return words;
   }
 
+  @Tag("nightly")
   @Test
   void aCampaignIsThatOfOneMachineAlthoughAWorkerIsKilled() throws Exception {
     List<String> command = fuzz(FragileProtocol.Mode.THROWING, "--seeds=500", "--hang-after=1m");
@@ -139,6 +140,7 @@ class SparkSubmitTest {
         .containsKey("raft-leader-crashes/sweep-nodes/goodput.png");
   }
 
+  @Tag("nightly")
   @Test
   void aRangeWhoseExecutorIsLostIsRepeatedAndBlamesNoSeed() throws Exception {
     List<String> command =
@@ -198,6 +200,11 @@ class SparkSubmitTest {
         new DataInputStream(SparkMain.class.getResourceAsStream("SparkMain.class"))) {
       assertThat(code.readLong() & 0xffff).as("the class file version of Java 17").isEqualTo(61);
     }
+  }
+
+  @Tag("nightly")
+  @Test
+  void aDriverOrExecutorOnJdk17GetsOneLine() throws Exception {
     // Not every machine has such a JDK.
     for (Path old : jdk17().stream().toList()) {
       List<String> command = List.of("fuzz", "raft/calm", "--out=out");

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +92,7 @@ class CacheServerTest {
   }
 
   /** Requests are a Poisson process, and a recomputation takes a second. */
+  @Tag("system")
   @ParameterizedTest
   @CsvSource({"1, 30, 3000, 0.05", "2, 30, 3000, 0.05", "1, 1000, 500, 0.12"})
   void earlyRecomputationGivesTheSameStampedeAtAnyRate(

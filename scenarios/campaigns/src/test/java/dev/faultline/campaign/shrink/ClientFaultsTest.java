@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Failures that need a fault of a client. */
@@ -26,6 +27,7 @@ class ClientFaultsTest {
     return new ScenarioLoader(PROTOCOLS).parse(text, "clients.yaml", List.of());
   }
 
+  @Tag("system")
   @Test
   @DisplayName("the crash of one client is left, in a scenario that reads back equal")
   void shrinks() {

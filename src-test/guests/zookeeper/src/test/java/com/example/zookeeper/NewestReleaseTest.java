@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.faultline.junit.SimulationReport;
 import dev.faultline.junit.SimulationTest;
+import org.junit.jupiter.api.Tag;
 
 /** ZooKeeper 3.10.0: what it survives, and what it does not. */
 class NewestReleaseTest {
@@ -24,11 +25,13 @@ class NewestReleaseTest {
     assertEquals(0, report.seedsWith("DigestMismatch"));
   }
 
+  @Tag("nightly")
   @SimulationTest(scenario = "scenarios/snapshot-before-epoch.yaml", seeds = 2)
   void snapshotOfALaterEpochPreventsTheStart(SimulationReport report) {
     assertEquals(2, report.seedsWith("EpochTooOld"));
   }
 
+  @Tag("nightly")
   @SimulationTest(scenario = "scenarios/log-before-epoch.yaml", seeds = 2)
   void logOfALaterEpochPreventsTheStart(SimulationReport report) {
     assertEquals(2, report.seedsWith("EpochTooOld"));
@@ -45,9 +48,11 @@ class NewestReleaseTest {
       seeds = 1)
   void firstSnapshotSurvivesAfterWriteback() {}
 
+  @Tag("nightly")
   @SimulationTest(scenario = "scenarios/unsynced-log.yaml", seeds = 1)
   void lostEndOfAnOlderLogCausesAStaleRead() {}
 
+  @Tag("nightly")
   @SimulationTest(
       scenario = "scenarios/unsynced-log.yaml",
       set = {PASS, EARLY_WRITEBACK},

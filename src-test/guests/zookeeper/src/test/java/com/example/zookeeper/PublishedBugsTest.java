@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.faultline.junit.SimulationReport;
 import dev.faultline.junit.SimulationTest;
+import org.junit.jupiter.api.Tag;
 
 /** Each published bug shows in the release before its fix, and not in the release with it. */
 class PublishedBugsTest {
@@ -22,11 +23,13 @@ class PublishedBugsTest {
     assertEquals(1, report.seedsWith("DeletedEmptyLog"));
   }
 
+  @Tag("nightly")
   @SimulationTest(scenario = "scenarios/gap-in-diff.yaml", seeds = 2)
   void gapInADiffLosesAWrite(SimulationReport report) {
     assertEquals(2, report.seedsWith("DigestMismatch"));
   }
 
+  @Tag("nightly")
   @SimulationTest(
       scenario = "scenarios/gap-in-diff.yaml",
       set = {PASS, "system.config.classpath=[../target/3.9.4/*]"},
@@ -35,9 +38,11 @@ class PublishedBugsTest {
     assertEquals(0, report.seedsWith("DigestMismatch"));
   }
 
+  @Tag("nightly")
   @SimulationTest(scenario = "scenarios/epoch-before-log.yaml", seeds = 2)
   void epochBeforeTheLogLosesAWrite() {}
 
+  @Tag("nightly")
   @SimulationTest(
       scenario = "scenarios/epoch-before-log.yaml",
       set = {PASS, "system.config.classpath=[../target/3.9.2/*]"},
@@ -53,11 +58,13 @@ class PublishedBugsTest {
       seeds = 2)
   void diffIsLoggedAfterTheFix() {}
 
+  @Tag("nightly")
   @SimulationTest(scenario = "scenarios/epoch-not-renamed.yaml", seeds = 2)
   void missedRenamePreventsTheStart(SimulationReport report) {
     assertEquals(2, report.seedsWith("EpochTooOld"));
   }
 
+  @Tag("nightly")
   @SimulationTest(
       scenario = "scenarios/epoch-not-renamed.yaml",
       set = {PASS, "system.config.classpath=[../target/3.6.3/*]"},

@@ -56,12 +56,22 @@ class StoriesTest {
 
   @ParameterizedTest
   @MethodSource("duels")
-  void theWinnerIsAFifthBetterWithEachSeed(Duel duel) {
-    for (int seed = 1; seed <= 3; seed++) {
-      assertThat(duel.of(duel.winner(), seed))
-          .as("seed %d", seed)
-          .isLessThan(0.8 * duel.of(duel.loser(), seed));
-    }
+  void theWinnerIsAFifthBetter(Duel duel) {
+    assertAFifthBetter(duel, 1);
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest
+  @MethodSource("duels")
+  void theWinnerIsAFifthBetterWithOtherSeeds(Duel duel) {
+    assertAFifthBetter(duel, 2);
+    assertAFifthBetter(duel, 3);
+  }
+
+  private static void assertAFifthBetter(Duel duel, int seed) {
+    assertThat(duel.of(duel.winner(), seed))
+        .as("seed %d", seed)
+        .isLessThan(0.8 * duel.of(duel.loser(), seed));
   }
 
   static Stream<String> policies() {
@@ -82,6 +92,7 @@ class StoriesTest {
   }
 
   /** The means of an independent simulation, in service times of 100ms. One choice is random. */
+  @Tag("nightly")
   @ParameterizedTest
   @CsvSource({"unlimited, 23.2", "1, 10.2", "2, 5.1"})
   void staleReportsMakeAHerdUnlessOnlyTwoAreCompared(String choices, double serviceTimes) {

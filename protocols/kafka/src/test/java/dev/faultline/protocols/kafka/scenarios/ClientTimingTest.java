@@ -6,6 +6,7 @@ import static dev.faultline.protocols.kafka.scenarios.LibraryRun.CONSUMER;
 import static dev.faultline.protocols.kafka.scenarios.LibraryRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ class ClientTimingTest {
     assertThat(run.count(REPROCESSED)).isZero();
   }
 
+  @Tag("system")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * Reproduces Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums",
  * for N = 3 and R = W = 1. {@code docs/reference/real-systems.md} explains the tolerances.
  */
-@Tag("system")
+@Tag("nightly")
 class PublishedStalenessTest {
   private static final int SEED = Integer.getInteger("faultline.staleness.seed", 1);
 
