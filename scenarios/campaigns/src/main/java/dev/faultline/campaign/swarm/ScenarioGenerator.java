@@ -11,6 +11,7 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.GuardedRandomizableConfig;
 import dev.faultline.scenario.LastVoterRemovalPrecheck;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.Protocols;
@@ -213,7 +214,9 @@ public final class ScenarioGenerator {
   }
 
   private static List<String> regions(SystemSection system) {
-    return system.config() instanceof RandomizableConfig config ? config.regions() : List.of();
+    return GuardedRandomizableConfig.of(system.config())
+        .map(RandomizableConfig::regions)
+        .orElse(List.of());
   }
 
   /** A kept check would raise false alarms in a drawn mode that promises less. */
@@ -338,9 +341,10 @@ public final class ScenarioGenerator {
     }
     kinds = kinds.stream().filter(kind -> kind != FaultKind.TRAITOR).toList();
     faults.addAll(drawn(draw, kinds, scene));
-    if (draft.system.config() instanceof RandomizableConfig config) {
+    Optional<RandomizableConfig> config = GuardedRandomizableConfig.of(draft.system.config());
+    if (config.isPresent()) {
       SeededRandom own = random.at("longFaults");
-      faults.addAll(draw.longFaults(config.drawLongFaults(scene.servers(), own), kinds, own));
+      faults.addAll(draw.longFaults(config.get().drawLongFaults(scene.servers(), own), kinds, own));
     }
     if (beyondBudget) {
       faults.addAll(draw.permanentCrashes(random.at("stops")));
