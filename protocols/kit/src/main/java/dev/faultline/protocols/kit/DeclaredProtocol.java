@@ -1,6 +1,7 @@
 package dev.faultline.protocols.kit;
 
 import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.FlawedVariants;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
@@ -8,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
@@ -64,5 +66,17 @@ public abstract class DeclaredProtocol<C extends Record> implements Protocol<C> 
   @SuppressWarnings("unchecked")
   protected final <R> R rules(Optional<String> flaw, Supplier<R> correct) {
     return (R) KnownFlaw.<Object>rules(spec.name, spec.flaws, flaw, correct::get);
+  }
+
+  /**
+   * Sets up a comparison of the correct rules with those of each declared flaw.
+   *
+   * @param rules the class of the protocol's rules; those of every flaw must have this type
+   * @param differs receives the id of each flaw that would have changed the run
+   */
+  @API(status = API.Status.INTERNAL)
+  @SuppressWarnings("unchecked")
+  protected final <R> FlawedVariants<R> variants(Class<R> rules, Consumer<String> differs) {
+    return KnownFlaw.variants(rules, (List<KnownFlaw<R>>) (List<?>) spec.flaws, differs);
   }
 }

@@ -13,7 +13,6 @@ import dev.faultline.protocols.replicated.ReplicatedLog;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FlawedVariants;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
@@ -73,8 +72,7 @@ public final class MultiPaxosProtocol extends DeclaredProtocol<MultiPaxosConfig>
   @Override
   public Optional<Deployment<?>> deployComparing(
       MultiPaxosConfig config, List<NodeId> nodes, Consumer<String> differs) {
-    FlawedVariants<MultiPaxosRules> variants =
-        KnownFlaw.variants(MultiPaxosRules.class, List.of(MultiPaxosFlaw.values()), differs);
+    FlawedVariants<MultiPaxosRules> variants = variants(MultiPaxosRules.class, differs);
     return Optional.of(deploy(config, nodes, new FlawTrackingMultiPaxosRules(variants)));
   }
 

@@ -13,7 +13,6 @@ import dev.faultline.protocols.replicated.ReplicatedLog;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FlawedVariants;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
@@ -96,8 +95,7 @@ public final class RaftProtocol extends DeclaredProtocol<RaftConfig>
   @Override
   public Optional<Deployment<?>> deployComparing(
       RaftConfig config, List<NodeId> nodes, Consumer<String> differs) {
-    FlawedVariants<RaftRules> variants =
-        KnownFlaw.variants(RaftRules.class, List.of(RaftFlaw.values()), differs);
+    FlawedVariants<RaftRules> variants = variants(RaftRules.class, differs);
     return Optional.of(new RaftDeployment(config, nodes, new FlawTrackingRaftRules(variants)));
   }
 

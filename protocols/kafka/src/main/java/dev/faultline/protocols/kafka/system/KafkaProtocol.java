@@ -6,14 +6,13 @@ import dev.faultline.protocols.kafka.config.KafkaConfig;
 import dev.faultline.protocols.kafka.config.KafkaConfigWarnings;
 import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.flawed.FlawTrackingKafkaRules;
-import dev.faultline.protocols.kafka.flawed.KafkaFlaw;
+import dev.faultline.protocols.kafka.flawed.KafkaFlaws;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.protocols.kafka.producer.RecordsService;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -28,15 +27,15 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
 
   public KafkaProtocol() {
     super(
-        ProtocolSpec.named(
-                NAME,
-                "A model of Apache Kafka 4: replicated partitions, idempotent and transactional producers, and consumer groups (after its KIPs).")
-            .services(RecordsService.NAME)
-            .tiers(
-                ResolvedClusterConfig.BROKERS,
-                ResolvedClusterConfig.CONTROLLERS,
-                ResolvedClusterConfig.CONSUMERS)
-            .flaws(KafkaFlaw.values(), KafkaFlaw::flaw, KafkaFlaw::rules));
+        KafkaFlaws.addTo(
+            ProtocolSpec.named(
+                    NAME,
+                    "A model of Apache Kafka 4: replicated partitions, idempotent and transactional producers, and consumer groups (after its KIPs).")
+                .services(RecordsService.NAME)
+                .tiers(
+                    ResolvedClusterConfig.BROKERS,
+                    ResolvedClusterConfig.CONTROLLERS,
+                    ResolvedClusterConfig.CONSUMERS)));
   }
 
   @Override
@@ -92,10 +91,7 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
       KafkaConfig config, List<NodeId> nodes, Consumer<String> differs) {
     return Optional.of(
         deploy(
-            config,
-            nodes,
-            new FlawTrackingKafkaRules(
-                KnownFlaw.variants(KafkaSafetyRules.class, List.of(KafkaFlaw.values()), differs))));
+            config, nodes, new FlawTrackingKafkaRules(variants(KafkaSafetyRules.class, differs))));
   }
 
   private static Deployment<?> deploy(

@@ -6,11 +6,10 @@ import dev.faultline.protocols.services.IngressService;
 import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.config.ServicesConfig;
 import dev.faultline.protocols.services.flawed.FlawTrackingKubernetesRules;
-import dev.faultline.protocols.services.flawed.ServicesFlaw;
+import dev.faultline.protocols.services.flawed.ServicesFlaws;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
@@ -25,12 +24,12 @@ public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig> {
 
   public ServicesProtocol() {
     super(
-        ProtocolSpec.named(
-                "services",
-                "Your own architecture: services that call each other, in pods on the hosts h1 onwards, with probes, rollouts, autoscaling and alerts (after Kubernetes and Prometheus).")
-            .services(IngressService.NAME)
-            .tiers(HOSTS)
-            .flaws(ServicesFlaw.values(), ServicesFlaw::flaw, ServicesFlaw::rules));
+        ServicesFlaws.addTo(
+            ProtocolSpec.named(
+                    "services",
+                    "Your own architecture: services that call each other, in pods on the hosts h1 onwards, with probes, rollouts, autoscaling and alerts (after Kubernetes and Prometheus).")
+                .services(IngressService.NAME)
+                .tiers(HOSTS)));
   }
 
   @Override
@@ -64,9 +63,7 @@ public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig> {
   public Optional<Deployment<?>> deployComparing(
       ServicesConfig config, List<NodeId> nodes, Consumer<String> differs) {
     KubernetesSafetyRules rules =
-        new FlawTrackingKubernetesRules(
-            KnownFlaw.variants(
-                KubernetesSafetyRules.class, List.of(ServicesFlaw.values()), differs));
+        new FlawTrackingKubernetesRules(variants(KubernetesSafetyRules.class, differs));
     return Optional.of(new ServicesDeployment(ResolvedCallGraph.of(config), nodes, rules));
   }
 }

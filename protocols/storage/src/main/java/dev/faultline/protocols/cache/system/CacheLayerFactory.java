@@ -4,7 +4,7 @@ import dev.faultline.protocols.cache.BackingStoreAdapter;
 import dev.faultline.protocols.cache.CacheConfig;
 import dev.faultline.protocols.cache.CacheSafetyRules;
 import dev.faultline.protocols.cache.CacheSetup;
-import dev.faultline.protocols.cache.flawed.CacheFlaw;
+import dev.faultline.protocols.cache.flawed.CacheFlaws;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RunSettings;
@@ -13,6 +13,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What a store's protocol calls to offer a cache. */
@@ -30,6 +31,7 @@ public final class CacheLayerFactory {
   /**
    * Deploys a store, behind a cache if there are cache nodes.
    *
+   * @param rules returns the rules that the protocol declared for a flaw of the cache, if any
    * @param store deploys the store on its own nodes, with its own flaw
    */
   @SuppressWarnings("unchecked") // The store's nodes get only the store's messages.
@@ -38,11 +40,9 @@ public final class CacheLayerFactory {
       BackingStoreAdapter adapter,
       List<NodeId> nodes,
       Optional<String> flaw,
+      Function<Optional<String>, CacheSafetyRules> rules,
       BiFunction<List<NodeId>, Optional<String>, Deployment<?>> store) {
-    Optional<CacheFlaw> own =
-        Stream.of(CacheFlaw.values())
-            .filter(each -> flaw.equals(Optional.of(each.name())))
-            .findFirst();
+    Optional<String> own = flaw.filter(CacheFlaws.IDS::contains);
     Deployment<?> backend =
         store.apply(storeNodes(nodes), own.isPresent() ? Optional.empty() : flaw);
     List<NodeId> caches = TIER.among(nodes);
@@ -57,11 +57,10 @@ public final class CacheLayerFactory {
       throw new IllegalArgumentException(
           "cache: cache nodes need this section; write 'cache: true' under 'config' for its defaults, or 'caches: 0' under 'nodes' for no cache");
     }
-    CacheSafetyRules rules = own.map(CacheFlaw::rules).orElseGet(CacheSafetyRules::new);
     return new CachedDeployment(
         (Deployment<Object>) backend,
         storeNodes(nodes),
-        new CacheSetup(config.get(), rules, adapter, caches));
+        new CacheSetup(config.get(), rules.apply(own), adapter, caches));
   }
 
   /** Returns the cache's settings and flaws that have no effect in a run. */
@@ -69,7 +68,8 @@ public final class CacheLayerFactory {
       Optional<CacheConfig> config, RunSettings run) {
     return config
         .map(cache -> new CacheConfigWarnings(cache, run).inactiveSettings())
-        .orElseGet(
-            () -> InactiveSetting.unless(false, "the section cache and cache nodes", "M01", "M02"));
+        .orElseGet(() ->
+            InactiveSetting.unless(
+                false, "the section cache and cache nodes", CacheFlaws.IDS.toArray(String[]::new)));
   }
 }

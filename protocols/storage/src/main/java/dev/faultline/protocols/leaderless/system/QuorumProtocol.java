@@ -1,13 +1,14 @@
 package dev.faultline.protocols.leaderless.system;
 
-import dev.faultline.protocols.cache.flawed.CacheFlaw;
+import dev.faultline.protocols.cache.CacheSafetyRules;
+import dev.faultline.protocols.cache.flawed.CacheFlaws;
 import dev.faultline.protocols.cache.system.CacheLayerFactory;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumSafetyRules;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
-import dev.faultline.protocols.leaderless.flawed.QuorumFlaw;
+import dev.faultline.protocols.leaderless.flawed.QuorumFlaws;
 import dev.faultline.protocols.leaderless.service.StoreService;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
@@ -25,13 +26,13 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
 
   public QuorumProtocol() {
     super(
-        ProtocolSpec.named(
-                NAME,
-                "A leaderless store with tunable quorums, hinted handoff, read repair and anti-entropy, after Dynamo (DeCandia and others, 2007) or Apache Cassandra 5.0.")
-            .services(StoreService.NAME)
-            .tiers(Tier.SERVERS, CacheLayerFactory.TIER)
-            .flaws(QuorumFlaw.values(), QuorumFlaw::flaw, QuorumFlaw::rules)
-            .flaws(CacheFlaw.values(), CacheFlaw::flaw, CacheFlaw::rules));
+        CacheFlaws.addTo(
+            QuorumFlaws.addTo(
+                ProtocolSpec.named(
+                        NAME,
+                        "A leaderless store with tunable quorums, hinted handoff, read repair and anti-entropy, after Dynamo (DeCandia and others, 2007) or Apache Cassandra 5.0.")
+                    .services(StoreService.NAME)
+                    .tiers(Tier.SERVERS, CacheLayerFactory.TIER))));
   }
 
   @Override
@@ -72,6 +73,7 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
         new KeyValueCacheAdapter(config.valueSize()),
         nodes,
         flaw,
+        own -> rules(own, CacheSafetyRules::new),
         (servers, own) -> deployStore(config, servers, own));
   }
 

@@ -14,7 +14,6 @@ import dev.faultline.protocols.primarybackup.Setup;
 import dev.faultline.protocols.primarybackup.flawed.PrimaryBackupFlaw;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
@@ -120,9 +119,7 @@ public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupC
         deploy(
             config,
             nodes,
-            new FlawTrackingPrimaryBackupRules(
-                KnownFlaw.variants(
-                    PrimaryBackupRules.class, List.of(PrimaryBackupFlaw.values()), differs))));
+            new FlawTrackingPrimaryBackupRules(variants(PrimaryBackupRules.class, differs))));
   }
 
   private static Deployment<?> deploy(

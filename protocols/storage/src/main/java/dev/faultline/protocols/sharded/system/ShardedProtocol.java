@@ -1,6 +1,7 @@
 package dev.faultline.protocols.sharded.system;
 
-import dev.faultline.protocols.cache.flawed.CacheFlaw;
+import dev.faultline.protocols.cache.CacheSafetyRules;
+import dev.faultline.protocols.cache.flawed.CacheFlaws;
 import dev.faultline.protocols.cache.system.CacheLayerFactory;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -9,7 +10,7 @@ import dev.faultline.protocols.sharded.ShardedCluster;
 import dev.faultline.protocols.sharded.config.ConfigValidator;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.protocols.sharded.config.UnusedSettingsFinder;
-import dev.faultline.protocols.sharded.flawed.ShardFlaw;
+import dev.faultline.protocols.sharded.flawed.ShardFlaws;
 import dev.faultline.protocols.sharded.table.TableService;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
@@ -30,13 +31,13 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
 
   public ShardedProtocol() {
     super(
-        ProtocolSpec.named(
-                NAME,
-                "A table whose shards are replicated with Raft, and move, split and merge while in use (after Bigtable, Chang and others, 2006, and TiKV).")
-            .services(TableService.NAME)
-            .tiers(Tier.SERVERS, ShardedCluster.DIRECTORY, CacheLayerFactory.TIER)
-            .flaws(ShardFlaw.values(), ShardFlaw::flaw, ShardFlaw::rules)
-            .flaws(CacheFlaw.values(), CacheFlaw::flaw, CacheFlaw::rules));
+        CacheFlaws.addTo(
+            ShardFlaws.addTo(
+                ProtocolSpec.named(
+                        NAME,
+                        "A table whose shards are replicated with Raft, and move, split and merge while in use (after Bigtable, Chang and others, 2006, and TiKV).")
+                    .services(TableService.NAME)
+                    .tiers(Tier.SERVERS, ShardedCluster.DIRECTORY, CacheLayerFactory.TIER))));
   }
 
   @Override
@@ -87,6 +88,7 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
         new TableCacheAdapter(config.table()),
         nodes,
         flaw,
+        own -> rules(own, CacheSafetyRules::new),
         (servers, own) -> deployStore(config, servers, own));
   }
 

@@ -24,7 +24,7 @@ import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.config.ServerSettings;
 import dev.faultline.protocols.leaderless.config.SpeculativeRetry;
-import dev.faultline.protocols.leaderless.flawed.QuorumFlaw;
+import dev.faultline.protocols.leaderless.flawed.QuorumFlaws;
 import dev.faultline.protocols.leaderless.ring.Quorum;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.protocols.leaderless.service.StoreOperation.Get;
@@ -186,7 +186,7 @@ class ClusterTest {
 
   @Test
   void streamingFromAReplicaThatStaysIsAViolation() {
-    assertThat(bootstrap(QuorumFlaw.H01.rules()).violated())
+    assertThat(bootstrap(QuorumFlaws.streamsFromAnyReplica()).violated())
         .containsExactly("quorum-store/consistent-range-movement");
   }
 

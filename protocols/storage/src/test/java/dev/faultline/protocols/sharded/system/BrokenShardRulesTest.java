@@ -9,7 +9,7 @@ import dev.faultline.protocols.sharded.ShardMessage.Reply;
 import dev.faultline.protocols.sharded.ShardOwnershipRules;
 import dev.faultline.protocols.sharded.StoredCell;
 import dev.faultline.protocols.sharded.StoredReply;
-import dev.faultline.protocols.sharded.flawed.ShardFlaw;
+import dev.faultline.protocols.sharded.flawed.ShardFlaws;
 import dev.faultline.protocols.sharded.placement.Shard;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -33,17 +33,18 @@ class BrokenShardRulesTest {
 
   @Test
   void switchingBeforeTheCopyIsCaught() {
-    assertThat(violated(ShardFlaw.H03.rules())).startsWith("data-intact", "single-owner");
+    assertThat(violated(ShardFlaws.activatesBeforeCopy()))
+        .startsWith("data-intact", "single-owner");
   }
 
   @Test
   void acknowledgingOnReceiptIsCaught() {
-    assertThat(violated(ShardFlaw.H04.rules())).startsWith("commit-before-ack");
+    assertThat(violated(ShardFlaws.acknowledgesOnReceipt())).startsWith("commit-before-ack");
   }
 
   @Test
   void servingWhileFencedIsCaught() {
-    assertThat(violated(ShardFlaw.N36.rules())).startsWith("single-owner");
+    assertThat(violated(ShardFlaws.servesWhileFenced())).startsWith("single-owner");
   }
 
   @Test

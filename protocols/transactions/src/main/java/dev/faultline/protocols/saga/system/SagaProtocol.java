@@ -7,7 +7,6 @@ import dev.faultline.protocols.saga.SagaConfig;
 import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.protocols.saga.flawed.SagaFlaw;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -53,9 +52,7 @@ public final class SagaProtocol extends WorkflowProtocol<SagaConfig>
   @Override
   public Optional<Deployment<?>> deployComparing(
       SagaConfig config, List<NodeId> nodes, Consumer<String> differs) {
-    SagaRules rules =
-        new FlawTrackingSagaRules(
-            KnownFlaw.variants(SagaRules.class, List.of(SagaFlaw.values()), differs));
+    SagaRules rules = new FlawTrackingSagaRules(variants(SagaRules.class, differs));
     return Optional.of(new SagaDeployment(config, nodes, rules));
   }
 }

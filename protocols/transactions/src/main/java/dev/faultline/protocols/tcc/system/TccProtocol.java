@@ -9,7 +9,6 @@ import dev.faultline.protocols.tcc.TccRules;
 import dev.faultline.protocols.tcc.flawed.TccFlaw;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
@@ -60,9 +59,7 @@ public final class TccProtocol extends WorkflowProtocol<TccConfig> implements Pr
   @Override
   public Optional<Deployment<?>> deployComparing(
       TccConfig config, List<NodeId> nodes, Consumer<String> differs) {
-    TccRules rules =
-        new FlawTrackingTccRules(
-            KnownFlaw.variants(TccRules.class, List.of(TccFlaw.values()), differs));
+    TccRules rules = new FlawTrackingTccRules(variants(TccRules.class, differs));
     return Optional.of(new TccDeployment(config, nodes, rules));
   }
 }

@@ -9,7 +9,6 @@ import dev.faultline.protocols.threephase.ThreePhaseRules;
 import dev.faultline.protocols.threephase.flawed.ThreePhaseFlaw;
 import dev.faultline.protocols.transactions.Translation;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -72,8 +71,7 @@ public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
   public Optional<Deployment<?>> deployComparing(
       ThreePhaseConfig config, List<NodeId> nodes, Consumer<String> differs) {
     ThreePhaseRules rules =
-        new FlawTrackingThreePhaseRules(
-            KnownFlaw.variants(ThreePhaseRules.class, List.of(ThreePhaseFlaw.values()), differs));
+        new FlawTrackingThreePhaseRules(variants(ThreePhaseRules.class, differs));
     return Optional.of(deploy(config, nodes, rules));
   }
 

@@ -14,7 +14,6 @@ import dev.faultline.protocols.twophase.TwoPhaseRules;
 import dev.faultline.protocols.twophase.flawed.TwoPhaseFlaw;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
@@ -102,9 +101,7 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
   @Override
   public Optional<Deployment<?>> deployComparing(
       TwoPhaseConfig config, List<NodeId> nodes, Consumer<String> differs) {
-    TwoPhaseRules rules =
-        new FlawTrackingTwoPhaseRules(
-            KnownFlaw.variants(TwoPhaseRules.class, List.of(TwoPhaseFlaw.values()), differs));
+    TwoPhaseRules rules = new FlawTrackingTwoPhaseRules(variants(TwoPhaseRules.class, differs));
     return Optional.of(deploy(config, nodes, rules));
   }
 
