@@ -49,6 +49,7 @@ public interface Protocol<C extends Record> {
    * Returns whether nodes poll each other even when they are idle. A long list of the steps of a
    * shrunk failure then omits the messages and timers that led to no fact.
    */
+  @API(status = API.Status.INTERNAL)
   default boolean pollsContinuously() {
     return false;
   }
