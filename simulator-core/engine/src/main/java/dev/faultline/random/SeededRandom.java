@@ -50,18 +50,32 @@ public class SeededRandom {
     return uniform() < probability;
   }
 
-  /** Returns a uniformly distributed integer; both bounds are inclusive. */
+  /**
+   * Returns a uniform integer; both bounds are inclusive, and a lower {@code max} gives {@code
+   * min}.
+   */
   public int between(int min, int max) {
-    return min + RandomValues.below(Hash.mix(key), max - min + 1);
+    long count = Math.max(1, (long) max - min + 1);
+    return (int) (min + Math.unsignedMultiplyHigh(Hash.mix(key), count));
   }
 
-  /** Returns a log-uniformly distributed number; both bounds must be positive. */
+  /**
+   * Returns a log-uniformly distributed number; a lower {@code max} gives {@code min}.
+   *
+   * @throws IllegalArgumentException unless {@code min} is positive
+   */
   public double logUniform(double min, double max) {
+    if (!(min > 0)) {
+      throw new IllegalArgumentException("the lower bound must be positive, got " + min);
+    }
     double low = StrictMath.log(min);
     return StrictMath.exp(low + uniform() * (StrictMath.log(Math.max(min, max)) - low));
   }
 
-  /** Returns a log-uniform multiple of a time, in whole milliseconds from 1 ms to a day. */
+  /**
+   * Returns a {@linkplain #logUniform log-uniform} multiple of a time, in whole milliseconds from 1
+   * ms to a day.
+   */
   public Duration multipleOf(Duration time, double min, double max) {
     long millis = Math.round((double) time.toMillis() * logUniform(min, max));
     return Duration.ofMillis(Math.clamp(millis, 1, Duration.ofDays(1).toMillis()));
@@ -70,8 +84,13 @@ public class SeededRandom {
   /**
    * Picks one of the values, which must have the same {@code toString} in every JVM. A value that
    * is listed twice is twice as likely.
+   *
+   * @throws IllegalArgumentException if there are none
    */
   public <T> T pick(List<T> values) {
+    if (values.isEmpty()) {
+      throw new IllegalArgumentException("there must be a value to pick");
+    }
     // An element's key is its text and the number of equal elements before it.
     Map<T, Integer> occurrences = new HashMap<>();
     List<Long> keys = new ArrayList<>(values.size());
