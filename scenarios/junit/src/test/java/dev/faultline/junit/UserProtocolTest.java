@@ -19,10 +19,12 @@ import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Varied;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -34,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A protocol that uses only stable types has the abilities of the built-in ones. */
 class UserProtocolTest {
   private static final Protocols PROTOCOLS =
-      Protocols.of(List.of(new Leases(), new FaultyProtocol()));
+      Protocols.of(List.of(new Leases(), new FaultyProtocol(), new VariedProtocol()));
 
   private static Scenario load(String... overrides) {
     return new ScenarioLoader(PROTOCOLS)
@@ -85,6 +87,7 @@ class UserProtocolTest {
     public Record draw(List<NodeId> servers, SeededRandom random) {
       return switch (draws) {
         case "exception" -> throw new IllegalStateException("broken");
+        case "error" -> throw new NoClassDefFoundError("Absent");
         case "nothing" -> null;
         case "other" -> new Leases.Acquired();
         default -> new Faulty("rejected");
@@ -132,6 +135,7 @@ class UserProtocolTest {
       textBlock =
           """
           exception | threw java.lang.IllegalStateException: broken
+          error     | threw java.lang.NoClassDefFoundError: Absent
           nothing   | returned null
           other     | must return its own class
           conflict  | must return settings that the protocol accepts, but draws must not be rejected
@@ -142,6 +146,62 @@ class UserProtocolTest {
     assertThatThrownBy(() -> campaign(base))
         .isInstanceOf(ScenarioException.class)
         .hasMessageContaining("Faulty.draw() " + problem);
+  }
+
+  record Policy(@About("What its variants are.") String offers) implements Varied {
+    @Override
+    public List<Policy> variants(List<NodeId> servers) {
+      return switch (offers) {
+        case "exception" -> throw new IllegalStateException("broken");
+        case "nothing" -> null;
+        case "gap" -> Arrays.asList(this, null);
+        default -> List.of();
+      };
+    }
+  }
+
+  record WithPolicy(@About("A setting with variants.") Policy policy) {}
+
+  private static final class VariedProtocol extends DeclaredProtocol<WithPolicy> {
+    VariedProtocol() {
+      super(ProtocolSpec.named("varied", "Has a setting that lists its variants."));
+    }
+
+    @Override
+    public WithPolicy defaults() {
+      return new WithPolicy(new Policy("none"));
+    }
+
+    @Override
+    public Deployment<?> deploy(WithPolicy config, List<NodeId> nodes, Optional<String> flaw) {
+      Leases leases = new Leases();
+      return leases.deploy(leases.defaults(), nodes, flaw);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          exception | threw java.lang.IllegalStateException: broken
+          nothing   | returned null
+          gap       | returned a list that contains null
+          """)
+  void variantsThatViolateTheirContractStopTheCampaign(String offers, String problem) {
+    Scenario base =
+        load("system={ protocol: varied, config: { policy: { offers: " + offers + " } } }");
+
+    assertThatThrownBy(() -> campaign(base))
+        .isInstanceOf(ScenarioException.class)
+        .hasMessageContaining("Policy.variants() " + problem);
+  }
+
+  @Test
+  void aSettingWithoutVariantsKeepsItsValue() {
+    assertThat(campaign(load("system={ protocol: varied }")))
+        .extracting(scenario -> scenario.system().config())
+        .containsOnly(new WithPolicy(new Policy("none")));
   }
 
   @Test

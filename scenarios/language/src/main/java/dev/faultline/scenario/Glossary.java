@@ -215,12 +215,12 @@ public final class Glossary {
     Object value = shape.read(config, setting);
     if (value instanceof Optional<?>
         && shape.sectionDefaults(setting).orElse(null) instanceof Varied section) {
-      return section.variants(servers).stream().map(Optional::of).toList();
+      return ConfigContracts.variants(section, servers).stream().map(Optional::of).toList();
     }
     return switch (value) {
       case Enum<?> mode -> List.of((Object[]) mode.getDeclaringClass().getEnumConstants());
       case Boolean on -> List.of(!on);
-      case Varied varied -> varied.variants(servers);
+      case Varied varied -> ConfigContracts.variants(varied, servers);
       case null, default -> List.of();
     };
   }

@@ -8,7 +8,8 @@ import org.apiguardian.api.API;
 public interface Varied {
   /**
    * Returns plausible values of this setting for the given servers, which may or may not include
-   * this value. The protocol may still reject some of them.
+   * this value. The protocol may still reject some of them. Without any, the setting keeps its
+   * value.
    *
    * @param servers at least one
    */

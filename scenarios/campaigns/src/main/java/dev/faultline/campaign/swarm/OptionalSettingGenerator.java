@@ -1,6 +1,7 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.ConfigContracts;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
@@ -97,7 +98,7 @@ final class OptionalSettingGenerator {
   /** For some seeds, replaces a list element with one of the variants that it offers. */
   private Object variant(Object element, Predicate<Object> isValid, SeededRandom random) {
     List<? extends Varied> variants =
-        element instanceof Varied varied ? varied.variants(servers) : List.of();
+        element instanceof Varied varied ? ConfigContracts.variants(varied, servers) : List.of();
     if (variants.isEmpty() || !random.chance(FILL_PROBABILITY)) {
       return element;
     }

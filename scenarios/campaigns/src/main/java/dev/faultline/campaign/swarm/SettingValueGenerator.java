@@ -1,6 +1,7 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.ConfigContracts;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -54,9 +55,14 @@ final class SettingValueGenerator {
       case Boolean truth when !unchanged -> random.chance(0.5);
       case Enum<?> constant when !unchanged -> anyConstant(constant, random);
       case Drift error when !unchanged -> random.pick(CLOCK_ERRORS);
-      case Varied varied when !unchanged -> random.pick(varied.variants(servers));
+      case Varied varied when !unchanged -> anyVariant(varied, random);
       default -> value;
     };
+  }
+
+  private Varied anyVariant(Varied setting, SeededRandom random) {
+    List<? extends Varied> variants = ConfigContracts.variants(setting, servers);
+    return variants.isEmpty() ? setting : random.pick(variants);
   }
 
   /** Draws uniformly from the constants of the same enum. */
@@ -66,7 +72,7 @@ final class SettingValueGenerator {
 
   /** Draws one of the variants of a section that the scenario omits, about half of the time. */
   Optional<?> drawSection(Varied defaults, SeededRandom random) {
-    List<? extends Varied> variants = defaults.variants(servers);
+    List<? extends Varied> variants = ConfigContracts.variants(defaults, servers);
     boolean absent =
         variants.isEmpty() || (mode != ConfigGenerationMode.GUARDED && isUnchanged(random));
     return absent ? Optional.empty() : Optional.of(random.pick(variants));

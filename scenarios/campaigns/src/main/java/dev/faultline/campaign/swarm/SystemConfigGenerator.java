@@ -2,6 +2,7 @@ package dev.faultline.campaign.swarm;
 
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.ConfigContracts;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.GuardedRandomizableConfig;
 import dev.faultline.scenario.Possible;
@@ -118,7 +119,7 @@ public record SystemConfigGenerator(
         conflict = String.valueOf(rejected.getMessage());
       }
     }
-    throw GuardedRandomizableConfig.violation(
+    throw ConfigContracts.violation(
         base.config(), "draw", "must return settings that the protocol accepts, but " + conflict);
   }
 
