@@ -9,6 +9,8 @@ import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Panel.Point;
 import dev.faultline.protocols.BuiltInCollector;
+import dev.faultline.history.Operation;
+import dev.faultline.metrics.HistoryMetricCollector;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.testkit.ProbeProtocol;
@@ -84,7 +86,7 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
     }
   }
 
-  private record Broken(String method) implements MetricCollector {
+  private record Broken(String method) implements HistoryMetricCollector {
     @Override
     public List<Metric> metrics() {
       return new MoveMeter(1).metrics();
@@ -101,6 +103,13 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
     public void onOperation(long scheduled, long ended, boolean succeeded) {
       if (method.equals("onOperation")) {
         throw new IllegalStateException("a bug in onOperation");
+      }
+    }
+
+    @Override
+    public void onHistory(List<Operation> history) {
+      if (method.equals("onHistory")) {
+        throw new IllegalStateException("a bug in onHistory");
       }
     }
 

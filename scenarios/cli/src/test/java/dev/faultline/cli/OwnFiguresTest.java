@@ -119,7 +119,7 @@ class OwnFiguresTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"measure", "onOperation"})
+  @ValueSource(strings = {"measure", "onOperation", "onHistory"})
   void aBugInACollectorIsNamedWithoutAGateOnIt(String method) {
     Shell.Answer answer =
         run(
@@ -143,6 +143,24 @@ class OwnFiguresTest {
 
     assertThat(answer.code()).as(answer.toString()).isEqualTo(70);
     assertThat(answer.err()).contains("a bug in " + method);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"{figure: {writes: '>= 0'}}, true", "{availability: {atLeast: 1%}}, false"})
+  void aGateOnACollectorOfTheHistoryOverridesHistorySummaryWithAWarning(
+      String check, boolean warns) {
+    Shell.Answer answer =
+        run(
+            "run",
+            "--no-files",
+            "--set=system.config.broken=none",
+            "--set=history=summary",
+            "--set=checks=[" + check + "]");
+
+    assertThat(answer.code()).as(answer.toString()).isZero();
+    assertThat(answer.err().contains("need every operation: figure.writes"))
+        .as(answer.toString())
+        .isEqualTo(warns);
   }
 
   @Test

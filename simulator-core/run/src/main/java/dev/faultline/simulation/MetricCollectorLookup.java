@@ -40,7 +40,8 @@ public final class MetricCollectorLookup {
     sections
         .all(MetricCollector.Provider.class)
         .forEach(provider -> all.addAll(provider.collectors(warmUpNanos, durationNanos)));
-    if (gates.stream().anyMatch(WritesLost.class::isInstance)) {
+    if (gates.stream().anyMatch(WritesLost.class::isInstance)
+        && all.stream().noneMatch(LostWritesMetricCollector.class::isInstance)) {
       system
           .capability(LostWritesMetricCollector.OnDemand.class)
           .ifPresent(provider -> all.add(provider.lostWritesMeter()));
@@ -48,16 +49,28 @@ public final class MetricCollectorLookup {
     return all;
   }
 
-  /** Groups them under the guard, so that two metrics of one name are the protocol's fault. */
+  /** Validates them under the guard, so that a conflict among them is the protocol's fault. */
   private static List<MetricCollector> ofSystem(
       Deployment<?> system, long warmUpNanos, long durationNanos) {
     return GuardedDeployment.call(
         system,
         MetricCollector.Provider.class,
         "collectors",
-        provider ->
-            new MetricCollectorGroup(provider.collectors(warmUpNanos, durationNanos)).collectors(),
+        provider -> validated(provider.collectors(warmUpNanos, durationNanos)),
         List.of());
+  }
+
+  private static List<MetricCollector> validated(List<MetricCollector> collectors) {
+    List<String> counters =
+        collectors.stream()
+            .filter(LostWritesMetricCollector.class::isInstance)
+            .map(each -> each.getClass().getName())
+            .toList();
+    if (counters.size() > 1) {
+      throw new IllegalStateException(
+          "a system must have at most one LostWritesMetricCollector, got " + counters);
+    }
+    return new MetricCollectorGroup(collectors).collectors();
   }
 
   /** Returns new collectors of how far the responses of a service are from linearizable ones. */

@@ -1,9 +1,11 @@
-package dev.faultline.metrics;
+package dev.faultline.simulation;
 
 import static dev.faultline.fixtures.Faults.crash;
 import static dev.faultline.fixtures.Faults.fault;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.check.CheckResult;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
@@ -19,12 +21,12 @@ import dev.faultline.fixtures.Stage;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
-import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.ForwardingDeployment;
-import dev.faultline.simulation.Options;
-import dev.faultline.simulation.Retention;
-import dev.faultline.simulation.RunResult;
-import dev.faultline.simulation.Simulation;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.HistoryMetricCollector;
+import dev.faultline.metrics.MetricLimit;
+import dev.faultline.metrics.MetricThreshold;
+import dev.faultline.metrics.Threshold;
+import dev.faultline.values.Extensions;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -36,15 +38,49 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Collectors that use only stable types, in a run with one crash and about 200 operations. */
+/**
+ * Collectors that use only stable types, in a run with one crash and about 200 operations. In the
+ * package {@code metrics} they would count as built in.
+ */
 class UsersCollectorsTest {
   private static final Metric METRIC = new Metric("own", "own count", MetricUnit.COUNT);
 
-  private record Measured<M>(Deployment<M> delegate, MetricCollector collector)
+  private record Measured<M>(Deployment<M> delegate, List<MetricCollector> own)
       implements ForwardingDeployment<M>, MetricCollector.Provider {
     @Override
     public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-      return List.of(collector);
+      return own;
+    }
+  }
+
+  /** A system that counts lost writes in a metric of its own, if a gate needs it. */
+  private record CountsOnDemand<M>(Deployment<M> delegate)
+      implements ForwardingDeployment<M>, LostWritesMetricCollector.OnDemand {
+    @Override
+    public LostWritesMetricCollector lostWritesMeter() {
+      return new LosesNothing();
+    }
+  }
+
+  private static class LosesNothing implements LostWritesMetricCollector {
+    private static final Metric LOST = new Metric("lost", "writes lost", MetricUnit.COUNT);
+
+    @Override
+    public List<Metric> metrics() {
+      return List.of(LOST);
+    }
+
+    @Override
+    public Metric lostWrites() {
+      return LOST;
+    }
+
+    @Override
+    public void on(Fact fact, NodeId node, long time) {}
+
+    @Override
+    public Measurements measure(long end) {
+      return of(LOST.exactly(0));
     }
   }
 
@@ -111,6 +147,11 @@ class UsersCollectorsTest {
     return new Measurements(List.of(value), List.of(), List.of());
   }
 
+  private static MetricThreshold atMostOne() {
+    return new MetricThreshold(
+        Optional.empty(), List.of(), "own", List.of(MetricLimit.of(Threshold.parse("<= 1"))));
+  }
+
   private static RunResult run(MetricCollector collector, Validation... gates) {
     Stage stage =
         new Stage()
@@ -121,7 +162,7 @@ class UsersCollectorsTest {
             .workload(Runs.kv(1, Optional.of(new Rate(20))))
             .fault(fault("a", 2000, 1000, crash("n1")));
     return new Simulation(
-            new Measured<>(stage, collector),
+            new Measured<>(new CountsOnDemand<>(stage), List.of(collector)),
             runs.settings().with(Retention.SUMMARY),
             Options.DEFAULT.checking(Optional.empty(), List.of(gates)))
         .run();
@@ -138,6 +179,39 @@ class UsersCollectorsTest {
   }
 
   @Test
+  void aSecondCollectorOfLostWritesIsRefused() {
+    Deployment<?> system =
+        new Measured<>(new Stage(), List.of(new LosesOnCrash(), new LosesNothing()));
+
+    assertThatThrownBy(() -> MetricCollectorLookup.of(system, Extensions.NONE, 0, 1, List.of()))
+        .hasMessageContaining("at most one LostWritesMetricCollector");
+  }
+
+  @Test
+  void anExceptionInLossTimesLeavesWritesLostUndecided() {
+    MetricCollector broken =
+        new LosesNothing() {
+          @Override
+          public Optional<List<Long>> lossTimes() {
+            throw new IllegalStateException("a bug");
+          }
+        };
+
+    CheckResult check = run(broken, new WritesLost(Threshold.parse("<= 0"))).checks().getLast();
+
+    assertThat(check.verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(check.why().orElseThrow()).contains(".lossTimes() threw", "a bug");
+  }
+
+  @Test
+  void anExceptionInOnHistoryLeavesTheGateUndecided() {
+    CheckResult check = run(new ReadsHistory(101), atMostOne()).checks().getLast();
+
+    assertThat(check.verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(check.why().orElseThrow()).contains(".onHistory() threw", "must be from 0 to 100");
+  }
+
+  @Test
   void withoutAGateACollectorDoesNotMakeTheRunKeepItsHistory() {
     RunResult result = run(new ReadsHistory(50));
 
@@ -148,11 +222,7 @@ class UsersCollectorsTest {
   @ParameterizedTest
   @CsvSource({"99, PASS", "99.9, UNDECIDED"})
   void aGateKeepsTheHistoryAndNeedsEnoughSamplesForItsPercentile(double percent, Verdict verdict) {
-    MetricThreshold gate =
-        new MetricThreshold(
-            Optional.empty(), List.of(), "own", List.of(MetricLimit.of(Threshold.parse("<= 1"))));
-
-    assertThat(run(new ReadsHistory(percent), gate).checks().getLast().verdict())
+    assertThat(run(new ReadsHistory(percent), atMostOne()).checks().getLast().verdict())
         .isEqualTo(verdict);
   }
 
