@@ -79,7 +79,7 @@ public final class MetricUnit {
   private static final List<String> SIZES = List.of("B", "kB", "MB", "GB", "TB", "PB");
   private static final List<String> TIMES = List.of("ns", "µs", "ms", "s");
   private static final Pattern NUMBER =
-      Pattern.compile("[0-9]{0,18}\\.?[0-9]{1,18}([eE][+-]?[0-9]{1,2})?");
+      Pattern.compile("([0-9]++|[0-9]*+\\.[0-9]++)([eE][+-]?[0-9]{1,2})?");
   private static final Pattern ZERO_RATE = Pattern.compile("0 *([kKMGT]?i?(B|bit))?/s");
 
   private final String name;
@@ -149,7 +149,7 @@ public final class MetricUnit {
   }
 
   private static double number(String digits, String written, String expected) {
-    if (!NUMBER.matcher(digits).matches()) {
+    if (!NUMBER.matcher(digits).matches() || Double.isInfinite(Double.parseDouble(digits))) {
       throw new IllegalArgumentException("expected " + expected + ", got '" + written + "'");
     }
     return Double.parseDouble(digits);

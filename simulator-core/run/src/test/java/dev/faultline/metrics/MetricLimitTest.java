@@ -1,10 +1,13 @@
 package dev.faultline.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.figures.MetricUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MetricLimitTest {
   @ParameterizedTest
@@ -28,5 +31,20 @@ class MetricLimitTest {
       MetricUnit unit, String written, double amount, String shown) {
     assertThat(new MetricLimit(Threshold.Comparison.AT_MOST, written).in(unit)).isEqualTo(amount);
     assertThat(unit.format(amount)).isEqualTo(shown);
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 1.5, 1e-19, 1e40, Double.MAX_VALUE})
+  void everyThresholdOnANumberIsALimitOnACount(double amount) {
+    Threshold threshold =
+        new Threshold(Threshold.Comparison.AT_MOST, amount, Threshold.Unit.NUMBER);
+
+    assertThat(MetricLimit.of(threshold).in(MetricUnit.COUNT)).isEqualTo(amount);
+  }
+
+  @Test
+  void aNumberThatIsTooLargeToRepresentIsRefused() {
+    assertThatThrownBy(() -> MetricUnit.COUNT.parse("9".repeat(400)))
+        .hasMessageStartingWith("expected a number such as 100");
   }
 }
