@@ -38,6 +38,7 @@ import tools.jackson.core.JsonGenerator;
 /** The table of {@code sweep.csv}: one row per run, with plain numbers and units in headings. */
 final class SweepCsvTable {
   private static final int DECIMALS = 6;
+  private static final String AT_LEAST = "_at_least";
 
   /** Matches text that a spreadsheet would evaluate as a formula. */
   private static final Pattern FORMULA = Pattern.compile("(?s)(?!-[0-9]+$)[-+=@\t\r].*");
@@ -113,7 +114,7 @@ final class SweepCsvTable {
     String heading = heading(figure, columns.keySet());
     columns.put(heading, row -> amount(row, figure, MetricValue::isExact));
     if (result.rows().anyMatch(row -> amount(row, figure, MetricValue::isLowerBound).isPresent())) {
-      columns.put(heading + "_at_least", row -> amount(row, figure, MetricValue::isLowerBound));
+      columns.put(heading + AT_LEAST, row -> amount(row, figure, MetricValue::isLowerBound));
     }
   }
 
@@ -121,7 +122,7 @@ final class SweepCsvTable {
   static String heading(Metric figure, Set<String> taken) {
     String name = "figure_" + figure.name().replace('.', '_');
     String heading = name + figure.unit().columnSuffix();
-    for (int number = 2; taken.contains(heading); number++) {
+    for (int number = 2; taken.contains(heading) || taken.contains(heading + AT_LEAST); number++) {
       heading = name + "_" + number + figure.unit().columnSuffix();
     }
     return heading;

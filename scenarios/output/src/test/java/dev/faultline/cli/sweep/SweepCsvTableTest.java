@@ -20,4 +20,11 @@ class SweepCsvTableTest {
     assertThat(first).isEqualTo("figure_a_b_lag_ms");
     assertThat(second).isEqualTo("figure_a_b_lag_2_ms");
   }
+
+  @Test
+  void theColumnOfLowerBoundsDoesNotReplaceThatOfAnotherFigure() {
+    Metric lag = new Metric("lag", "lag", MetricUnit.COUNT);
+
+    assertThat(SweepCsvTable.heading(lag, Set.of("figure_lag_at_least"))).isEqualTo("figure_lag_2");
+  }
 }
