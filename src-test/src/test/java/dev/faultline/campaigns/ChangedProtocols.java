@@ -37,7 +37,7 @@ final class ChangedProtocols {
     boolean withSample = changed.isEmpty() || folders.stream().anyMatch(SHARED.asMatchPredicate());
     List<String> classes =
         folders.stream()
-            .filter(SHARED.asMatchPredicate().negate())
+            .filter(ChangedProtocols::isFamily)
             .flatMap(ChangedProtocols::withDependents)
             .flatMap(ChangedProtocols::providers)
             .toList();
@@ -51,6 +51,10 @@ final class ChangedProtocols {
   /** Returns the class names of the protocols that a module provides. */
   static Stream<String> providers(String module) {
     return lines(module, PROVIDERS);
+  }
+
+  private static boolean isFamily(String folder) {
+    return providers(folder).findAny().isPresent();
   }
 
   private static Stream<String> withDependents(String module) {

@@ -46,6 +46,11 @@ class ChangedProtocolsTest {
   }
 
   @Test
+  void testCodeThatTheFamiliesDependOnSelectsNoProtocol() {
+    assertThat(ChangedProtocols.of("protocols/testkit,scenarios/testkit")).isEmpty();
+  }
+
+  @Test
   void documentationSelectsNoProtocol() {
     assertThat(ChangedProtocols.of("README.md,docs/guides")).isEmpty();
   }
