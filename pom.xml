@@ -748,7 +748,7 @@
       </build>
     </profile>
 
-    <!-- mvn test -Dtest=…: a test that is asked for by name runs whichever tier it is in. -->
+    <!-- mvn test -Dtest=…: a test that is asked for by name runs even if it is tagged `system`. -->
     <profile>
       <id>named-tests</id>
       <activation>
