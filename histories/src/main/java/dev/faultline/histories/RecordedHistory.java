@@ -130,7 +130,7 @@ public final class RecordedHistory {
   public void assertSatisfies(ConsistencyModel model) {
     HistoryReport report = check(model);
     if (report.verdict() != Verdict.PASS) {
-      throw new AssertionError(new AssertionMessage(this, report).text());
+      throw new AssertionError(new AssertionMessageBuilder(this, report).text());
     }
   }
 

@@ -32,28 +32,29 @@ final class AvailabilityChart {
   private static final SeriesStyle THROUGHPUT = new SeriesStyle(ChartStyle.GREEN, 1.6f, true);
 
   private final RunResult result;
-  private final TimeScale scale;
-  private final TimeWindows timeline;
+  private final TimeAxisScale scale;
+  private final ChartTimeWindows timeline;
   private final List<Counts> counts;
   private final List<Outage> outages;
   private final List<TransactionOutcomeSeries.Curve> outcomes;
 
   private AvailabilityChart(RunResult result) {
     this.result = result;
-    this.scale = TimeScale.of(result);
-    this.timeline = TimeWindows.of(List.of(result), scale);
+    this.scale = TimeAxisScale.of(result);
+    this.timeline = ChartTimeWindows.of(List.of(result), scale);
     this.counts = timeline.counts(result);
     this.outages = result.availability().outages();
     this.outcomes = TransactionOutcomeSeries.of(result.traffic());
   }
 
-  static SizedChart of(RunResult result, String scenario, ChartThresholds limits, NodeNames names) {
+  static ChartWithHeight of(
+      RunResult result, String scenario, ChartThresholds limits, NodeNames names) {
     AvailabilityChart chart = new AvailabilityChart(result);
     RunAnnotations annotations = new RunAnnotations(result, chart.scale, chart.outages, names);
     return new ChartLayout(result, scenario, chart.finding(limits), annotations)
         .chart(
             chart.numbers(),
-            TimeWindows.hasOperations(result)
+            ChartTimeWindows.hasOperations(result)
                 ? List.of(chart.share(limits.availability()), chart.rates())
                 : List.of(),
             chart.legend(limits.availability()));
@@ -81,7 +82,7 @@ final class AvailabilityChart {
     if (result.endedInWarmUp()) {
       return numbers();
     }
-    if (!TimeWindows.hasOperations(result)) {
+    if (!ChartTimeWindows.hasOperations(result)) {
       return ChartLayout.withoutOperations(result);
     }
     Optional<CheckedLimit> worst = ChartThresholds.worst(limits.availability(), result);
@@ -103,7 +104,8 @@ final class AvailabilityChart {
 
   /** Plots business transactions per second, stacked by outcome; the top is the offered load. */
   private XYPlot business() {
-    TimeWindows scheduled = new TimeWindows(result.availability().windows(), result.measured());
+    ChartTimeWindows scheduled =
+        new ChartTimeWindows(result.availability().windows(), result.measured());
     int windows = scheduled.windows().count();
     // tops[c + 1] is the upper edge of curve c, tops[c] its lower one.
     double[][] tops = new double[outcomes.size() + 1][windows];
@@ -200,7 +202,7 @@ final class AvailabilityChart {
     if (result.endedInWarmUp()) {
       return ChartLayout.UNMEASURED;
     }
-    if (!TimeWindows.hasOperations(result)) {
+    if (!ChartTimeWindows.hasOperations(result)) {
       return "no operations";
     }
     return "availability "
@@ -220,7 +222,7 @@ final class AvailabilityChart {
   }
 
   private List<LegendItem> legend(List<ChartThresholds.Line> limits) {
-    if (!TimeWindows.hasOperations(result)) {
+    if (!ChartTimeWindows.hasOperations(result)) {
       return List.of();
     }
     List<LegendItem> legend = new ArrayList<>();

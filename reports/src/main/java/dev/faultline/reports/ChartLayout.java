@@ -65,7 +65,7 @@ final class ChartLayout {
    * @param numbers the measured figures for the subtitle
    * @param legend the items for the data; those for the annotations are added
    */
-  SizedChart chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
+  ChartWithHeight chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
     if (plots.isEmpty()) {
       return chart(
           numbers,
@@ -87,13 +87,14 @@ final class ChartLayout {
   record Panel(XYPlot plot, int height) {}
 
   /** Builds a chart of vertically stacked plots, without a legend or background annotations. */
-  SizedChart stack(String numbers, List<Panel> panels) {
+  ChartWithHeight stack(String numbers, List<Panel> panels) {
     return chart(
         numbers, List.of(), panels, GAP, new LegendItemCollection(), heightOfStack(panels));
   }
 
   /** Stacks panels that have no time axis above the lanes, and the others below them. */
-  SizedChart stack(String numbers, List<Panel> above, List<Panel> below, List<LegendItem> legend) {
+  ChartWithHeight stack(
+      String numbers, List<Panel> above, List<Panel> below, List<LegendItem> legend) {
     int height = heightOfStack(Stream.concat(above.stream(), below.stream()).toList());
     if (below.isEmpty() && !above.isEmpty()) {
       LegendItemCollection ofData = new LegendItemCollection();
@@ -145,14 +146,14 @@ final class ChartLayout {
     return lanes.count() * AnnotationLanesPlot.LANE_HEIGHT;
   }
 
-  private SizedChart chart(
+  private ChartWithHeight chart(
       String numbers,
       List<Panel> above,
       List<Panel> panels,
       int gap,
       LegendItemCollection legend,
       int height) {
-    TimeScale scale = annotations.scale();
+    TimeAxisScale scale = annotations.scale();
     NumberAxis time =
         AxisTicks.linear("virtual time (" + scale.unit() + ")", 0, scale.max(), scale.ticks());
     CombinedDomainXYPlot combined = new CombinedDomainXYPlot(time);
@@ -165,7 +166,7 @@ final class ChartLayout {
     }
     panels.forEach(panel -> add(combined, panel.plot(), panel.height()));
     combined.setFixedLegendItems(legend);
-    SizedChart chart = new SizedChart(combined, height);
+    ChartWithHeight chart = new ChartWithHeight(combined, height);
     chart.setBackgroundPaint(ChartStyle.BACKGROUND);
     chart.setPadding(new RectangleInsets(8, 0, 6, 0));
     chart.addSubtitle(text(title(), ChartStyle.TITLE_FONT, ChartStyle.BLACK));

@@ -120,7 +120,7 @@ public final class Charts {
   }
 
   private static void draw(
-      String name, Optional<SizedChart> chart, String title, Map<String, byte[]> files)
+      String name, Optional<ChartWithHeight> chart, String title, Map<String, byte[]> files)
       throws IOException {
     if (chart.isPresent()) {
       draw(name, chart.get(), title, files);
@@ -179,7 +179,7 @@ public final class Charts {
   }
 
   private static void draw(
-      String name, SizedChart chart, String scenario, Map<String, byte[]> files)
+      String name, ChartWithHeight chart, String scenario, Map<String, byte[]> files)
       throws IOException {
     if (!chart.isEmpty()) {
       draw(name, chart, chart.height(), scenario, files);

@@ -40,22 +40,22 @@ final class ComparisonChart {
   private static final int MAX_NAME_LENGTH = 60;
 
   private final List<Subject> subjects;
-  private final TimeScale scale;
-  private final TimeWindows timeline;
+  private final TimeAxisScale scale;
+  private final ChartTimeWindows timeline;
 
   private ComparisonChart(List<Subject> subjects) {
     this.subjects = subjects;
     this.scale =
-        TimeScale.until(
+        TimeAxisScale.until(
             subjects.stream()
-                .mapToLong(subject -> TimeScale.lastActivity(subject.result()))
+                .mapToLong(subject -> TimeAxisScale.lastActivity(subject.result()))
                 .max()
                 .orElse(0));
-    this.timeline = TimeWindows.of(subjects.stream().map(Subject::result).toList(), scale);
+    this.timeline = ChartTimeWindows.of(subjects.stream().map(Subject::result).toList(), scale);
   }
 
   /** Builds the chart for 1 to {@link #MAX_RUNS} runs. */
-  static SizedChart of(
+  static ChartWithHeight of(
       String title, List<Subject> subjects, ChartThresholds limits, NodeNames names) {
     if (subjects.isEmpty() || subjects.size() > MAX_RUNS) {
       throw new IllegalArgumentException(
@@ -75,7 +75,7 @@ final class ComparisonChart {
       plots.add(chart.latency("p99", Latency::p99, limits));
       plots.add(chart.latency("p50", Latency::p50, limits));
     }
-    if (subjects.stream().anyMatch(subject -> TimeWindows.hasOperations(subject.result()))) {
+    if (subjects.stream().anyMatch(subject -> ChartTimeWindows.hasOperations(subject.result()))) {
       plots.add(chart.availability(limits.availability()));
     }
     for (ComparisonGaugeSeries gauge :

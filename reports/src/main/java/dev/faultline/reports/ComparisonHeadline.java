@@ -39,7 +39,7 @@ final class ComparisonHeadline {
     if (!differentWork.isEmpty()) {
       return "No winner, because the runs do different work: " + String.join(", ", differentWork);
     }
-    if (subjects.stream().noneMatch(subject -> TimeWindows.hasOperations(subject.result()))) {
+    if (subjects.stream().noneMatch(subject -> ChartTimeWindows.hasOperations(subject.result()))) {
       return "No operations";
     }
     List<Subject> served =

@@ -21,7 +21,7 @@ final class FaultBands {
   private FaultBands() {}
 
   /** Returns disjoint bands from left to right; each fault is at least one pixel wide. */
-  static List<Band> of(List<FaultSpan> faults, TimeScale scale) {
+  static List<Band> of(List<FaultSpan> faults, TimeAxisScale scale) {
     int[] changes = new int[ChartStyle.PLOT_WIDTH + 1];
     for (FaultSpan fault : faults) {
       if (fault.skipped().isEmpty() && fault.from() < scale.end()) {

@@ -57,7 +57,7 @@ public record Flow(
   /** Returns the request rates of a run, in the time windows that the run was configured with. */
   public static Flow of(RunResult result) {
     Period period = result.readings().period();
-    TimeWindows timeline = timeline(period.window(), result.measured());
+    ChartTimeWindows timeline = timeline(period.window(), result.measured());
     List<Availability.Counts> counts = timeline.counts(result);
     List<ServerLoad> servers = result.readings().servers();
     IntToLongFunction arrived =
@@ -74,15 +74,15 @@ public record Flow(
             .toList());
   }
 
-  private static TimeWindows timeline(long window, long until) {
-    return new TimeWindows(new Windows(window, (int) Math.ceilDiv(until, window)), until);
+  private static ChartTimeWindows timeline(long window, long until) {
+    return new ChartTimeWindows(new Windows(window, (int) Math.ceilDiv(until, window)), until);
   }
 
-  TimeWindows timeline() {
+  ChartTimeWindows timeline() {
     return timeline(window, until);
   }
 
-  private static List<Double> rates(TimeWindows timeline, IntToLongFunction count) {
+  private static List<Double> rates(ChartTimeWindows timeline, IntToLongFunction count) {
     return IntStream.range(0, timeline.windows().count())
         .mapToObj(i -> LoadMeasure.rate(count, i, timeline.windows().length(), timeline.until()))
         .toList();

@@ -30,7 +30,7 @@ record GaugeSparkline(
    */
   record Step(int from, int to, double height) {}
 
-  static GaugeSparkline of(LevelCurve level, long greatest, TimeScale scale) {
+  static GaugeSparkline of(LevelCurve level, long greatest, TimeAxisScale scale) {
     long[] columns = new long[ChartStyle.PLOT_WIDTH];
     List<Change> changes = level.changes();
     for (int i = 0; i < changes.size(); i++) {
@@ -49,7 +49,7 @@ record GaugeSparkline(
         "");
   }
 
-  static GaugeSparkline of(LoadCurve load, RunResult result, TimeScale scale) {
+  static GaugeSparkline of(LoadCurve load, RunResult result, TimeAxisScale scale) {
     double top = load.greatest();
     return new GaugeSparkline(
         load.measure().label(),
@@ -64,7 +64,8 @@ record GaugeSparkline(
     return name + " max " + greatest + (note.isEmpty() ? "" : " (" + note + ")");
   }
 
-  private static List<Step> steps(LoadCurve load, double top, RunResult result, TimeScale scale) {
+  private static List<Step> steps(
+      LoadCurve load, double top, RunResult result, TimeAxisScale scale) {
     long window = result.readings().period().window();
     return IntStream.range(0, load.values().size())
         .mapToObj(i ->

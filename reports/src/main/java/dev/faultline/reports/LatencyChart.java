@@ -114,9 +114,10 @@ final class LatencyChart {
 
   private LatencyChart() {}
 
-  static SizedChart of(RunResult result, String scenario, ChartThresholds limits, NodeNames names) {
-    TimeScale scale = TimeScale.of(result);
-    TimeWindows timeline = TimeWindows.of(List.of(result), scale);
+  static ChartWithHeight of(
+      RunResult result, String scenario, ChartThresholds limits, NodeNames names) {
+    TimeAxisScale scale = TimeAxisScale.of(result);
+    ChartTimeWindows timeline = ChartTimeWindows.of(List.of(result), scale);
     List<Optional<Latency>> perWindow = timeline.latencies(result);
     LatencyScale latencies =
         (result.hasHistory() ? range(result.history()) : rangeOfWindows(perWindow))
@@ -149,8 +150,8 @@ final class LatencyChart {
     return new ChartLayout(result, scenario, finding(result, limits), annotations)
         .chart(
             numbers(result),
-            TimeWindows.hasOperations(result) ? List.of(plot) : List.of(),
-            TimeWindows.hasOperations(result) ? legend : List.of());
+            ChartTimeWindows.hasOperations(result) ? List.of(plot) : List.of(),
+            ChartTimeWindows.hasOperations(result) ? legend : List.of());
   }
 
   /** Returns the latency from the scheduled time, but at least the axis minimum. */
@@ -176,7 +177,7 @@ final class LatencyChart {
         : LatencyScale.of(all.getMin(), all.getMax() + all.getMax() / 3);
   }
 
-  private static List<Point> operations(RunResult result, TimeScale scale) {
+  private static List<Point> operations(RunResult result, TimeAxisScale scale) {
     return result.history().stream()
         .filter(operation -> operation.intended() <= scale.end())
         .map(operation ->
@@ -187,7 +188,8 @@ final class LatencyChart {
         .toList();
   }
 
-  private static List<Point> windows(RunResult result, TimeWindows timeline, LatencyScale axis) {
+  private static List<Point> windows(
+      RunResult result, ChartTimeWindows timeline, LatencyScale axis) {
     List<Optional<Latency>> latencies = timeline.latencies(result);
     List<Availability.Counts> counts = timeline.counts(result);
     double nearTop = axis.to() * StrictMath.pow(axis.from() / axis.to(), 0.02);
@@ -206,7 +208,7 @@ final class LatencyChart {
   }
 
   private static XYDataset marks(
-      List<Point> points, TimeScale scale, List<PlottedOutcome> outcomes) {
+      List<Point> points, TimeAxisScale scale, List<PlottedOutcome> outcomes) {
     DefaultXYDataset dataset = new DefaultXYDataset();
     for (PlottedOutcome outcome : outcomes) {
       List<Point> ended = points.stream().filter(point -> point.outcome() == outcome).toList();
@@ -221,7 +223,7 @@ final class LatencyChart {
   }
 
   private static XYDataset quantiles(
-      List<Optional<Latency>> latencies, TimeWindows timeline, TimeScale scale) {
+      List<Optional<Latency>> latencies, ChartTimeWindows timeline, TimeAxisScale scale) {
     StepSeries steps = new StepSeries(timeline, scale);
     for (Quantile quantile : SHOWN) {
       steps.add(
@@ -232,7 +234,7 @@ final class LatencyChart {
 
   private static String finding(RunResult result, ChartThresholds limits) {
     Optional<Latency> latency = result.latency();
-    if (!result.endedInWarmUp() && !TimeWindows.hasOperations(result)) {
+    if (!result.endedInWarmUp() && !ChartTimeWindows.hasOperations(result)) {
       return ChartLayout.withoutOperations(result);
     }
     Optional<ChartThresholds.CheckedLimit> worst = ChartThresholds.worst(limits.latency(), result);
@@ -275,7 +277,8 @@ final class LatencyChart {
                 + NumberFormats.scaledDuration(latency.max())
                 + ChartStyle.DOT
                 + NumberFormats.count(result.availability().due(), "operation"))
-        .orElse(TimeWindows.hasOperations(result) ? "no operation succeeded" : "no operations");
+        .orElse(
+            ChartTimeWindows.hasOperations(result) ? "no operation succeeded" : "no operations");
   }
 
   private static String mean(RunResult result) {

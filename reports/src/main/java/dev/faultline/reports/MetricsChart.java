@@ -47,14 +47,14 @@ final class MetricsChart {
   /** The metrics that a comparison shows as bars. */
   private final List<Metric> figures;
 
-  private final TimeScale scale;
+  private final TimeAxisScale scale;
 
   private MetricsChart(
       List<Subject> runs, List<ChartPanelPreparer> panels, List<Metric> figures, long until) {
     this.runs = runs;
     this.panels = panels;
     this.figures = figures;
-    this.scale = TimeScale.until(until);
+    this.scale = TimeAxisScale.until(until);
   }
 
   /** Returns the chart of the values and panels that are in no section. */
@@ -76,7 +76,7 @@ final class MetricsChart {
   }
 
   /** Returns the chart; empty if there is nothing to draw. */
-  Optional<SizedChart> chart(String title, NodeNames names) {
+  Optional<ChartWithHeight> chart(String title, NodeNames names) {
     if (figures.isEmpty() && panels.stream().allMatch(each -> each.all().isEmpty())) {
       return Optional.empty();
     }
@@ -123,7 +123,7 @@ final class MetricsChart {
       String verdict = "verdict: " + first.verdict().name().toLowerCase(Locale.ROOT);
       return Optional.of(layout.stack(verdict, above, below, List.of()));
     }
-    SizedChart chart =
+    ChartWithHeight chart =
         layout.stack(
             NumberFormats.count(runs.size(), "run"), above, below, ComparisonChart.legend(runs));
     // The image is tall, and only their colours name the runs of the first bars.

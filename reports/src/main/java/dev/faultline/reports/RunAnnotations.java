@@ -31,7 +31,7 @@ record RunAnnotations(
     NodeNames names,
     List<Violation> violations,
     long end,
-    TimeScale scale,
+    TimeAxisScale scale,
     List<LeaderSpan> leaders,
     List<Outage> outages,
     List<GaugeSparkline> gauges,
@@ -41,7 +41,7 @@ record RunAnnotations(
   private static final BasicStroke RECOVERY_STROKE =
       new BasicStroke(1f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_MITER, 10f, new float[] {4, 3}, 0);
 
-  RunAnnotations(RunResult result, TimeScale scale, List<Outage> outages, NodeNames names) {
+  RunAnnotations(RunResult result, TimeAxisScale scale, List<Outage> outages, NodeNames names) {
     this(
         result,
         names,
@@ -65,7 +65,7 @@ record RunAnnotations(
   }
 
   /** Annotates a comparison: only the faults, which all runs share, up to the end of the scale. */
-  static RunAnnotations common(RunResult one, TimeScale scale, NodeNames names) {
+  static RunAnnotations common(RunResult one, TimeAxisScale scale, NodeNames names) {
     return new RunAnnotations(
         one,
         names,
@@ -80,7 +80,7 @@ record RunAnnotations(
   }
 
   /** Annotates the servers chart with the faults, the leaders and the load of each server group. */
-  static RunAnnotations ofGroups(RunResult result, TimeScale scale, NodeNames names) {
+  static RunAnnotations ofGroups(RunResult result, TimeAxisScale scale, NodeNames names) {
     List<GaugeSparkline> loads =
         LoadCurve.ofGroups(result).stream()
             .filter(load -> !load.isBlank())
@@ -101,7 +101,11 @@ record RunAnnotations(
 
   /** Annotates panels, which cover the recovery even without a history, and show no leaders. */
   static RunAnnotations ofPanels(
-      RunResult result, TimeScale scale, NodeNames names, List<Violation> violations, long end) {
+      RunResult result,
+      TimeAxisScale scale,
+      NodeNames names,
+      List<Violation> violations,
+      long end) {
     return new RunAnnotations(
         result, names, violations, end, scale, List.of(), List.of(), List.of(), 0, true);
   }

@@ -25,7 +25,7 @@ final class ServerLoadChart {
 
   /** Creates the chart for a run, whose servers must have workers. */
   ServerLoadChart(RunResult result, String scenario, NodeNames names) {
-    TimeScale scale = TimeScale.until(result.measured());
+    TimeAxisScale scale = TimeAxisScale.until(result.measured());
     this.result = result;
     this.layout =
         new ChartLayout(
@@ -45,7 +45,7 @@ final class ServerLoadChart {
     }
   }
 
-  SizedChart chart() {
+  ChartWithHeight chart() {
     return layout.stack(numbers(), panels);
   }
 

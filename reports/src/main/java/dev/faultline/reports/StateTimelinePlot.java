@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Draws a state timeline: each lane's name above its bars, and the labels that fit in them. */
-record StateTimelinePlot(TimelineLayout rows, List<String> states, TimeScale scale) {
+record StateTimelinePlot(TimelineLayout rows, List<String> states, TimeAxisScale scale) {
   /** The colours by {@link ChartPanelPreparer#severity}. */
   private static final List<Color> COLORS =
       List.of(

@@ -6,11 +6,11 @@ import org.jfree.data.xy.DefaultXYDataset;
 
 /** Builds series with one value per window of a run, for {@link StepRenderer}. */
 final class StepSeries {
-  private final TimeWindows timeline;
-  private final TimeScale scale;
+  private final ChartTimeWindows timeline;
+  private final TimeAxisScale scale;
   private final DefaultXYDataset dataset = new DefaultXYDataset();
 
-  StepSeries(TimeWindows timeline, TimeScale scale) {
+  StepSeries(ChartTimeWindows timeline, TimeAxisScale scale) {
     this.timeline = timeline;
     this.scale = scale;
   }

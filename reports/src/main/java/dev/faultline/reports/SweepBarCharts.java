@@ -23,16 +23,16 @@ record SweepBarCharts(SweepView view) {
    * Returns a chart that ranks the combinations of settings by p99 latency, with a table. Faults
    * that are judged by availability alone get a chart of that instead.
    */
-  SweepLayout ranking() {
+  SweepChartLayout ranking() {
     if (view.worstCase().isPresent()
         && SweepChartMetric.latency(view).limit().isEmpty()
         && SweepChartMetric.availability(view).limit().isPresent()) {
       return availability(SweepHeadline.of(view));
     }
-    return new SweepLayout(
+    return new SweepChartLayout(
         view,
         SweepHeadline.of(view),
-        SweepLayout.rankingFootnote(view, SweepChartMetric.latency(view), "whiskers"),
+        SweepChartLayout.rankingFootnote(view, SweepChartMetric.latency(view), "whiskers"),
         SweepChartTable.bottom(view.compared()) + 36,
         this::drawRanking);
   }
@@ -40,7 +40,7 @@ record SweepBarCharts(SweepView view) {
   private void drawRanking(ChartPainter pen) {
     SweepChartTable table = new SweepChartTable(pen, view.compared());
     double left = drawNames(table);
-    double checks = SweepLayout.RIGHT - Math.max(NUMBER, table.width(Entry::checks, 210));
+    double checks = SweepChartLayout.RIGHT - Math.max(NUMBER, table.width(Entry::checks, 210));
     double right = checks - GAP - 5 * NUMBER;
     SweepChartMetric latency = SweepChartMetric.latency(view);
     MetricAxisScale scale = MetricAxisScale.duration(axisMaximum(latency));
@@ -97,7 +97,7 @@ record SweepBarCharts(SweepView view) {
   }
 
   /** Shows the success rate beside the total outage time. */
-  SweepLayout availability() {
+  SweepChartLayout availability() {
     SweepChartMetric share = SweepChartMetric.availability(view);
     return availability(
         share.title()
@@ -109,12 +109,12 @@ record SweepBarCharts(SweepView view) {
                 fraction -> NumberFormats.percent(fraction, Rounding.DOWN)));
   }
 
-  private SweepLayout availability(String title) {
+  private SweepChartLayout availability(String title) {
     SweepChartMetric share = SweepChartMetric.availability(view);
-    return new SweepLayout(
+    return new SweepChartLayout(
         view,
         title,
-        SweepLayout.seedsFootnote(view, share.isScoped() ? "Worst" : "Mean", "whiskers")
+        SweepChartLayout.seedsFootnote(view, share.isScoped() ? "Worst" : "Mean", "whiskers")
             + (share.limit().isPresent()
                 ? " Orange: a seed is below the limit."
                 : " Orange: some operations failed.")
@@ -127,7 +127,7 @@ record SweepBarCharts(SweepView view) {
     SweepChartTable table = new SweepChartTable(pen, view.compared());
     double left = drawNames(table);
     double longest = longestOutage();
-    double room = SweepLayout.RIGHT - left;
+    double room = SweepChartLayout.RIGHT - left;
     double width = (longest == 0 ? room : room / 2 - GAP) - NUMBER;
     SweepChartMetric share = SweepChartMetric.availability(view);
     Predicate<Measured> isAvailable = point -> share.at(point).low() >= share.limit().orElse(1.0);
@@ -151,13 +151,16 @@ record SweepBarCharts(SweepView view) {
     }
     table.bars(
         SweepLineCharts.OUTAGES,
-        SweepLayout.RIGHT - NUMBER - width,
+        SweepChartLayout.RIGHT - NUMBER - width,
         width,
         MetricAxisScale.duration(longest),
         Measured::outage,
         isAvailable);
     table.numbers(
-        "outages", SweepLayout.RIGHT, pen, point -> MetricAxisScale.time(point.outage().middle()));
+        "outages",
+        SweepChartLayout.RIGHT,
+        pen,
+        point -> MetricAxisScale.time(point.outage().middle()));
   }
 
   private double longestOutage() {
@@ -169,8 +172,8 @@ record SweepBarCharts(SweepView view) {
 
   /** Draws the name column and returns the x coordinate of the next column. */
   private static double drawNames(SweepChartTable table) {
-    table.rules(SweepLayout.LEFT);
-    table.names(SweepLayout.LEFT, NAMES);
-    return SweepLayout.LEFT + table.width(Entry::name, NAMES) + GAP;
+    table.rules(SweepChartLayout.LEFT);
+    table.names(SweepChartLayout.LEFT, NAMES);
+    return SweepChartLayout.LEFT + table.width(Entry::name, NAMES) + GAP;
   }
 }

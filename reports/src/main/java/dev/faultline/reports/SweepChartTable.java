@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 record SweepChartTable(ChartPainter pen, List<Entry> entries) {
 
   private static final int HEAD = 28;
-  private static final int BODY = SweepLayout.TOP + HEAD;
+  private static final int BODY = SweepChartLayout.TOP + HEAD;
   private static final int ROW = 34;
 
   /** Returns the y coordinate of the table's bottom edge. */
@@ -30,7 +30,7 @@ record SweepChartTable(ChartPainter pen, List<Entry> entries) {
   void rules(double left) {
     for (int row = 0; row <= entries.size(); row++) {
       double y = BODY + row * ROW;
-      pen.in(row == 0 ? ChartStyle.AXIS : ChartStyle.GRID).rule(left, y, SweepLayout.RIGHT, y);
+      pen.in(row == 0 ? ChartStyle.AXIS : ChartStyle.GRID).rule(left, y, SweepChartLayout.RIGHT, y);
     }
   }
 
@@ -71,7 +71,7 @@ record SweepChartTable(ChartPainter pen, List<Entry> entries) {
 
   /** Draws the last column, which holds the check results; long texts wrap onto a second line. */
   void checks(String heading, double left) {
-    double room = SweepLayout.RIGHT - left;
+    double room = SweepChartLayout.RIGHT - left;
     pen.muted().text(heading, left, headY());
     each((entry, y) -> {
       ChartPainter textPen = entry.point().holds() ? pen : pen.in(ChartStyle.VERMILION_TEXT);

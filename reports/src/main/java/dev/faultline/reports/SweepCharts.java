@@ -37,7 +37,7 @@ public final class SweepCharts {
 
   /** Like {@link #write(SweepView, Path)}, with the charts of a system's own figures and curves. */
   public static List<String> write(SweepView view, SweepMetricValues figures, Path directory) {
-    Map<String, SweepLayout> layouts = new LinkedHashMap<>();
+    Map<String, SweepChartLayout> layouts = new LinkedHashMap<>();
     Charts.write(
         files -> {
           // Layout measures text, so it must run after the check for fonts.
@@ -45,8 +45,8 @@ public final class SweepCharts {
           SweepMetricCharts own = new SweepMetricCharts(view, figures);
           own.curves().ifPresent(layout -> layouts.put("curves", layout));
           own.figures().ifPresent(layout -> layouts.put("figures", layout));
-          for (Map.Entry<String, SweepLayout> layout : layouts.entrySet()) {
-            SweepLayout each = layout.getValue();
+          for (Map.Entry<String, SweepChartLayout> layout : layouts.entrySet()) {
+            SweepChartLayout each = layout.getValue();
             Charts.draw(layout.getKey(), each.chart(), each.height(), view.scenario(), files);
           }
         },
@@ -54,8 +54,8 @@ public final class SweepCharts {
     return NAMES.stream().filter(layouts::containsKey).toList();
   }
 
-  private static Map<String, SweepLayout> layouts(SweepView view) {
-    Map<String, SweepLayout> layouts = new LinkedHashMap<>();
+  private static Map<String, SweepChartLayout> layouts(SweepView view) {
+    Map<String, SweepChartLayout> layouts = new LinkedHashMap<>();
     if (view.compared().isEmpty()) {
       return layouts;
     }

@@ -15,10 +15,10 @@ record SweepFaultCaseGrid(SweepView view, Along along, Cases cases) {
   private static final int NAMES = 300;
   private static final int GAP = 24;
   private static final int ROW = 44;
-  private static final int BODY = SweepLayout.TOP + 28;
+  private static final int BODY = SweepChartLayout.TOP + 28;
   private static final int CELL_MARGIN = 2;
 
-  SweepLayout layout() {
+  SweepChartLayout layout() {
     List<Line> rows = rows();
     String omitted =
         rows.size() < cases.lines().size()
@@ -32,7 +32,7 @@ record SweepFaultCaseGrid(SweepView view, Along along, Cases cases) {
         view.seeds() == 1
             ? "One seed: small differences may be noise."
             : "Availability is the mean of " + NumberFormats.count(view.seeds(), "seed") + ".";
-    return new SweepLayout(
+    return new SweepChartLayout(
         view,
         "Where all checks hold " + cases.answer(),
         "Availability and p99 latency of all operations. Orange: not all checks hold. "
@@ -57,9 +57,9 @@ record SweepFaultCaseGrid(SweepView view, Along along, Cases cases) {
     ChartPainter bold = pen.bold();
     double widest = rows.stream().map(Line::name).mapToDouble(pen::width).max().orElse(0);
     double names = Math.min(NAMES, Math.max(widest, bold.width(along.name())) + 2);
-    double left = SweepLayout.LEFT + names + GAP;
-    double width = (SweepLayout.RIGHT - left) / along.stops().size();
-    bold.text(along.name(), SweepLayout.LEFT, SweepChartTable.headY(), names);
+    double left = SweepChartLayout.LEFT + names + GAP;
+    double width = (SweepChartLayout.RIGHT - left) / along.stops().size();
+    bold.text(along.name(), SweepChartLayout.LEFT, SweepChartTable.headY(), names);
     for (int place = 0; place < along.stops().size(); place++) {
       SweepView.Stop stop = along.stops().get(place);
       String label = stop.label() + (stop.isRange() ? stop.remark() : "");
@@ -67,7 +67,7 @@ record SweepFaultCaseGrid(SweepView view, Along along, Cases cases) {
     }
     for (int row = 0; row < rows.size(); row++) {
       double top = BODY + (double) row * ROW;
-      pen.text(rows.get(row).name(), SweepLayout.LEFT, top + ROW / 2.0, names);
+      pen.text(rows.get(row).name(), SweepChartLayout.LEFT, top + ROW / 2.0, names);
       for (Measured point : rows.get(row).points()) {
         cell(pen, point, left + point.place() * width, top, width);
       }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Charts offered load, attempts and goodput for each combination of settings, on one scale. */
 final class SweepGoodputChart {
-  private static final int TOP = SweepLayout.TOP + 16;
+  private static final int TOP = SweepChartLayout.TOP + 16;
   private static final int HEIGHT = 180;
   private static final int LABELS = 56;
   private static final int ABOVE = 32;
@@ -42,8 +42,8 @@ final class SweepGoodputChart {
     return entries.stream().flatMap(entry -> entry.flow().stream());
   }
 
-  SweepLayout layout() {
-    return new SweepLayout(
+  SweepChartLayout layout() {
+    return new SweepChartLayout(
         view,
         "Goodput over time"
             + view.where()
@@ -59,30 +59,33 @@ final class SweepGoodputChart {
 
   private void draw(ChartPainter pen) {
     drawKey(pen);
-    int width = SweepLayout.WIDTH / columns;
+    int width = SweepChartLayout.WIDTH / columns;
     for (int i = 0; i < entries.size(); i++) {
       int top = TOP + i / columns * (ABOVE + HEIGHT + BELOW) + ABOVE;
       Rectangle2D area =
           new Rectangle2D.Double(
-              SweepLayout.LEFT + i % columns * width + LABELS, top, width - LABELS - 8, HEIGHT);
+              SweepChartLayout.LEFT + i % columns * width + LABELS,
+              top,
+              width - LABELS - 8,
+              HEIGHT);
       pen.bold().text(entries.get(i).name(), area.getX(), top - 13, area.getWidth());
       drawPanel(pen.muted().in(ChartStyle.LANE_FONT), entries.get(i).flow().orElseThrow(), area);
     }
   }
 
   private void drawKey(ChartPainter pen) {
-    double left = SweepLayout.LEFT;
+    double left = SweepChartLayout.LEFT;
     for (Flow.Line line : Flow.Line.values()) {
       if (flows().anyMatch(flow -> !flow.values(line).isEmpty())) {
-        pen.in(line.style().color()).box(left, SweepLayout.TOP + 3, 20, 2);
-        pen.text(line.label(), left + 26, SweepLayout.TOP + 4);
+        pen.in(line.style().color()).box(left, SweepChartLayout.TOP + 3, 20, 2);
+        pen.text(line.label(), left + 26, SweepChartLayout.TOP + 4);
         left += 48 + pen.width(line.label());
       }
     }
   }
 
   private void drawPanel(ChartPainter pen, Flow flow, Rectangle2D area) {
-    TimeScale time = TimeScale.until(flow.until());
+    TimeAxisScale time = TimeAxisScale.until(flow.until());
     for (Tally.Span fault : flow.faults()) {
       double left = x(fault.from(), time, area);
       pen.in(ChartStyle.translucent(ChartStyle.FAULT_BAR, 110))
@@ -101,7 +104,7 @@ final class SweepGoodputChart {
     }
   }
 
-  private Path2D path(Flow flow, Flow.Line line, TimeScale time, Rectangle2D area) {
+  private Path2D path(Flow flow, Flow.Line line, TimeAxisScale time, Rectangle2D area) {
     List<Double> values = flow.values(line);
     Path2D path = new Path2D.Double();
     path.moveTo(area.getX(), y(values.getFirst(), area));
@@ -123,7 +126,7 @@ final class SweepGoodputChart {
     }
   }
 
-  private static double x(long nanos, TimeScale time, Rectangle2D area) {
+  private static double x(long nanos, TimeAxisScale time, Rectangle2D area) {
     return area.getX() + area.getWidth() * nanos / time.end();
   }
 

@@ -40,8 +40,8 @@ final class SweepLatencyPercentileChart {
             percent <= 90 || point.operations() * (1 - percent / 100) >= MIN_TAIL_SAMPLES);
   }
 
-  SweepLayout layout() {
-    return new SweepLayout(
+  SweepChartLayout layout() {
+    return new SweepChartLayout(
         view,
         "Latency distribution"
             + view.where()
@@ -50,20 +50,20 @@ final class SweepLatencyPercentileChart {
                 view.compared().stream().map(Entry::point),
                 point -> point.percentile(99.9),
                 MetricAxisScale::time),
-        SweepLayout.latencyFootnote(view, "bands"),
-        SweepLayout.TOP + HEIGHT,
+        SweepChartLayout.latencyFootnote(view, "bands"),
+        SweepChartLayout.TOP + HEIGHT,
         this::draw);
   }
 
   private void draw(ChartPainter pen) {
     SweepChartTable table = new SweepChartTable(pen, view.compared());
-    double numbers = SweepLayout.RIGHT - 3 * NUMBER;
+    double numbers = SweepChartLayout.RIGHT - 3 * NUMBER;
     double left = numbers - LineStyle.SAMPLE_WIDTH - table.width(Entry::name, 260);
     table.rules(left);
     table.legend(left, numbers - left);
     table.percentile(50, numbers + NUMBER);
     table.percentile(99, numbers + 2 * NUMBER);
-    table.percentile(99.9, SweepLayout.RIGHT);
+    table.percentile(99.9, SweepChartLayout.RIGHT);
 
     List<Curve> curves = view.compared().stream().map(this::curve).toList();
     MetricAxisScale scale =
@@ -71,7 +71,7 @@ final class SweepLatencyPercentileChart {
             curves.stream().flatMap(curve -> curve.dots().stream()).map(Dot::value), List.of());
     Rectangle2D room =
         new Rectangle2D.Double(
-            SweepLayout.LEFT, SweepLayout.TOP, left - 2 * SweepLayout.LEFT, HEIGHT);
+            SweepChartLayout.LEFT, SweepChartLayout.TOP, left - 2 * SweepChartLayout.LEFT, HEIGHT);
     new LinePanel(
             pen,
             room,

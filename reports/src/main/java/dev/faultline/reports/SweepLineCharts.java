@@ -26,22 +26,22 @@ record SweepLineCharts(SweepView view, Along along) {
   private static final String HOLLOW = " Hollow: not all checks hold.";
 
   /** Plots p99 latency against the swept setting, beside a ranking or one line's availability. */
-  SweepLayout overview() {
-    return new SweepLayout(
+  SweepChartLayout overview() {
+    return new SweepChartLayout(
         view,
         SweepHeadline.of(view),
         overviewFootnote() + HOLLOW,
-        SweepLayout.TOP + HEIGHT,
+        SweepChartLayout.TOP + HEIGHT,
         view.isOneLine() ? this::drawOnlyLine : this::drawRanked);
   }
 
   private String overviewFootnote() {
     SweepChartMetric latency = SweepChartMetric.latency(view);
     if (view.isOneLine()) {
-      return SweepLayout.combinedFootnote(
+      return SweepChartLayout.combinedFootnote(
           view, latency, SweepChartMetric.availability(view), "bands");
     }
-    return SweepLayout.rankingFootnote(view, latency, "bands");
+    return SweepChartLayout.rankingFootnote(view, latency, "bands");
   }
 
   private void drawOnlyLine(ChartPainter pen) {
@@ -56,13 +56,16 @@ record SweepLineCharts(SweepView view, Along along) {
 
   private void drawRanked(ChartPainter pen) {
     SweepChartTable table = new SweepChartTable(pen, view.compared());
-    double checks = SweepLayout.RIGHT - Math.max(90, table.width(Entry::checks, 140));
+    double checks = SweepChartLayout.RIGHT - Math.max(90, table.width(Entry::checks, 140));
     double numbers = checks - 18 - 3 * NUMBER;
     double left =
         numbers - GAP - LineStyle.SAMPLE_WIDTH - Math.max(120, table.width(Entry::name, 220));
     Rectangle2D room =
         new Rectangle2D.Double(
-            SweepLayout.LEFT, SweepLayout.TOP, left - 2 * GAP - SweepLayout.LEFT, HEIGHT);
+            SweepChartLayout.LEFT,
+            SweepChartLayout.TOP,
+            left - 2 * GAP - SweepChartLayout.LEFT,
+            HEIGHT);
     SweepChartMetric latency = SweepChartMetric.latency(view);
     LinePanel panel = new LinePanel(pen, room, along, scale(List.of(latency)));
     panel.highlight(view.compared().getFirst().point().place());
@@ -83,7 +86,7 @@ record SweepLineCharts(SweepView view, Along along) {
    * Plots p50, p99 and p99.9 latency on one scale. A fourth panel shows the value of a per-window
    * or per-fault gate, if that gate is the latency check that fails most often.
    */
-  SweepLayout latency() {
+  SweepChartLayout latency() {
     SweepChartMetric gated = SweepChartMetric.latency(view);
     List<SweepChartMetric> measures =
         Stream.concat(
@@ -101,7 +104,7 @@ record SweepLineCharts(SweepView view, Along along) {
             ? "Of "
                 + NumberFormats.count(view.seeds(), "seed")
                 + ": the median, in the last panel the worst; bands cover all seeds."
-            : SweepLayout.latencyFootnote(view, "bands"),
+            : SweepChartLayout.latencyFootnote(view, "bands"),
         pen -> {
           for (int i = 0; i < measures.size(); i++) {
             draw(
@@ -116,7 +119,7 @@ record SweepLineCharts(SweepView view, Along along) {
     return !view.isOneLine() && (longestOutage() > 0 || leastAvailability() < 1);
   }
 
-  SweepLayout availability() {
+  SweepChartLayout availability() {
     SweepChartMetric share = SweepChartMetric.availability(view);
     return withLegend(
         share.title()
@@ -127,7 +130,7 @@ record SweepLineCharts(SweepView view, Along along) {
                 view.pointsOfLines(),
                 share::at,
                 fraction -> NumberFormats.percent(fraction, Rounding.DOWN)),
-        SweepLayout.seedsFootnote(view, share.isScoped() ? "Worst" : "Mean", "bands"),
+        SweepChartLayout.seedsFootnote(view, share.isScoped() ? "Worst" : "Mean", "bands"),
         pen -> {
           drawAvailability(pen, room(0, longestOutage() > 0 ? 2 : 1));
           if (longestOutage() > 0) {
@@ -169,30 +172,32 @@ record SweepLineCharts(SweepView view, Along along) {
   }
 
   private static Rectangle2D room(int index, int count) {
-    double step = (double) (SweepLayout.WIDTH + GAP) / count;
+    double step = (double) (SweepChartLayout.WIDTH + GAP) / count;
     return new Rectangle2D.Double(
-        SweepLayout.LEFT + index * step, SweepLayout.TOP, step - GAP, HEIGHT);
+        SweepChartLayout.LEFT + index * step, SweepChartLayout.TOP, step - GAP, HEIGHT);
   }
 
-  private SweepLayout withLegend(String title, String footnote, Consumer<ChartPainter> panels) {
+  private SweepChartLayout withLegend(
+      String title, String footnote, Consumer<ChartPainter> panels) {
     List<Line> named = view.isOneLine() ? List.of() : view.lines();
     double widest =
         named.stream()
             .mapToDouble(line -> LabelTextFitter.width(line.name(), ChartStyle.SUBTITLE_FONT))
             .max()
             .orElse(0);
-    double step = Math.min(SweepLayout.WIDTH, widest + LineStyle.SAMPLE_WIDTH + GAP);
-    int columns = (int) (SweepLayout.WIDTH / step);
-    int top = SweepLayout.TOP + HEIGHT;
+    double step = Math.min(SweepChartLayout.WIDTH, widest + LineStyle.SAMPLE_WIDTH + GAP);
+    int columns = (int) (SweepChartLayout.WIDTH / step);
+    int top = SweepChartLayout.TOP + HEIGHT;
     Consumer<ChartPainter> legend =
         pen -> {
           for (int i = 0; i < named.size(); i++) {
             int y = top + 14 + i / columns * LEGEND_ROW;
             new LineStyle(named.get(i).number())
-                .label(pen, named.get(i).name(), SweepLayout.LEFT + i % columns * step, y, step);
+                .label(
+                    pen, named.get(i).name(), SweepChartLayout.LEFT + i % columns * step, y, step);
           }
         };
-    return new SweepLayout(
+    return new SweepChartLayout(
         view,
         title,
         footnote + HOLLOW,

@@ -37,7 +37,7 @@ final class SweepMetricCharts {
   }
 
   /** Returns a chart with a bar for each figure and case. */
-  Optional<SweepLayout> figures() {
+  Optional<SweepChartLayout> figures() {
     List<List<MetricSpreadOverSeeds>> columns =
         shown.figures().stream().map(shown::column).toList();
     if (columns.isEmpty()) {
@@ -47,11 +47,13 @@ final class SweepMetricCharts {
     Table table = new Table(names, columns, COLUMNS, false);
     return Optional.of(
         layout(
-            "figures", table.height(), pen -> draw(table, pen, SweepLayout.LEFT, SweepLayout.TOP)));
+            "figures",
+            table.height(),
+            pen -> draw(table, pen, SweepChartLayout.LEFT, SweepChartLayout.TOP)));
   }
 
   /** Returns a chart with the curves of all cases, beside their latency and other durations. */
-  Optional<SweepLayout> curves() {
+  Optional<SweepChartLayout> curves() {
     List<String> titles =
         shown.cases().stream()
             .flatMap(SweepMetricValues.Case::curves)
@@ -68,9 +70,13 @@ final class SweepMetricCharts {
             titles.size() * height,
             pen -> {
               for (int i = 0; i < titles.size(); i++) {
-                int top = SweepLayout.TOP + i * height;
+                int top = SweepChartLayout.TOP + i * height;
                 drawCurves(titles.get(i), pen, top, height);
-                draw(besideCurves(titles.get(i)), pen, SweepLayout.LEFT + CURVE_WIDTH + 32, top);
+                draw(
+                    besideCurves(titles.get(i)),
+                    pen,
+                    SweepChartLayout.LEFT + CURVE_WIDTH + 32,
+                    top);
               }
             }));
   }
@@ -87,7 +93,7 @@ final class SweepMetricCharts {
                 .ifPresent(mean -> means.put(i, mean)));
     Rectangle2D area =
         new Rectangle2D.Double(
-            SweepLayout.LEFT + AXIS_WIDTH,
+            SweepChartLayout.LEFT + AXIS_WIDTH,
             top + HEAD,
             CURVE_WIDTH - AXIS_WIDTH,
             height - HEAD - CurvePlot.AXIS_HEIGHT);
@@ -139,7 +145,7 @@ final class SweepMetricCharts {
 
   private static void draw(Table table, ChartPainter pen, double left, double top) {
     ChartPainter small = pen.in(ChartStyle.LABEL_FONT);
-    double room = SweepLayout.RIGHT - left;
+    double room = SweepChartLayout.RIGHT - left;
     double longest = table.names().stream().mapToDouble(small::width).max().orElse(0);
     double names =
         Math.min(room / 3, longest + 14 + (table.isLegend() ? LineStyle.SAMPLE_WIDTH : 0));
@@ -163,7 +169,7 @@ final class SweepMetricCharts {
 
   private static void drawNames(
       Table table, ChartPainter pen, double left, double top, double room) {
-    pen.in(ChartStyle.GRID).rule(left, top, SweepLayout.RIGHT, top);
+    pen.in(ChartStyle.GRID).rule(left, top, SweepChartLayout.RIGHT, top);
     for (int row = 0; row < table.names().size(); row++) {
       double y = top + (row + 0.5) * ROW;
       if (table.isLegend()) {
@@ -174,7 +180,7 @@ final class SweepMetricCharts {
     }
   }
 
-  private SweepLayout layout(String subject, int height, Consumer<ChartPainter> drawing) {
+  private SweepChartLayout layout(String subject, int height, Consumer<ChartPainter> drawing) {
     String title =
         subject
             + (shown.varied().isEmpty() ? "" : " by " + shown.varied())
@@ -186,10 +192,10 @@ final class SweepMetricCharts {
             .flatMap(figure -> shown.column(figure).stream())
             .allMatch(MetricSpreadOverSeeds::isExact);
     String footnote =
-        SweepLayout.seedsFootnote(view, "Mean", "whiskers")
+        SweepChartLayout.seedsFootnote(view, "Mean", "whiskers")
             + (isExact
                 ? ""
                 : " Hollow bars are lower bounds (>=), or of only k of n seeds (k/n); - is not measured.");
-    return new SweepLayout(view, title, footnote, SweepLayout.TOP + height, drawing);
+    return new SweepChartLayout(view, title, footnote, SweepChartLayout.TOP + height, drawing);
   }
 }

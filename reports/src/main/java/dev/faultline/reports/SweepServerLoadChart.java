@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Draws a small heat map of server load for each combination of settings, on one scale. */
 final class SweepServerLoadChart {
-  private static final int MAPS_TOP = SweepLayout.TOP + HeatMap.KEY_HEIGHT;
+  private static final int MAPS_TOP = SweepChartLayout.TOP + HeatMap.KEY_HEIGHT;
   private static final int MAP_HEIGHT = 200;
   private static final int MAX_ROW_HEIGHT = 16;
   private static final int NAMES = 40;
@@ -34,8 +34,8 @@ final class SweepServerLoadChart {
     this.height = rows * Math.clamp(MAP_HEIGHT / rows, 1, MAX_ROW_HEIGHT);
   }
 
-  SweepLayout layout() {
-    return new SweepLayout(
+  SweepChartLayout layout() {
+    return new SweepChartLayout(
         view,
         "Load per server over time"
             + view.where()
@@ -53,16 +53,16 @@ final class SweepServerLoadChart {
   private void draw(ChartPainter pen) {
     HeatGrid coarsest = Collections.max(grids, Comparator.comparingInt(HeatGrid::serversPerRow));
     HeatMap key = new HeatMap(coarsest, scale);
-    pen.before(key.caption(), SweepLayout.RIGHT - HeatMap.KEY_WIDTH, MAPS_TOP - 10);
-    key.drawKey(pen.g2(), SweepLayout.RIGHT - HeatMap.KEY_WIDTH, SweepLayout.TOP - 6);
-    int width = SweepLayout.WIDTH / columns;
+    pen.before(key.caption(), SweepChartLayout.RIGHT - HeatMap.KEY_WIDTH, MAPS_TOP - 10);
+    key.drawKey(pen.g2(), SweepChartLayout.RIGHT - HeatMap.KEY_WIDTH, SweepChartLayout.TOP - 6);
+    int width = SweepChartLayout.WIDTH / columns;
     for (int i = 0; i < entries.size(); i++) {
       int top = MAPS_TOP + i / columns * (ABOVE + height + BELOW) + ABOVE;
       Rectangle2D area =
           new Rectangle2D.Double(
-              SweepLayout.LEFT + i % columns * width + NAMES, top, width - NAMES - 8, height);
+              SweepChartLayout.LEFT + i % columns * width + NAMES, top, width - NAMES - 8, height);
       pen.bold().text(entries.get(i).name(), area.getX(), top - 11, area.getWidth());
-      TimeScale time = TimeScale.until(grids.get(i).until());
+      TimeAxisScale time = TimeAxisScale.until(grids.get(i).until());
       new HeatMap(grids.get(i), scale).draw(pen.g2(), area, time.end());
       drawNames(pen.muted().in(ChartStyle.LANE_FONT), grids.get(i).rows(), area);
       drawTimes(pen.muted().in(ChartStyle.LANE_FONT), time, area);
@@ -79,7 +79,7 @@ final class SweepServerLoadChart {
     }
   }
 
-  static void drawTimes(ChartPainter pen, TimeScale time, Rectangle2D area) {
+  static void drawTimes(ChartPainter pen, TimeAxisScale time, Rectangle2D area) {
     double step = AxisTicks.step(time.max(), 6);
     for (int i = 0; i * step <= time.max(); i++) {
       double x = area.getX() + area.getWidth() * i * step / time.max();

@@ -1,12 +1,12 @@
 package dev.faultline.reports;
 
+import dev.faultline.figures.FormattedMetricTable;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricAlias;
 import dev.faultline.figures.MetricAlias.Listing;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
-import dev.faultline.figures.Table;
 import dev.faultline.values.NumberFormats;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class TabulatedMetrics {
             .max(Comparator.naturalOrder());
     return highest
         .map(amount -> (spread.isExact() ? "" : ">= ") + format(amount, metric.unit()))
-        .orElse(Table.NONE);
+        .orElse(FormattedMetricTable.NONE);
   }
 
   private static String format(double amount, MetricUnit unit) {

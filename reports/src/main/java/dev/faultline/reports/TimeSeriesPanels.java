@@ -13,7 +13,7 @@ import org.jfree.chart.plot.XYPlot;
 import org.jfree.data.xy.DefaultXYDataset;
 
 /** Draws time series and timelines over the bands of the faults. */
-record TimeSeriesPanels(ChartLayout layout, TimeScale scale, int seriesHeight) {
+record TimeSeriesPanels(ChartLayout layout, TimeAxisScale scale, int seriesHeight) {
   private static final int LANE_HEIGHT = 14;
   private static final int STACKED_ROW_HEIGHT = 8;
   private static final double MIN_SIZE = 2.5;

@@ -17,7 +17,10 @@ final class WorstSloIntervalMarker {
 
   /** Adds the marker to a plot; {@code onAxis} converts the measured value to an axis value. */
   static void add(
-      XYPlot plot, WorstSloGateMeasurement figure, TimeScale scale, DoubleUnaryOperator onAxis) {
+      XYPlot plot,
+      WorstSloGateMeasurement figure,
+      TimeAxisScale scale,
+      DoubleUnaryOperator onAxis) {
     WorstSpan span = figure.span();
     plot.addAnnotation(
         new PlotOverlayAnnotation((g2, area) -> {

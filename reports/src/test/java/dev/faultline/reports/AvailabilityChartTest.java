@@ -119,7 +119,8 @@ class AvailabilityChartTest {
 
   @Test
   void anEmptyHistorySaysNoOperations() {
-    SizedChart chart = Drawn.availability(new SampleRun(60 * SECONDS, 60 * SECONDS).result(), "x");
+    ChartWithHeight chart =
+        Drawn.availability(new SampleRun(60 * SECONDS, 60 * SECONDS).result(), "x");
     assertThat(texts(chart).getLast()).isEqualTo("seed 1 · verdict: pass · no operations");
     assertThat(chart.isEmpty()).isTrue();
   }

@@ -64,11 +64,11 @@ final class Drawn {
     return labels;
   }
 
-  static SizedChart availability(RunResult result, String scenario) {
+  static ChartWithHeight availability(RunResult result, String scenario) {
     return AvailabilityChart.of(result, scenario, ChartThresholds.NONE, NodeNames.NONE);
   }
 
-  static SizedChart latency(RunResult result, String scenario) {
+  static ChartWithHeight latency(RunResult result, String scenario) {
     return LatencyChart.of(result, scenario, ChartThresholds.NONE, NodeNames.NONE);
   }
 }

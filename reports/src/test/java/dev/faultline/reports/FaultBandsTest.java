@@ -77,7 +77,7 @@ class FaultBandsTest {
   }
 
   private static List<Band> bands(FaultSpan... faults) {
-    return FaultBands.of(List.of(faults), new TimeScale("s", SECONDS, END));
+    return FaultBands.of(List.of(faults), new TimeAxisScale("s", SECONDS, END));
   }
 
   private static FaultSpan fault(long from, long to) {

@@ -20,7 +20,7 @@ class RunAnnotationsTest {
             .leader("n3", 4, 55 * SECONDS, 60 * SECONDS)
             .result();
     AnnotationLaneLayout lanes =
-        new RunAnnotations(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
+        new RunAnnotations(result, TimeAxisScale.of(result), List.of(), NodeNames.NONE).lanes();
     assertThat(lanes.bars())
         .extracting(bar -> bar.span().type(), AnnotationLaneLayout.Bar::text)
         .containsExactly(
@@ -49,7 +49,7 @@ class RunAnnotationsTest {
             .violation("no-doubt", 50 * SECONDS)
             .result();
     AnnotationLaneLayout lanes =
-        new RunAnnotations(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
+        new RunAnnotations(result, TimeAxisScale.of(result), List.of(), NodeNames.NONE).lanes();
 
     assertThat(lanes.names())
         .containsExactly("", "leader (term)", "inDoubt", "(max 4)", "violations");
@@ -72,7 +72,8 @@ class RunAnnotationsTest {
       run.level("level" + i, 0, i);
     }
     AnnotationLaneLayout lanes =
-        new RunAnnotations(run.result(), TimeScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
+        new RunAnnotations(
+                run.result(), TimeAxisScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
             .lanes();
 
     assertThat(lanes.gauges()).hasSize(5);
@@ -84,7 +85,8 @@ class RunAnnotationsTest {
   void theTwoLinesOfALevelsLabelStandTogether() {
     SampleRun run = new SampleRun(60 * SECONDS, 60 * SECONDS).level("a", 0, 1).level("b", 0, 2);
     AnnotationLaneLayout lanes =
-        new RunAnnotations(run.result(), TimeScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
+        new RunAnnotations(
+                run.result(), TimeAxisScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
             .lanes();
 
     int first = lanes.gauges().getFirst().lane();

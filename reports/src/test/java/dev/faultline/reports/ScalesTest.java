@@ -25,14 +25,14 @@ class ScalesTest {
     "0s, µs, 0 100 200 300 400 500 600 700 800 900 1 000"
   })
   void timeInUnitsThatSuitTheLength(String end, String unit, String ticks) {
-    TimeScale scale = scale(Durations.parseNanos(end));
+    TimeAxisScale scale = scale(Durations.parseNanos(end));
     assertThat(scale.unit()).isEqualTo(unit);
     assertThat(String.join(" ", labels(scale.ticks()))).isEqualTo(ticks);
   }
 
   @Test
   void momentsAndPixelsAgree() {
-    TimeScale scale = scale(60 * SECONDS);
+    TimeAxisScale scale = scale(60 * SECONDS);
     assertThat(scale.at(15 * SECONDS)).isEqualTo(15.0);
     assertThat(scale.pixel(15 * SECONDS)).isEqualTo(ChartStyle.PLOT_WIDTH / 4.0);
     assertThat(scale.atPixel(scale.pixel(15 * SECONDS))).isEqualTo(15.0);
@@ -42,9 +42,9 @@ class ScalesTest {
   @Test
   void aLongRestWithNothingToSeeIsLeftOff() {
     SampleRun muted = new SampleRun(10 * SECONDS, 40 * SECONDS).level("holders", 12 * SECONDS, 1);
-    assertThat(TimeScale.of(muted.result()).end()).isBetween(12 * SECONDS, 13 * SECONDS);
+    assertThat(TimeAxisScale.of(muted.result()).end()).isBetween(12 * SECONDS, 13 * SECONDS);
     SampleRun brief = new SampleRun(10 * SECONDS, 14 * SECONDS).level("holders", 12 * SECONDS, 1);
-    assertThat(TimeScale.of(brief.result()).end()).isEqualTo(14 * SECONDS);
+    assertThat(TimeAxisScale.of(brief.result()).end()).isEqualTo(14 * SECONDS);
   }
 
   @Test
@@ -80,13 +80,13 @@ class ScalesTest {
   @Property
   void timeAxesHaveAFewTicks(
       @ForAll @LongRange(min = 1_000, max = 36_000_000_000_000_000L) long end) {
-    TimeScale scale = scale(end);
+    TimeAxisScale scale = scale(end);
     assertThat(scale.ticks()).hasSizeBetween(5, 13);
     assertThat(scale.ticks().getLast().value()).isLessThanOrEqualTo(scale.max());
   }
 
-  private static TimeScale scale(long end) {
-    return TimeScale.of(new SampleRun(end, end).result());
+  private static TimeAxisScale scale(long end) {
+    return TimeAxisScale.of(new SampleRun(end, end).result());
   }
 
   private static List<String> labels(List<AxisTicks.Tick> ticks) {

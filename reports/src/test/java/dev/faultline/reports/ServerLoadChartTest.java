@@ -155,7 +155,7 @@ class ServerLoadChartTest {
           .violation("rule" + i, 50 * SECOND)
           .leader("n" + i, 1, i * SECOND, (i + 1) * SECOND);
     }
-    for (SizedChart chart :
+    for (ChartWithHeight chart :
         List.of(
             new ServerLoadChart(run(3, 5, 10 * SECOND), "x", NodeNames.NONE).chart(),
             Drawn.latency(crowded.result(), "x"),
@@ -175,7 +175,7 @@ class ServerLoadChartTest {
         new SampleRun(60 * SECOND, 60 * SECOND).load(100).level("sessionsPerClient", 0, 3).result();
 
     AnnotationLaneLayout lanes =
-        new RunAnnotations(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
+        new RunAnnotations(result, TimeAxisScale.of(result), List.of(), NodeNames.NONE).lanes();
 
     assertThat(lanes.names()).contains("sessions/client");
   }
@@ -186,7 +186,7 @@ class ServerLoadChartTest {
         new SampleRun(60 * SECOND, 60 * SECOND).load(100).level("unreadyReplicas", 0, 3).result();
 
     AnnotationLaneLayout lanes =
-        new RunAnnotations(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
+        new RunAnnotations(result, TimeAxisScale.of(result), List.of(), NodeNames.NONE).lanes();
 
     assertThat(lanes.names()).containsSequence("unready", "replicas");
     assertThat(lanes.captions())

@@ -3,8 +3,8 @@ package dev.faultline.calibration;
 import dev.faultline.figures.Measurements;
 import dev.faultline.protocols.blocks.metrics.CopysetsInUse;
 import dev.faultline.protocols.blocks.metrics.DataLossRisk;
-import dev.faultline.protocols.blocks.placement.Placement;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
+import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import dev.faultline.protocols.blocks.placement.RackTopology;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -53,15 +53,21 @@ final class BlockFigures {
   }
 
   static Figure random(int nodes, int failures, int blocks, double tolerance) {
-    return loss(Placement.RANDOM, nodes, failures, blocks, blocks, tolerance);
+    return loss(PlacementPolicyKind.RANDOM, nodes, failures, blocks, blocks, tolerance);
   }
 
   private static Figure disjoint(int nodes, int failures) {
-    return loss(Placement.COPYSETS, nodes, failures, 20 * nodes, Math.ceilDiv(nodes, 3), 0.001);
+    return loss(
+        PlacementPolicyKind.COPYSETS, nodes, failures, 20 * nodes, Math.ceilDiv(nodes, 3), 0.001);
   }
 
   private static Figure loss(
-      Placement placement, int nodes, int failures, int blocks, int triples, double tolerance) {
+      PlacementPolicyKind placement,
+      int nodes,
+      int failures,
+      int blocks,
+      int triples,
+      double tolerance) {
     return new Figure(
         placement.name().toLowerCase(Locale.ROOT) + ", N = " + nodes + ", M = " + triples,
         "% with a loss, F = " + failures,

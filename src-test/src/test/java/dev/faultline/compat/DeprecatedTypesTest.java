@@ -13,7 +13,7 @@ import dev.faultline.fault.Target;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.node.Node;
 import dev.faultline.node.OwnThread;
-import dev.faultline.node.ThreadGuard;
+import dev.faultline.node.ThreadConfinementGuard;
 import dev.faultline.outside.RunThread;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.Luck;
@@ -162,7 +162,9 @@ class DeprecatedTypesTest {
             CompletableFuture.runAsync(() -> guard.require(FIRST), work -> new Thread(work).start())
                 .join())
         .hasCauseInstanceOf(IllegalStateException.class);
-    assertThat(guard.trespass()).isPresent().isEqualTo(((ThreadGuard) guard).violation());
+    assertThat(guard.trespass())
+        .isPresent()
+        .isEqualTo(((ThreadConfinementGuard) guard).violation());
   }
 
   private static final class FirstServerPool implements Pool {

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.faultline.documentation.Modules;
 import dev.faultline.family.programs.ProgramCampaignPlugin;
+import dev.faultline.family.programs.ProgramRunExplainer;
 import dev.faultline.family.programs.ProgramShrinkRestrictions;
-import dev.faultline.family.programs.ProgramsExplainer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -96,7 +96,7 @@ class ReleasedArtifactsTest {
   @Test
   void reportsAndCampaignsHaveThePluginsOfPrograms() throws Exception {
     assertThat(run(UserCode.ListsExplainers.class, "reports", "programs"))
-        .contains(ProgramsExplainer.class.getName());
+        .contains(ProgramRunExplainer.class.getName());
     assertThat(run(UserCode.ListsCampaignPlugins.class, "scenarios-campaigns", "programs"))
         .contains(ProgramCampaignPlugin.class.getName(), ProgramShrinkRestrictions.class.getName());
   }

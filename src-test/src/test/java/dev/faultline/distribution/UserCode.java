@@ -6,9 +6,9 @@ import dev.faultline.campaign.fuzz.FuzzCampaign;
 import dev.faultline.campaign.fuzz.FuzzListener;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.search.Search;
-import dev.faultline.campaign.shrink.FamilyShrinker;
+import dev.faultline.campaign.shrink.ShrinkRestrictionsPlugin;
 import dev.faultline.campaign.swarm.CampaignPlanDescriber;
-import dev.faultline.campaign.swarm.FamilyGenerator;
+import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
@@ -20,7 +20,7 @@ import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.ExplanationBuilder;
-import dev.faultline.reports.story.FamilyExplainer;
+import dev.faultline.reports.story.RunExplainerPlugin;
 import dev.faultline.reports.story.Story;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -91,7 +91,7 @@ final class UserCode {
           .formatted(
               FuzzCampaign.run(plan, new FuzzListener() {}).search().counts().total(),
               CampaignPlanDescriber.of(base, protocols, 1, 3).get("kept"),
-              FamilyShrinker.of(base, protocols).isPresent());
+              ShrinkRestrictionsPlugin.of(base, protocols).isPresent());
     }
   }
 
@@ -138,16 +138,16 @@ final class UserCode {
   public static final class ListsExplainers implements Supplier<String> {
     @Override
     public String get() {
-      return PluginLoader.providers(FamilyExplainer.class).toString();
+      return PluginLoader.providers(RunExplainerPlugin.class).toString();
     }
   }
 
   public static final class ListsCampaignPlugins implements Supplier<String> {
     @Override
     public String get() {
-      return PluginLoader.providers(FamilyGenerator.class)
+      return PluginLoader.providers(ScenarioGeneratorPlugin.class)
           + " "
-          + PluginLoader.providers(FamilyShrinker.class);
+          + PluginLoader.providers(ShrinkRestrictionsPlugin.class);
     }
   }
 }

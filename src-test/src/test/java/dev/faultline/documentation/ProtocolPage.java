@@ -3,7 +3,7 @@ package dev.faultline.documentation;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.scenario.Glossary;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.simulation.ClassPathAware;
+import dev.faultline.simulation.ClassPathAwareProtocol;
 import dev.faultline.simulation.Protocol;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ final class ProtocolPage {
                 .formatted(protocol.name(), MARK, protocol.about(), code(protocol.services()))
             + settings(protocol);
     // Such a protocol cannot be deployed without a user's classes.
-    return protocol instanceof ClassPathAware
+    return protocol instanceof ClassPathAwareProtocol
         ? page
         : page + guarantees(protocol) + invariants(protocol) + flaws(protocol) + score(protocol);
   }

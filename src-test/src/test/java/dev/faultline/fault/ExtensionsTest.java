@@ -29,8 +29,8 @@ import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Leadership;
 import dev.faultline.values.About;
-import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordExtensions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +96,7 @@ class ExtensionsTest {
 
   @About("Pauses nodes.")
   public record Freeze(@About("The nodes.") Target target, @About("For the label.") String why)
-      implements EffectExtension {
+      implements CustomFaultEffect {
     @Override
     public String kind() {
       return "freeze";
@@ -242,7 +242,7 @@ class ExtensionsTest {
 
   @Test
   void copiesAndGeneratedScenariosKeepTheSections() {
-    Extensions sections = Extensions.NONE.with(new LateTerms(2));
+    RecordExtensions sections = RecordExtensions.NONE.with(new LateTerms(2));
     RunSettings settings = load().prepare(PROTOCOLS).settings();
 
     assertThat(load().edited(draft -> draft.operations = List.of()).extensions())
@@ -259,7 +259,7 @@ class ExtensionsTest {
 
     assertThat(load()).isEqualTo(load()).hasSameHashCodeAs(load());
     assertThat(load()).isNotEqualTo(load("lateTerms.from=3"));
-    assertThat(settings).isNotEqualTo(settings.with(Extensions.NONE));
+    assertThat(settings).isNotEqualTo(settings.with(RecordExtensions.NONE));
     assertThat(new Freeze(all, "a").asEffect())
         .isEqualTo(new Freeze(all, "a").asEffect())
         .isNotEqualTo(new Freeze(all, "b").asEffect());

@@ -1,7 +1,7 @@
 package dev.faultline.library;
 
 import dev.faultline.scenario.Protocols;
-import dev.faultline.simulation.ClassPathAware;
+import dev.faultline.simulation.ClassPathAwareProtocol;
 import dev.faultline.simulation.Protocol;
 import java.util.List;
 
@@ -12,7 +12,7 @@ public final class BuiltInModels {
 
   public static List<String> names() {
     return Protocols.installed().all().stream()
-        .filter(protocol -> !(protocol instanceof ClassPathAware))
+        .filter(protocol -> !(protocol instanceof ClassPathAwareProtocol))
         .map(Protocol::name)
         .toList();
   }

@@ -9,7 +9,7 @@ import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.protocols.blocks.config.HadoopFraction;
 import dev.faultline.protocols.blocks.config.HadoopSize;
 import dev.faultline.protocols.blocks.config.ReplacementPolicy;
-import dev.faultline.protocols.blocks.placement.FailTogether;
+import dev.faultline.protocols.blocks.placement.CorrelatedFailureSize;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.kafka.config.Acks;
@@ -21,7 +21,7 @@ import dev.faultline.protocols.quorum.Quorum;
 import dev.faultline.protocols.services.config.Probe;
 import dev.faultline.protocols.services.config.ServicesConfig;
 import dev.faultline.protocols.sharded.config.KeyRange;
-import dev.faultline.protocols.sharded.config.ScheduledChange;
+import dev.faultline.protocols.sharded.config.ScheduledShardChange;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.DataSize;
@@ -124,7 +124,8 @@ final class SettingDraws {
         && type.getPackageName().contains(".protocols.")
         && type != PolicyName.class
         && type != SpeculativeRetry.class
-        && !Set.of(HadoopSize.class, HadoopFraction.class, FailTogether.class).contains(type);
+        && !Set.of(HadoopSize.class, HadoopFraction.class, CorrelatedFailureSize.class)
+            .contains(type);
   }
 
   private static Type argument(Type generic, int index) {
@@ -158,7 +159,7 @@ final class SettingDraws {
       String key = "k" + between(1, 100);
       return "[{to: " + key + "}, {from: " + key + "}]";
     }
-    if (element == ScheduledChange.class) {
+    if (element == ScheduledShardChange.class) {
       return "[{at: "
           + between(1, 3000)
           + "ms, "
@@ -201,7 +202,9 @@ final class SettingDraws {
     if (type == double.class || type == Double.class) {
       return String.format(Locale.ROOT, "%.3f", (double) between(1, 1_000_000) / 1000);
     }
-    if (type == Share.class || type == HadoopFraction.class || type == FailTogether.class) {
+    if (type == Share.class
+        || type == HadoopFraction.class
+        || type == CorrelatedFailureSize.class) {
       return Math.clamp(random.nextLong(-10, 111), 0, 100) + "%";
     }
     if (type == DataSize.class || type == HadoopSize.class) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
-import dev.faultline.reports.problems.UngatedProblem;
+import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.scenario.ScenarioLoader;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,15 +46,16 @@ class SuggestedGatesTest {
 
   private static void assertSuggestsViolatedGates(
       String scenario, String kind, String... overrides) {
-    List<UngatedProblem> problems =
+    List<UncheckedProblem> problems =
         run(scenario, Stream.empty(), overrides).uncheckedProblems().all();
     CompletedRun gated =
         run(scenario, problems.stream().flatMap(each -> each.gate().stream()), overrides);
 
-    assertThat(problems).map(UngatedProblem::kind).contains(kind).doesNotHaveDuplicates();
+    assertThat(problems).map(UncheckedProblem::kind).contains(kind).doesNotHaveDuplicates();
     assertThat(gated.result().violations())
         .map(Violation::check)
-        .containsExactlyInAnyOrderElementsOf(problems.stream().map(UngatedProblem::kind).toList());
+        .containsExactlyInAnyOrderElementsOf(
+            problems.stream().map(UncheckedProblem::kind).toList());
   }
 
   private static CompletedRun run(String name, Stream<String> gates, String... overrides) {

@@ -1,7 +1,7 @@
 package dev.faultline.histories.model;
 
-import dev.faultline.check.CustomLinearizabilityModel;
 import dev.faultline.check.HistoryReport;
+import dev.faultline.check.ModelWithOwnLinearizer;
 import dev.faultline.check.Verdict;
 import dev.faultline.consistency.Access;
 import dev.faultline.consistency.ReadWriteModel;
@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** The sequential model of a counter whose additions return nothing. */
 public record CounterModel(Long initial)
-    implements CustomLinearizabilityModel<Long, CounterOperation, Record>,
+    implements ModelWithOwnLinearizer<Long, CounterOperation, Record>,
         ReadWriteModel<Long, CounterOperation, Record> {
   @Override
   public Optional<Long> step(Long state, CounterOperation operation, Record result) {
@@ -36,7 +36,7 @@ public record CounterModel(Long initial)
   @Override
   public Effect<Long> effect(CounterOperation operation, Optional<Record> result) {
     return operation instanceof Add
-        ? CustomLinearizabilityModel.super.effect(operation, result)
+        ? ModelWithOwnLinearizer.super.effect(operation, result)
         : new Effect.Nothing<>();
   }
 

@@ -1,8 +1,8 @@
 package dev.faultline.histories.model;
 
-import dev.faultline.check.CustomLinearizabilityModel;
 import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
+import dev.faultline.check.ModelWithOwnLinearizer;
 import dev.faultline.consistency.Access;
 import dev.faultline.consistency.ReadWriteModel;
 import dev.faultline.history.Operation;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param otherwise the initial value of all other keys; empty if they are absent
  */
 public record MultiRegisterModel(Map<?, ?> initial, Optional<?> otherwise)
-    implements CustomLinearizabilityModel<Map<?, ?>, Transaction, Transaction>,
+    implements ModelWithOwnLinearizer<Map<?, ?>, Transaction, Transaction>,
         ReadWriteModel<Map<?, ?>, Transaction, Transaction> {
   @Override
   public Optional<Map<?, ?>> step(Map<?, ?> state, Transaction operation, Transaction result) {
@@ -72,7 +72,7 @@ public record MultiRegisterModel(Map<?, ?> initial, Optional<?> otherwise)
   @Override
   public Effect<Map<?, ?>> effect(Transaction operation, Optional<Transaction> result) {
     return writes(result.orElse(operation))
-        ? CustomLinearizabilityModel.super.effect(operation, result)
+        ? ModelWithOwnLinearizer.super.effect(operation, result)
         : new Effect.Nothing<>();
   }
 
@@ -117,7 +117,7 @@ public record MultiRegisterModel(Map<?, ?> initial, Optional<?> otherwise)
 
   @Override
   public HistoryReport check(List<Operation> history, Search search) {
-    Optional<Finding> finding = RegisterProjection.violation(this, history, search);
+    Optional<Finding> finding = PerRegisterCheck.violation(this, history, search);
     return finding.isEmpty()
         ? search.run(this, history)
         : HistoryOperationHelpers.report(

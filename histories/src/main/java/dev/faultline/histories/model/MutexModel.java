@@ -1,9 +1,9 @@
 package dev.faultline.histories.model;
 
-import dev.faultline.check.CustomLinearizabilityModel;
 import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
 import dev.faultline.check.LinearizabilityFindingBuilder;
+import dev.faultline.check.ModelWithOwnLinearizer;
 import dev.faultline.check.Verdict;
 import dev.faultline.histories.model.MutexOperation.Acquire;
 import dev.faultline.history.Operation;
@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** The sequential model of a lock. The state is whether it is held. */
 public record MutexModel(Boolean initial)
-    implements CustomLinearizabilityModel<Boolean, MutexOperation, Record> {
+    implements ModelWithOwnLinearizer<Boolean, MutexOperation, Record> {
   @Override
   public Optional<Boolean> step(Boolean held, MutexOperation operation, Record result) {
     return Optional.of(stepUnseen(held, operation)).filter(after -> !after.equals(held));

@@ -1,8 +1,8 @@
 package dev.faultline.histories.model;
 
-import dev.faultline.check.CustomLinearizabilityModel;
 import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
+import dev.faultline.check.ModelWithOwnLinearizer;
 import dev.faultline.check.Verdict;
 import dev.faultline.histories.model.QueueOperation.Drain;
 import dev.faultline.histories.model.QueueOperation.Enqueue;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param initialElements the oldest first
  */
 public record QueueModel(boolean fifo, List<?> initialElements)
-    implements CustomLinearizabilityModel<QueueModel.State, QueueOperation, Record> {
+    implements ModelWithOwnLinearizer<QueueModel.State, QueueOperation, Record> {
   /**
    * The contents of a queue.
    *

@@ -1,7 +1,7 @@
 package dev.faultline.histories.model;
 
-import dev.faultline.check.CustomLinearizabilityModel;
 import dev.faultline.check.HistoryReport;
+import dev.faultline.check.ModelWithOwnLinearizer;
 import dev.faultline.consistency.Access;
 import dev.faultline.consistency.ReadWriteModel;
 import dev.faultline.histories.model.SetOperation.Add;
@@ -13,7 +13,7 @@ import java.util.Set;
 
 /** The sequential model of a grow-only set. */
 public record SetModel(Set<?> initial)
-    implements CustomLinearizabilityModel<Set<?>, SetOperation, Record>,
+    implements ModelWithOwnLinearizer<Set<?>, SetOperation, Record>,
         ReadWriteModel<Set<?>, SetOperation, Record> {
   @Override
   public Optional<Set<?>> step(Set<?> state, SetOperation operation, Record result) {

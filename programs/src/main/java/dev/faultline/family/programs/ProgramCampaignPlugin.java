@@ -1,7 +1,7 @@
 package dev.faultline.family.programs;
 
-import dev.faultline.campaign.swarm.FamilyGenerator;
 import dev.faultline.campaign.swarm.PinnedScenarioSections;
+import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.SeededRandom;
@@ -12,7 +12,7 @@ import dev.faultline.scenario.Scenario;
 import java.util.Optional;
 
 /** Campaigns for the user's programs. */
-public final class ProgramCampaignPlugin implements FamilyGenerator {
+public final class ProgramCampaignPlugin implements ScenarioGeneratorPlugin {
 
   @Override
   public boolean appliesTo(Scenario scenario, Protocols protocols) {

@@ -2,7 +2,7 @@ package dev.faultline.family.programs;
 
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.reports.story.NodeEventDescriber;
-import dev.faultline.trace.StreamSegment;
+import dev.faultline.trace.ByteStreamSegment;
 import dev.faultline.values.NumberFormats;
 import java.util.regex.Pattern;
 
@@ -14,7 +14,7 @@ final class ProgramEventDescriber {
   private ProgramEventDescriber() {}
 
   static String of(Step step) {
-    if (step.content() instanceof StreamSegment segment) {
+    if (step.content() instanceof ByteStreamSegment segment) {
       return "receives " + content(segment) + " from " + step.peer();
     }
     return switch (step.kind()) {
@@ -26,7 +26,7 @@ final class ProgramEventDescriber {
   }
 
   /** Quotes the first line of a text, and gives only the length of binary data. */
-  private static String content(StreamSegment segment) {
+  private static String content(ByteStreamSegment segment) {
     String payload = segment.payload();
     if (payload.isEmpty()) {
       return segment.inWords();

@@ -9,8 +9,8 @@ import dev.faultline.reports.story.CausalChainWalker;
 import dev.faultline.reports.story.ClientValueFinder;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.ExplanationSentenceSelector;
+import dev.faultline.trace.ByteStreamSegment;
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.StreamSegment;
 import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
@@ -72,7 +72,7 @@ final class ProgramOperationDescriber {
         recording
             .step(ends)
             .map(step ->
-                step.content() instanceof StreamSegment segment
+                step.content() instanceof ByteStreamSegment segment
                     ? ", after " + segment.inWords() + " from " + step.peer()
                     : "")
             .orElse("");
@@ -89,7 +89,7 @@ final class ProgramOperationDescriber {
     Set<NodeId> unreached = new HashSet<>(account.system());
     for (Step step : stepsSince(operation.invoked()).toList()) {
       if (unreached.contains(step.node())
-          && step.content() instanceof StreamSegment segment
+          && step.content() instanceof ByteStreamSegment segment
           && value.matcher(segment.payload()).find()) {
         unreached.remove(step.node());
         events.add(step.cause());

@@ -1,5 +1,6 @@
 package dev.faultline.family.programs;
 
+import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.campaign.swarm.DefaultFuzzRanges;
 import dev.faultline.campaign.swarm.ExplicitFuzzSettings;
 import dev.faultline.campaign.swarm.FaultGenerator;
@@ -8,7 +9,6 @@ import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.ScenarioGenerator;
 import dev.faultline.campaign.swarm.SimulatedEnvironmentGenerator;
 import dev.faultline.campaign.swarm.SystemConfigGenerator;
-import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.campaign.swarm.ValueRangeSampler;
 import dev.faultline.campaign.swarm.WorkloadGenerator;
 import dev.faultline.disk.DiskSettings;
@@ -111,7 +111,7 @@ record ProgramScenarioGenerator(
       draft.operations = List.of();
     }
     fillEnvironment(draft, fuzz);
-    draft.checks = UnmodifiedSeedSelector.checks(base);
+    draft.checks = BaseScenarioSeedSelector.checks(base);
     draft.recovery = beyondBudget ? Healing.NONE : base.recovery();
     draft.faults = new ArrayList<>(pinned.includes(Kept.FAULTS) ? base.faults() : List.of());
     draft.faults.addAll(faults(draft, fuzz));

@@ -2,16 +2,16 @@ package dev.faultline.family.programs;
 
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.program.system.ProgramDeployment;
-import dev.faultline.scenario.FamilyLanguage;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLanguagePlugin;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.Optional;
 
 /** Rejects a scenario whose programs cannot be started, before or after their upgrade. */
-public final class ProgramScenarioValidator implements FamilyLanguage {
+public final class ProgramScenarioValidator implements ScenarioLanguagePlugin {
 
   @Override
   public void validateEnvironment(Scenario scenario, Value root, Protocols protocols) {

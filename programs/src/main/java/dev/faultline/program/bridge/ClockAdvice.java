@@ -5,28 +5,32 @@ public final class ClockAdvice {
 
   private ClockAdvice() {}
 
-  @Advice(insteadOf = "java.lang.System.nanoTime")
+  @BytecodeAdvice(insteadOf = "java.lang.System.nanoTime")
   public static long nanoTime() {
-    return Hooks.isInGuest() ? Hooks.guest.nanoTime() : System.nanoTime();
+    return InstrumentationHooks.isInGuest()
+        ? InstrumentationHooks.guest.nanoTime()
+        : System.nanoTime();
   }
 
-  @Advice(insteadOf = "java.lang.System.currentTimeMillis")
+  @BytecodeAdvice(insteadOf = "java.lang.System.currentTimeMillis")
   public static long currentTimeMillis() {
-    return Hooks.isInGuest() ? Hooks.guest.epochNanos() / 1_000_000 : System.currentTimeMillis();
+    return InstrumentationHooks.isInGuest()
+        ? InstrumentationHooks.guest.epochNanos() / 1_000_000
+        : System.currentTimeMillis();
   }
 
   /** The source of {@code Instant.now()}. */
-  @Advice(insteadOf = "jdk.internal.misc.VM.getNanoTimeAdjustment")
+  @BytecodeAdvice(insteadOf = "jdk.internal.misc.VM.getNanoTimeAdjustment")
   public static long nanosSince(long epochSecond) {
-    return Hooks.isInGuest()
-        ? Hooks.guest.epochNanos() - epochSecond * 1_000_000_000
-        : Vm.nanosSince(epochSecond);
+    return InstrumentationHooks.isInGuest()
+        ? InstrumentationHooks.guest.epochNanos() - epochSecond * 1_000_000_000
+        : JdkInternals.nanosSince(epochSecond);
   }
 
   /**
    * The order of {@code Set.of} and {@code Map.of} is seeded from the clock unless this is nonzero.
    */
-  @Advice(insteadOf = "jdk.internal.misc.CDS.getRandomSeedForDumping")
+  @BytecodeAdvice(insteadOf = "jdk.internal.misc.CDS.getRandomSeedForDumping")
   public static long collectionOrderSeed() {
     return 0x5DEECE66DL;
   }

@@ -39,29 +39,29 @@ public final class ReflectionAdvice {
     }
   }
 
-  @Advice(insteadOf = "java.lang.Class.getDeclaredMethods0")
+  @BytecodeAdvice(insteadOf = "java.lang.Class.getDeclaredMethods0")
   public static Method[] declaredMethods(Class<?> type, boolean publicOnly) {
-    Method[] methods = original(Vm.declaredMethods(type, publicOnly));
+    Method[] methods = original(JdkInternals.declaredMethods(type, publicOnly));
     Arrays.sort(methods, new BySignature());
     return methods;
   }
 
-  @Advice(insteadOf = "java.lang.Class.getDeclaredConstructors0")
+  @BytecodeAdvice(insteadOf = "java.lang.Class.getDeclaredConstructors0")
   public static Constructor<?>[] declaredConstructors(Class<?> type, boolean publicOnly) {
-    Constructor<?>[] constructors = Vm.declaredConstructors(type, publicOnly);
+    Constructor<?>[] constructors = JdkInternals.declaredConstructors(type, publicOnly);
     Arrays.sort(constructors, new BySignature());
     return constructors;
   }
 
-  @Advice(insteadOf = "java.lang.Class.getDeclaredFields0")
+  @BytecodeAdvice(insteadOf = "java.lang.Class.getDeclaredFields0")
   public static Field[] declaredFields(Class<?> type, boolean publicOnly) {
-    Field[] fields = original(Vm.declaredFields(type, publicOnly));
+    Field[] fields = original(JdkInternals.declaredFields(type, publicOnly));
     for (Field field : fields) {
       int modifiers = field.getModifiers();
       if (Modifier.isStatic(modifiers)
           && (modifiers & WAS_FINAL) != 0
           && type.getClassLoader() != null) {
-        Vm.modifiers(field, (modifiers & ~WAS_FINAL) | Modifier.FINAL);
+        JdkInternals.modifiers(field, (modifiers & ~WAS_FINAL) | Modifier.FINAL);
       }
     }
     return fields;
@@ -71,7 +71,7 @@ public final class ReflectionAdvice {
     int count = 0;
     for (M member : members) {
       if (!member.isSynthetic()
-          || !(member.getName().startsWith(Hooks.PREFIX)
+          || !(member.getName().startsWith(InstrumentationHooks.PREFIX)
               || (member instanceof Method && member.getName().equals("hashCode")))) {
         members[count++] = member;
       }
@@ -79,17 +79,17 @@ public final class ReflectionAdvice {
     return Arrays.copyOf(members, count);
   }
 
-  @Advice(insteadOf = "java.lang.Class.forName0")
+  @BytecodeAdvice(insteadOf = "java.lang.Class.forName0")
   public static Class<?> forName(
       String name, boolean initialize, ClassLoader loader, Class<?> caller) {
-    Class<?> type = Vm.forName(name, initialize, loader, caller);
+    Class<?> type = JdkInternals.forName(name, initialize, loader, caller);
     if (initialize) {
       initialize(null, type);
     }
     return type;
   }
 
-  @Advice(
+  @BytecodeAdvice(
       before = {
         "jdk.internal.misc.Unsafe.ensureClassInitialized",
         "sun.misc.Unsafe.allocateInstance",
@@ -98,18 +98,19 @@ public final class ReflectionAdvice {
         "java.lang.invoke.MethodHandles$Lookup.findStaticSetter"
       })
   public static void initialize(@Nullable Object receiver, @Nullable Class<?> type) {
-    if (type != null && Hooks.isInGuest()) {
-      Hooks.guest.initialize(type);
+    if (type != null && InstrumentationHooks.isInGuest()) {
+      InstrumentationHooks.guest.initialize(type);
     }
   }
 
   /** The JDK skips its own initialization of a class that an earlier process has used. */
-  @Advice(before = "jdk.internal.reflect.MethodHandleAccessorFactory.ensureClassInitialized")
+  @BytecodeAdvice(
+      before = "jdk.internal.reflect.MethodHandleAccessorFactory.ensureClassInitialized")
   public static void initializeForAccess(Class<?> type) {
     initialize(null, type);
   }
 
-  @Advice(
+  @BytecodeAdvice(
       before = {
         "java.lang.invoke.MethodHandles$Lookup.unreflectField",
         "java.lang.invoke.MethodHandles$Lookup.unreflectVarHandle"
@@ -121,20 +122,20 @@ public final class ReflectionAdvice {
   }
 
   /** Netty, for one, searches the stack for a static initializer. */
-  @Advice(
+  @BytecodeAdvice(
       after = {
         "java.lang.StackTraceElement.getMethodName",
         "java.lang.StackFrameInfo.getMethodName"
       })
   public static String originalMethodName(String name) {
-    return (Hooks.PREFIX + "clinit").equals(name) ? "<clinit>" : name;
+    return (InstrumentationHooks.PREFIX + "clinit").equals(name) ? "<clinit>" : name;
   }
 
   /** The name of a hidden class, such as a lambda's, ends with its address. */
-  @Advice(after = "java.lang.Class.getName")
+  @BytecodeAdvice(after = "java.lang.Class.getName")
   public static String withoutAddress(String name, Class<?> type) {
     int slash = name.length() - NO_ADDRESS.length();
-    return slash > 0 && name.charAt(slash) == '/' && Hooks.isInGuest()
+    return slash > 0 && name.charAt(slash) == '/' && InstrumentationHooks.isInGuest()
         ? name.substring(0, slash).concat(NO_ADDRESS)
         : name;
   }
@@ -142,7 +143,7 @@ public final class ReflectionAdvice {
   /**
    * The clocks and the current thread are native, so handles and reflection need the advice too.
    */
-  @Advice(after = "java.lang.invoke.MethodHandles$Lookup.findStatic")
+  @BytecodeAdvice(after = "java.lang.invoke.MethodHandles$Lookup.findStatic")
   public static MethodHandle advised(
       MethodHandle handle, Object lookup, Class<?> owner, String name)
       throws ReflectiveOperationException {
@@ -151,16 +152,16 @@ public final class ReflectionAdvice {
     }
     return switch (name) {
       case "nanoTime", "currentTimeMillis" ->
-          Vm.trustedLookup().findStatic(ClockAdvice.class, name, handle.type());
+          JdkInternals.trustedLookup().findStatic(ClockAdvice.class, name, handle.type());
       case "identityHashCode" ->
-          Vm.trustedLookup().findStatic(ObjectAdvice.class, name, handle.type());
+          JdkInternals.trustedLookup().findStatic(ObjectIdentityAdvice.class, name, handle.type());
       case "currentThread" ->
-          Vm.trustedLookup().findStatic(ThreadAdvice.class, name, handle.type());
+          JdkInternals.trustedLookup().findStatic(ThreadAdvice.class, name, handle.type());
       default -> handle;
     };
   }
 
-  @Advice(after = "java.lang.invoke.MethodHandles$Lookup.unreflect")
+  @BytecodeAdvice(after = "java.lang.invoke.MethodHandles$Lookup.unreflect")
   public static MethodHandle advised(MethodHandle handle, Object lookup, Method method)
       throws ReflectiveOperationException {
     return advised(handle, lookup, method.getDeclaringClass(), method.getName());

@@ -10,47 +10,51 @@ public final class ThreadAdvice {
 
   private ThreadAdvice() {}
 
-  @Advice(insteadOf = "java.lang.Thread.currentThread")
+  @BytecodeAdvice(insteadOf = "java.lang.Thread.currentThread")
   public static Thread currentThread() {
     Thread running = Thread.currentThread();
-    Thread facade = Vm.facade(running);
+    Thread facade = JdkInternals.facade(running);
     return facade == null ? running : facade;
   }
 
-  @Advice(after = "java.lang.Thread.<init>")
+  @BytecodeAdvice(after = "java.lang.Thread.<init>")
   public static void created(Thread thread) {
-    if (Hooks.isInGuest() && Vm.guestId(thread) == 0) {
-      Hooks.guest.adopt(thread);
+    if (InstrumentationHooks.isInGuest() && JdkInternals.guestId(thread) == 0) {
+      InstrumentationHooks.guest.adopt(thread);
     }
   }
 
   /** The JVM's own ids stay as they are, because they identify the owners of monitors. */
-  @Advice(after = "java.lang.Thread.threadId")
+  @BytecodeAdvice(after = "java.lang.Thread.threadId")
   public static long threadId(long real, Thread thread) {
-    return Vm.guestId(thread) == 0 ? real : Vm.guestId(thread);
+    return JdkInternals.guestId(thread) == 0 ? real : JdkInternals.guestId(thread);
   }
 
-  @Advice(after = "java.lang.Thread.isInterrupted")
+  @BytecodeAdvice(after = "java.lang.Thread.isInterrupted")
   public static boolean isInterrupted(boolean own, Thread thread) {
-    Thread virtual = Vm.backing(thread);
+    Thread virtual = JdkInternals.backing(thread);
     return virtual == null ? own : virtual.isInterrupted();
   }
 
-  @Advice(insteadOf = "java.lang.Thread.getAllThreads")
+  @BytecodeAdvice(insteadOf = "java.lang.Thread.getAllThreads")
   public static Thread[] allThreads() {
-    return Hooks.isInGuest() ? Hooks.guest.threads() : Vm.allThreads();
+    return InstrumentationHooks.isInGuest()
+        ? InstrumentationHooks.guest.threads()
+        : JdkInternals.allThreads();
   }
 
   /** What the JDK looks up once for all processes must not come from the first one's class path. */
-  @Advice(after = "java.lang.Thread.getContextClassLoader")
+  @BytecodeAdvice(after = "java.lang.Thread.getContextClassLoader")
   public static ClassLoader contextClassLoader(ClassLoader loader) {
-    return Hooks.isOnCarrier() && !Hooks.isInGuest() ? ClassLoader.getSystemClassLoader() : loader;
+    return InstrumentationHooks.isOnCarrier() && !InstrumentationHooks.isInGuest()
+        ? ClassLoader.getSystemClassLoader()
+        : loader;
   }
 
-  @Advice(insteadOf = "jdk.internal.misc.Unsafe.park")
+  @BytecodeAdvice(insteadOf = "jdk.internal.misc.Unsafe.park")
   public static void park(Object unsafe, boolean isAbsolute, long time) {
     if (!Thread.currentThread().isVirtual()) {
-      Vm.park(unsafe, isAbsolute, time);
+      JdkInternals.park(unsafe, isAbsolute, time);
     } else if (isAbsolute) {
       LockSupport.parkUntil(time);
     } else if (time == 0) {
@@ -60,16 +64,17 @@ public final class ThreadAdvice {
     }
   }
 
-  @Advice(insteadOf = "jdk.internal.misc.Unsafe.unpark")
+  @BytecodeAdvice(insteadOf = "jdk.internal.misc.Unsafe.unpark")
   public static void unpark(Object unsafe, Object thread) {
-    if (thread instanceof Thread facade && (facade.isVirtual() || Vm.backing(facade) != null)) {
-      LockSupport.unpark(facade.isVirtual() ? facade : Vm.backing(facade));
+    if (thread instanceof Thread facade
+        && (facade.isVirtual() || JdkInternals.backing(facade) != null)) {
+      LockSupport.unpark(facade.isVirtual() ? facade : JdkInternals.backing(facade));
     } else {
-      Vm.unpark(unsafe, thread);
+      JdkInternals.unpark(unsafe, thread);
     }
   }
 
-  @Advice(
+  @BytecodeAdvice(
       before = {
         "java.lang.VirtualThread.park",
         "java.lang.VirtualThread.parkNanos",
@@ -77,12 +82,12 @@ public final class ThreadAdvice {
         "java.lang.Object.wait"
       })
   public static void beforeWaiting() {
-    Hooks.requireAlive();
+    InstrumentationHooks.requireAlive();
   }
 
   /**
    * The JVM's unblocker thread would hand monitors over at any time; the scheduler does it instead.
    */
-  @Advice(insteadOf = "java.lang.VirtualThread.unblockVirtualThreads")
+  @BytecodeAdvice(insteadOf = "java.lang.VirtualThread.unblockVirtualThreads")
   public static void unblockVirtualThreads() {}
 }

@@ -94,7 +94,7 @@ public final class ConfigValidator {
     }
   }
 
-  private static void checkPaths(String prefix, Launch own, Launch merged) {
+  private static void checkPaths(String prefix, JvmLaunchConfig own, JvmLaunchConfig merged) {
     List<String> all =
         Stream.concat(merged.files().keySet().stream(), merged.copy().keySet().stream())
             .map(ConfigValidator::relative)

@@ -41,7 +41,7 @@ public final class LaunchValidator {
   }
 
   private static void checkTemplates(
-      String prefix, Launch launch, MustacheTemplateExpander templates) {
+      String prefix, JvmLaunchConfig launch, MustacheTemplateExpander templates) {
     for (int i = 0; i < launch.args().size(); i++) {
       templates.check(prefix + "args[" + i + "]", launch.args().get(i));
     }
@@ -50,7 +50,7 @@ public final class LaunchValidator {
     launch.files().forEach((key, text) -> templates.check(prefix + "files." + key, text));
   }
 
-  private static void checkFiles(String prefix, Launch launch) {
+  private static void checkFiles(String prefix, JvmLaunchConfig launch) {
     for (int i = 0; i < launch.classpath().size(); i++) {
       String setting = prefix + "classpath[" + i + "]";
       Path written = launch.classpath().get(i);
@@ -89,7 +89,7 @@ public final class LaunchValidator {
     }
   }
 
-  private static void checkMain(String setting, Launch launch, ProcessSpecBuilder specs) {
+  private static void checkMain(String setting, JvmLaunchConfig launch, ProcessSpecBuilder specs) {
     require(launch.main().isPresent(), setting, "expected the name of the main class, got nothing");
     String name = launch.main().orElseThrow();
     List<ClassNode> hierarchy =

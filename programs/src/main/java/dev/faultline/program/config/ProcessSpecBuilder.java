@@ -1,6 +1,6 @@
 package dev.faultline.program.config;
 
-import dev.faultline.node.SimulatorFailure;
+import dev.faultline.node.SimulatorFailureException;
 import dev.faultline.program.wire.ProcessSpec;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
@@ -17,7 +17,8 @@ public record ProcessSpecBuilder(
 
   public ProcessSpec of(NodeId node) {
     boolean isClient = !servers.contains(node);
-    Launch launch = isClient ? config.client().over(config.launch()) : config.launchOf(node);
+    JvmLaunchConfig launch =
+        isClient ? config.client().over(config.launch()) : config.launchOf(node);
     MustacheTemplateExpander templates = new MustacheTemplateExpander(config, servers, node);
     return new ProcessSpec(
         node.name(),
@@ -44,7 +45,7 @@ public record ProcessSpecBuilder(
         Stream.concat(classPath.stream(), Stream.of(library.toString())).distinct().toList());
   }
 
-  List<String> classPath(Launch launch) {
+  List<String> classPath(JvmLaunchConfig launch) {
     return Stream.concat(
             launch.classpath().stream()
                 .flatMap(entry -> entries(entry).stream())
@@ -64,7 +65,7 @@ public record ProcessSpecBuilder(
 
   /** Returns the contents of a node's files, with one character for each byte. */
   private static SortedMap<String, String> files(
-      Launch launch, MustacheTemplateExpander templates) {
+      JvmLaunchConfig launch, MustacheTemplateExpander templates) {
     SortedMap<String, String> files = templates.expand(launch.files());
     files.replaceAll((path, text) ->
         new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
@@ -76,7 +77,7 @@ public record ProcessSpecBuilder(
     try {
       return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
-      throw new SimulatorFailure("cannot read " + file, e);
+      throw new SimulatorFailureException("cannot read " + file, e);
     }
   }
 }

@@ -22,9 +22,10 @@ import java.util.stream.Stream;
 
 /** The configuration of the protocol {@code program}. */
 public record ProgramConfig(
-    @Inline Launch launch,
-    @About("Groups of servers with settings of their own, by name.") SortedMap<String, Role> roles,
-    @About("The settings that differ for clients.") Launch client,
+    @Inline JvmLaunchConfig launch,
+    @About("Groups of servers with settings of their own, by name.")
+        SortedMap<String, ServerRoleConfig> roles,
+    @About("The settings that differ for clients.") JvmLaunchConfig client,
     @About(
             "Regular expressions for the log lines that become facts, by name; leader and follower track leadership.")
         SortedMap<String, String> facts,
@@ -72,9 +73,9 @@ public record ProgramConfig(
 
   public static final ProgramConfig DEFAULT =
       new ProgramConfig(
-          Launch.DEFAULT,
+          JvmLaunchConfig.DEFAULT,
           Collections.emptySortedMap(),
-          Launch.DEFAULT,
+          JvmLaunchConfig.DEFAULT,
           Collections.emptySortedMap(),
           new Share(0.02),
           Duration.ZERO,
@@ -134,15 +135,15 @@ public record ProgramConfig(
   /**
    * Returns the launch settings as written, by the prefix of their paths, such as {@code client.}.
    */
-  public SequencedMap<String, Launch> sections() {
-    SequencedMap<String, Launch> sections = new LinkedHashMap<>();
+  public SequencedMap<String, JvmLaunchConfig> sections() {
+    SequencedMap<String, JvmLaunchConfig> sections = new LinkedHashMap<>();
     sections.put("", launch);
     roles.forEach((name, role) -> sections.put("roles." + name + ".", role.launch()));
     sections.put("client.", client);
     return sections;
   }
 
-  public Launch launchOf(NodeId server) {
+  public JvmLaunchConfig launchOf(NodeId server) {
     return roles.values().stream()
         .filter(role -> role.nodes().contains(server))
         .findFirst()

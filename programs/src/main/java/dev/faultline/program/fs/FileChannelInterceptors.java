@@ -1,7 +1,7 @@
 package dev.faultline.program.fs;
 
-import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.bridge.JdkInternals;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.kernel.SimulatedKernel;
 import java.io.FileDescriptor;
 import java.io.IOException;
@@ -23,24 +23,24 @@ public final class FileChannelInterceptors {
     this.files = files;
   }
 
-  @Intercept(FILE + "pread0")
+  @InterceptsJdkMethod(FILE + "pread0")
   int read(FileDescriptor fd, long address, int length, long offset) throws IOException {
-    return files.file(fd).read(offset, Vm.memory(address, length));
+    return files.file(fd).read(offset, JdkInternals.memory(address, length));
   }
 
-  @Intercept(FILE + "pwrite0")
+  @InterceptsJdkMethod(FILE + "pwrite0")
   int write(FileDescriptor fd, long address, int length, long offset) throws IOException {
-    return files.file(fd).write(offset, Vm.memory(address, length));
+    return files.file(fd).write(offset, JdkInternals.memory(address, length));
   }
 
-  @Intercept(FILE + "force0")
+  @InterceptsJdkMethod(FILE + "force0")
   int force(FileDescriptor fd) throws IOException {
     files.file(fd).sync();
     return 0;
   }
 
   /** A negative offset only asks for the position. */
-  @Intercept(FILE + "seek0")
+  @InterceptsJdkMethod(FILE + "seek0")
   long seek(FileDescriptor fd, long offset) throws IOException {
     if (isOther(fd)) {
       return 0;
@@ -52,39 +52,39 @@ public final class FileChannelInterceptors {
     return file.position;
   }
 
-  @Intercept(FILE + "truncate0")
+  @InterceptsJdkMethod(FILE + "truncate0")
   int truncate(FileDescriptor fd, long size) throws IOException {
     files.file(fd).truncate(size);
     return 0;
   }
 
-  @Intercept(FILE + "size0")
+  @InterceptsJdkMethod(FILE + "size0")
   long size(FileDescriptor fd) throws IOException {
     return isOther(fd) ? 0 : files.file(fd).size();
   }
 
-  @Intercept(FILE + "available0")
+  @InterceptsJdkMethod(FILE + "available0")
   int available(FileDescriptor fd) throws IOException {
     return isOther(fd) ? 0 : files.file(fd).available();
   }
 
-  @Intercept(FILE + "isOther0")
+  @InterceptsJdkMethod(FILE + "isOther0")
   boolean isOther(FileDescriptor fd) {
     return !files.isFile(fd);
   }
 
   /** A node has one process, and the JDK itself detects overlapping locks within a process. */
-  @Intercept({FILE + "lock0", FILE + "release0"})
+  @InterceptsJdkMethod({FILE + "lock0", FILE + "release0"})
   int lock() {
     return 0;
   }
 
-  @Intercept("sun.nio.ch.FileKey.init")
+  @InterceptsJdkMethod("sun.nio.ch.FileKey.init")
   void identify(FileDescriptor fd, long[] deviceAndInode) throws IOException {
     deviceAndInode[1] = files.file(fd).inode.number();
   }
 
-  @Intercept({
+  @InterceptsJdkMethod({
     CHANNEL + "transferToDirect",
     CHANNEL + "transferToTrustedChannel",
     CHANNEL + "transferFromDirect",
@@ -94,7 +94,7 @@ public final class FileChannelInterceptors {
     return UNSUPPORTED_CASE;
   }
 
-  @Intercept(FILE + "setDirect0")
+  @InterceptsJdkMethod(FILE + "setDirect0")
   void bypassCache() {
     throw kernel.unsupported("direct I/O");
   }

@@ -1,8 +1,8 @@
 package dev.faultline.program.fs;
 
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.FileDescriptorTarget;
-import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.storage.Inode;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -28,12 +28,12 @@ public final class FileStreamInterceptors {
     this.files = files;
   }
 
-  @Intercept(IN + "open0")
+  @InterceptsJdkMethod(IN + "open0")
   void openInput(FileInputStream in, String path) throws IOException {
     open(in.getFD(), path, FileSystem.O_RDONLY);
   }
 
-  @Intercept("java.io.FileOutputStream.open0")
+  @InterceptsJdkMethod("java.io.FileOutputStream.open0")
   void openOutput(FileOutputStream out, String path, boolean appends) throws IOException {
     open(
         out.getFD(),
@@ -41,10 +41,10 @@ public final class FileStreamInterceptors {
         FileSystem.O_WRONLY
             | FileSystem.O_CREAT
             | (appends ? FileSystem.O_APPEND : FileSystem.O_TRUNC));
-    Vm.appends(out.getFD(), appends);
+    JdkInternals.appends(out.getFD(), appends);
   }
 
-  @Intercept(RANDOM + "open0")
+  @InterceptsJdkMethod(RANDOM + "open0")
   void openRandomAccess(RandomAccessFile file, String path, int mode) throws IOException {
     open(
         file.getFD(),
@@ -58,43 +58,43 @@ public final class FileStreamInterceptors {
       if (files.find(path).filter(Inode::isDirectory).isPresent()) {
         throw Errno.EISDIR.exception();
       }
-      Vm.number(fd, files.open(path, flags, 0666));
+      JdkInternals.number(fd, files.open(path, flags, 0666));
     } catch (IOException e) {
       throw new FileNotFoundException(path + " (" + e.getMessage() + ")");
     }
   }
 
-  @Intercept(IN + "isRegularFile0")
+  @InterceptsJdkMethod(IN + "isRegularFile0")
   boolean isRegular(FileInputStream in) throws IOException {
     return files.isFile(in.getFD());
   }
 
-  @Intercept(IN + "length0")
+  @InterceptsJdkMethod(IN + "length0")
   long length(FileInputStream in) throws IOException {
     return files.file(in.getFD()).size();
   }
 
-  @Intercept(RANDOM + "length0")
+  @InterceptsJdkMethod(RANDOM + "length0")
   long length(RandomAccessFile file) throws IOException {
     return files.file(file.getFD()).size();
   }
 
-  @Intercept(IN + "position0")
+  @InterceptsJdkMethod(IN + "position0")
   long position(FileInputStream in) throws IOException {
     return files.file(in.getFD()).position;
   }
 
-  @Intercept(RANDOM + "getFilePointer")
+  @InterceptsJdkMethod(RANDOM + "getFilePointer")
   long position(RandomAccessFile file) throws IOException {
     return files.file(file.getFD()).position;
   }
 
-  @Intercept(IN + "available0")
+  @InterceptsJdkMethod(IN + "available0")
   int available(FileInputStream in) throws IOException {
     return isRegular(in) ? files.file(in.getFD()).available() : 0;
   }
 
-  @Intercept(IN + "skip0")
+  @InterceptsJdkMethod(IN + "skip0")
   long skip(FileInputStream in, long count) throws IOException {
     OpenFile file = files.file(in.getFD());
     if (file.position + count < 0) {
@@ -104,30 +104,30 @@ public final class FileStreamInterceptors {
     return count;
   }
 
-  @Intercept(RANDOM + "seek0")
+  @InterceptsJdkMethod(RANDOM + "seek0")
   void seek(RandomAccessFile file, long position) throws IOException {
     files.file(file.getFD()).position = position;
   }
 
-  @Intercept(RANDOM + "setLength0")
+  @InterceptsJdkMethod(RANDOM + "setLength0")
   void setLength(RandomAccessFile owner, long length) throws IOException {
     OpenFile file = files.file(owner.getFD());
     file.truncate(length);
     file.position = Math.min(file.position, length);
   }
 
-  @Intercept(RANDOM + "readBytes0")
+  @InterceptsJdkMethod(RANDOM + "readBytes0")
   int readBytes(RandomAccessFile file, byte[] target, int offset, int length) throws IOException {
     return length == 0 ? 0 : files.file(file.getFD()).read(ByteBuffer.wrap(target, offset, length));
   }
 
-  @Intercept(RANDOM + "read0")
+  @InterceptsJdkMethod(RANDOM + "read0")
   int readByte(RandomAccessFile file) throws IOException {
     byte[] one = new byte[1];
     return readBytes(file, one, 0, 1) < 0 ? FileDescriptorTarget.EOF : Byte.toUnsignedInt(one[0]);
   }
 
-  @Intercept(RANDOM + "writeBytes0")
+  @InterceptsJdkMethod(RANDOM + "writeBytes0")
   void writeBytes(RandomAccessFile file, byte[] source, int offset, int length) throws IOException {
     ByteBuffer bytes = ByteBuffer.wrap(source, offset, length);
     if (length > 0) {
@@ -135,12 +135,12 @@ public final class FileStreamInterceptors {
     }
   }
 
-  @Intercept(RANDOM + "write0")
+  @InterceptsJdkMethod(RANDOM + "write0")
   void writeByte(RandomAccessFile file, int value) throws IOException {
     writeBytes(file, new byte[] {(byte) value}, 0, 1);
   }
 
-  @Intercept("java.io.FileDescriptor.sync0")
+  @InterceptsJdkMethod("java.io.FileDescriptor.sync0")
   void sync(FileDescriptor fd) throws SyncFailedException {
     try {
       files.file(fd).sync();

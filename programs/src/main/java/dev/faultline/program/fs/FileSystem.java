@@ -1,16 +1,16 @@
 package dev.faultline.program.fs;
 
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.FileDescriptorTarget;
-import dev.faultline.program.kernel.HostEscape;
-import dev.faultline.program.kernel.PassthroughSignal;
+import dev.faultline.program.kernel.RealMachineAccess;
+import dev.faultline.program.kernel.RunOriginalMethodException;
 import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.storage.FileTree;
 import dev.faultline.program.storage.Inode;
 import dev.faultline.program.storage.PathNames;
 import dev.faultline.program.wire.FileChange;
-import dev.faultline.program.wire.ProcessInput;
-import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.program.wire.ProcessInputEvent;
+import dev.faultline.program.wire.ProcessOutputAction;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.IOException;
@@ -78,7 +78,7 @@ public final class FileSystem {
 
   long freeBytes() {
     if (isFull) {
-      kernel.emit(new ProcessOutput.DiskError());
+      kernel.emit(new ProcessOutputAction.DiskError());
     }
     return isFull ? 0 : CAPACITY_BYTES;
   }
@@ -119,7 +119,9 @@ public final class FileSystem {
   }
 
   boolean exists(String path) {
-    return isReal(path) ? HostEscape.call(() -> new File(path).exists()) : find(path).isPresent();
+    return isReal(path)
+        ? RealMachineAccess.call(() -> new File(path).exists())
+        : find(path).isPresent();
   }
 
   private boolean isInTree(String path) {
@@ -144,7 +146,7 @@ public final class FileSystem {
   /** Lets a call that only reads see the JDK and the class path. */
   private void passIfReal(String path) {
     if (isReal(path)) {
-      throw new PassthroughSignal();
+      throw new RunOriginalMethodException();
     }
   }
 
@@ -153,7 +155,7 @@ public final class FileSystem {
     Entry entry = new Entry(0, "", tree.root());
     for (String name : path.split("/", -1)) {
       Inode directory = directory(entry.existing());
-      if (UnixNativeConventions.bytes(name).length > NAME_MAX || path.length() >= PATH_MAX) {
+      if (UnixNativeCallHelpers.bytes(name).length > NAME_MAX || path.length() >= PATH_MAX) {
         throw Errno.ENAMETOOLONG.exception();
       }
       if (name.equals("..")) {
@@ -188,7 +190,7 @@ public final class FileSystem {
   /** Lists a directory in alphabetical order, even a real one. */
   List<String> list(String path) throws IOException {
     if (isReal(path)) {
-      return HostEscape.call(() -> Optional.ofNullable(new File(path).list()))
+      return RealMachineAccess.call(() -> Optional.ofNullable(new File(path).list()))
           .map(names -> Stream.of(names).sorted().toList())
           .orElseThrow(Errno.ENOENT::exception);
     }
@@ -288,14 +290,14 @@ public final class FileSystem {
 
   private void change(FileChange.Metadata change) {
     tree.apply(change);
-    kernel.emit(new ProcessOutput.Change(change));
+    kernel.emit(new ProcessOutputAction.Change(change));
   }
 
   private long now() {
     return kernel.timers().epochNanos();
   }
 
-  public void synced(ProcessInput.Synced result) {
+  public void synced(ProcessInputEvent.Synced result) {
     cache.synced(result);
   }
 
@@ -309,9 +311,9 @@ public final class FileSystem {
     cache.unmapAll();
   }
 
-  /** Returns an open file, or throws {@link PassthroughSignal} for a real one. */
+  /** Returns an open file, or throws {@link RunOriginalMethodException} for a real one. */
   OpenFile file(FileDescriptor fd) throws IOException {
-    return file(Vm.number(fd));
+    return file(JdkInternals.number(fd));
   }
 
   OpenFile file(int fd) throws IOException {

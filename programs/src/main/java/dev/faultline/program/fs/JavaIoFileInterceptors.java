@@ -1,6 +1,6 @@
 package dev.faultline.program.fs;
 
-import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.storage.Inode;
 import dev.faultline.program.storage.PathNames;
 import java.io.File;
@@ -30,12 +30,12 @@ public final class JavaIoFileInterceptors {
     this.files = files;
   }
 
-  @Intercept(FS + "canonicalize0")
+  @InterceptsJdkMethod(FS + "canonicalize0")
   String canonicalize(Object fs, String path) {
     return PathNames.canonical(path);
   }
 
-  @Intercept(FS + "getBooleanAttributes0")
+  @InterceptsJdkMethod(FS + "getBooleanAttributes0")
   int attributes(Object fs, File file) {
     return find(file)
         .map(inode ->
@@ -43,13 +43,13 @@ public final class JavaIoFileInterceptors {
         .orElse(0);
   }
 
-  @Intercept(FS + "checkAccess0")
+  @InterceptsJdkMethod(FS + "checkAccess0")
   boolean mayAccess(Object fs, File file, int access) {
     return succeeds(() -> files.access(file.getPath(), access));
   }
 
   /** The times of real files differ between machines. */
-  @Intercept(FS + "getLastModifiedTime0")
+  @InterceptsJdkMethod(FS + "getLastModifiedTime0")
   long lastModified(Object fs, File file) {
     return TimeUnit.NANOSECONDS.toMillis(
         files
@@ -58,12 +58,12 @@ public final class JavaIoFileInterceptors {
             .orElseGet(() -> files.exists(file.getPath()) ? Inode.INSTALLED_NANOS : 0L));
   }
 
-  @Intercept(FS + "getLength0")
+  @InterceptsJdkMethod(FS + "getLength0")
   long length(Object fs, File file) {
     return find(file).map(inode -> inode.content().size()).orElse(0L);
   }
 
-  @Intercept(FS + "list0")
+  @InterceptsJdkMethod(FS + "list0")
   String @Nullable [] list(Object fs, File directory) {
     try {
       return files.list(directory.getPath()).toArray(String[]::new);
@@ -72,7 +72,7 @@ public final class JavaIoFileInterceptors {
     }
   }
 
-  @Intercept(FS + "getSpace0")
+  @InterceptsJdkMethod(FS + "getSpace0")
   long space(Object fs, File file, int kind) {
     if (files.find(file.getPath()).isEmpty()) {
       return 0;
@@ -80,12 +80,12 @@ public final class JavaIoFileInterceptors {
     return kind == SPACE_TOTAL ? FileSystem.CAPACITY_BYTES : files.freeBytes();
   }
 
-  @Intercept(FS + "getNameMax0")
+  @InterceptsJdkMethod(FS + "getNameMax0")
   long nameMax() {
     return FileSystem.NAME_MAX;
   }
 
-  @Intercept(FS + "createFileExclusively0")
+  @InterceptsJdkMethod(FS + "createFileExclusively0")
   boolean createFile(Object fs, String path) throws IOException {
     if (files.exists(path)) {
       return false;
@@ -94,28 +94,28 @@ public final class JavaIoFileInterceptors {
     return true;
   }
 
-  @Intercept(FS + "createDirectory0")
+  @InterceptsJdkMethod(FS + "createDirectory0")
   boolean createDirectory(Object fs, File file) {
     return succeeds(() -> files.create(file.getPath(), Inode.DIRECTORY | 0777));
   }
 
-  @Intercept(FS + "delete0")
+  @InterceptsJdkMethod(FS + "delete0")
   boolean delete(Object fs, File file) {
     return succeeds(() -> files.remove(file.getPath(), files.get(file.getPath()).isDirectory()));
   }
 
-  @Intercept(FS + "rename0")
+  @InterceptsJdkMethod(FS + "rename0")
   boolean rename(Object fs, File from, File to) {
     return succeeds(() -> files.rename(from.getPath(), to.getPath()));
   }
 
-  @Intercept(FS + "setLastModifiedTime0")
+  @InterceptsJdkMethod(FS + "setLastModifiedTime0")
   boolean setLastModified(Object fs, File file, long millis) {
     return succeeds(
         () -> files.setModified(files.get(file.getPath()), TimeUnit.MILLISECONDS.toNanos(millis)));
   }
 
-  @Intercept(FS + "setPermission0")
+  @InterceptsJdkMethod(FS + "setPermission0")
   boolean setPermission(Object fs, File file, int access, boolean enables, boolean isOwnerOnly) {
     int bits = access * (isOwnerOnly ? 0100 : 0111);
     return succeeds(() -> {
@@ -124,7 +124,7 @@ public final class JavaIoFileInterceptors {
     });
   }
 
-  @Intercept(FS + "setReadOnly0")
+  @InterceptsJdkMethod(FS + "setReadOnly0")
   boolean setReadOnly(Object fs, File file) {
     return setPermission(fs, file, WRITE, false, false);
   }

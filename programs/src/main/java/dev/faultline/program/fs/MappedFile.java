@@ -3,7 +3,7 @@ package dev.faultline.program.fs;
 import static dev.faultline.program.storage.FileVolume.PAGE_BYTES;
 import static dev.faultline.program.storage.FileVolume.SECTOR_BYTES;
 
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.JdkInternals;
 import java.nio.ByteBuffer;
 
 /**
@@ -17,10 +17,11 @@ final class MappedFile {
 
   final OpenFile file;
   private final PageCache cache;
-  private final long allocation = Vm.reallocate(Vm.unsafe(), 0, 2L * MAX_BYTES + PAGE_BYTES);
+  private final long allocation =
+      JdkInternals.reallocate(JdkInternals.unsafe(), 0, 2L * MAX_BYTES + PAGE_BYTES);
   private final long address = Math.ceilDiv(allocation, PAGE_BYTES) * PAGE_BYTES;
-  private final ByteBuffer memory = Vm.memory(address, MAX_BYTES);
-  private final ByteBuffer reported = Vm.memory(address + MAX_BYTES, MAX_BYTES);
+  private final ByteBuffer memory = JdkInternals.memory(address, MAX_BYTES);
+  private final ByteBuffer reported = JdkInternals.memory(address + MAX_BYTES, MAX_BYTES);
   private int loaded;
   private int writableFrom = MAX_BYTES;
   private int writableTo;
@@ -95,6 +96,6 @@ final class MappedFile {
   }
 
   void free() {
-    Vm.reallocate(Vm.unsafe(), allocation, 0);
+    JdkInternals.reallocate(JdkInternals.unsafe(), allocation, 0);
   }
 }

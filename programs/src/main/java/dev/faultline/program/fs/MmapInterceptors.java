@@ -1,9 +1,9 @@
 package dev.faultline.program.fs;
 
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.FileDescriptorTarget;
-import dev.faultline.program.kernel.Intercept;
-import dev.faultline.program.kernel.PassthroughSignal;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
+import dev.faultline.program.kernel.RunOriginalMethodException;
 import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.storage.FileVolume;
 import java.io.FileDescriptor;
@@ -37,12 +37,12 @@ public final class MmapInterceptors {
     this.files = files;
   }
 
-  @Intercept(FILE + "allocationGranularity0")
+  @InterceptsJdkMethod(FILE + "allocationGranularity0")
   long pageSize() {
     return FileVolume.PAGE_BYTES;
   }
 
-  @Intercept(FILE + "map0")
+  @InterceptsJdkMethod(FILE + "map0")
   long map(FileDescriptor fd, int mode, long offset, long length, boolean isPersistentMemory)
       throws IOException {
     if (isPersistentMemory) {
@@ -58,7 +58,7 @@ public final class MmapInterceptors {
           ? copy(fd, offset, (int) length)
           : share(files.file(fd))
               .addView((int) offset, (int) (offset + length), mode == READ_WRITE);
-    } catch (PassthroughSignal real) {
+    } catch (RunOriginalMethodException real) {
       return copy(fd, offset, (int) length);
     }
   }
@@ -85,18 +85,18 @@ public final class MmapInterceptors {
         ByteBuffer.allocateDirect(length + 2 * FileVolume.PAGE_BYTES)
             .alignedSlice(FileVolume.PAGE_BYTES);
     new FileInputStream(fd).getChannel().read(copy.limit(length), offset);
-    copies.put(Vm.address(copy), copy);
-    return Vm.address(copy);
+    copies.put(JdkInternals.address(copy), copy);
+    return JdkInternals.address(copy);
   }
 
-  @Intercept(FILE + "unmap0")
+  @InterceptsJdkMethod(FILE + "unmap0")
   int unmap(long address) {
     copies.remove(address);
     files.cache.mappingAt(address).ifPresent(files.cache::unmap);
     return 0;
   }
 
-  @Intercept(MAPPED + "force")
+  @InterceptsJdkMethod(MAPPED + "force")
   void force(FileDescriptor unused, long address) {
     Optional<MappedFile> mapping = files.cache.mappingAt(address);
     try {
@@ -108,16 +108,16 @@ public final class MmapInterceptors {
     }
   }
 
-  @Intercept(MAPPED + "isLoaded")
+  @InterceptsJdkMethod(MAPPED + "isLoaded")
   boolean isLoaded() {
     return true;
   }
 
-  @Intercept({MAPPED + "load", MAPPED + "unload"})
+  @InterceptsJdkMethod({MAPPED + "load", MAPPED + "unload"})
   void advise() {}
 
   /** The JDK's statistics have a lock that its cleaner thread takes at any time. */
-  @Intercept({
+  @InterceptsJdkMethod({
     "sun.nio.ch.FileChannelImpl$DefaultUnmapper.incrementStats",
     "sun.nio.ch.FileChannelImpl$DefaultUnmapper.decrementStats"
   })

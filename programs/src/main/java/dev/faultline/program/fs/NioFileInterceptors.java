@@ -1,11 +1,11 @@
 package dev.faultline.program.fs;
 
-import static dev.faultline.program.fs.UnixNativeConventions.CALL;
-import static dev.faultline.program.fs.UnixNativeConventions.path;
+import static dev.faultline.program.fs.UnixNativeCallHelpers.CALL;
+import static dev.faultline.program.fs.UnixNativeCallHelpers.path;
 
-import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.kernel.Intercept;
-import dev.faultline.program.kernel.ProcessLocal;
+import dev.faultline.program.bridge.JdkInternals;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
+import dev.faultline.program.kernel.PerProcessStatic;
 import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.storage.Inode;
 import dev.faultline.program.storage.PathNames;
@@ -33,57 +33,57 @@ public final class NioFileInterceptors {
     this.files = files;
   }
 
-  @Intercept(CALL + "open0")
+  @InterceptsJdkMethod(CALL + "open0")
   int open(long path, int flags, int mode) throws Exception {
-    return UnixNativeConventions.call(() -> files.open(path(path), flags, mode));
+    return UnixNativeCallHelpers.call(() -> files.open(path(path), flags, mode));
   }
 
-  @Intercept(CALL + "close0")
+  @InterceptsJdkMethod(CALL + "close0")
   void close(int fd) {
     kernel.descriptors().close(fd);
   }
 
-  @Intercept(CALL + "mkdir0")
+  @InterceptsJdkMethod(CALL + "mkdir0")
   void createDirectory(long path, int mode) throws Exception {
-    UnixNativeConventions.run(() -> files.create(path(path), Inode.DIRECTORY | mode));
+    UnixNativeCallHelpers.run(() -> files.create(path(path), Inode.DIRECTORY | mode));
   }
 
-  @Intercept(CALL + "rmdir0")
+  @InterceptsJdkMethod(CALL + "rmdir0")
   void removeDirectory(long path) throws Exception {
-    UnixNativeConventions.run(() -> files.remove(path(path), true));
+    UnixNativeCallHelpers.run(() -> files.remove(path(path), true));
   }
 
-  @Intercept(CALL + "unlink0")
+  @InterceptsJdkMethod(CALL + "unlink0")
   void unlink(long path) throws Exception {
-    UnixNativeConventions.run(() -> files.remove(path(path), false));
+    UnixNativeCallHelpers.run(() -> files.remove(path(path), false));
   }
 
-  @Intercept(CALL + "link0")
+  @InterceptsJdkMethod(CALL + "link0")
   void link(long existing, long path) throws Exception {
-    UnixNativeConventions.run(() -> files.link(path(existing), path(path)));
+    UnixNativeCallHelpers.run(() -> files.link(path(existing), path(path)));
   }
 
-  @Intercept(CALL + "rename0")
+  @InterceptsJdkMethod(CALL + "rename0")
   void rename(long from, long to) throws Exception {
-    UnixNativeConventions.run(() -> files.rename(path(from), path(to)));
+    UnixNativeCallHelpers.run(() -> files.rename(path(from), path(to)));
   }
 
-  @Intercept(CALL + "realpath0")
+  @InterceptsJdkMethod(CALL + "realpath0")
   byte[] realPath(long address) throws Exception {
     String path = path(address);
-    UnixNativeConventions.run(() -> {
+    UnixNativeCallHelpers.run(() -> {
       if (!files.isReal(path)) {
         files.stat(path);
       } else if (!files.exists(path)) {
         throw Errno.ENOENT.exception();
       }
     });
-    return UnixNativeConventions.bytes(PathNames.canonical(path));
+    return UnixNativeCallHelpers.bytes(PathNames.canonical(path));
   }
 
-  @Intercept(CALL + "readlink0")
+  @InterceptsJdkMethod(CALL + "readlink0")
   void readLink(long path) throws Exception {
-    UnixNativeConventions.run(() -> {
+    UnixNativeCallHelpers.run(() -> {
       files.get(path(path));
       throw Errno.EINVAL.exception();
     });
@@ -92,7 +92,7 @@ public final class NioFileInterceptors {
   /**
    * Without these features, the JDK lists directories by path and copies no extended attributes.
    */
-  @Intercept({
+  @InterceptsJdkMethod({
     CALL + "openatSupported",
     CALL + "xattrSupported",
     CALL + "fchmodatNoFollowSupported",
@@ -102,32 +102,35 @@ public final class NioFileInterceptors {
     return false;
   }
 
-  @Intercept(CALL + "opendir0")
+  @InterceptsJdkMethod(CALL + "opendir0")
   long openDirectory(long path) throws Exception {
     listings.put(
-        ++lastListing, UnixNativeConventions.call(() -> files.list(path(path))).iterator());
+        ++lastListing, UnixNativeCallHelpers.call(() -> files.list(path(path))).iterator());
     return lastListing;
   }
 
-  @Intercept(CALL + "readdir0")
+  @InterceptsJdkMethod(CALL + "readdir0")
   byte @Nullable [] readDirectory(long listing) {
     Iterator<String> names = Objects.requireNonNull(listings.get(listing));
-    return names.hasNext() ? UnixNativeConventions.bytes(names.next()) : null;
+    return names.hasNext() ? UnixNativeCallHelpers.bytes(names.next()) : null;
   }
 
-  @Intercept(CALL + "closedir")
+  @InterceptsJdkMethod(CALL + "closedir")
   void closeDirectory(long listing) {
     listings.remove(listing);
   }
 
   /** The source may be a real file. */
-  @Intercept({"sun.nio.fs.LinuxFileSystem.directCopy", "sun.nio.fs.LinuxFileSystem.bufferedCopy"})
+  @InterceptsJdkMethod({
+    "sun.nio.fs.LinuxFileSystem.directCopy",
+    "sun.nio.fs.LinuxFileSystem.bufferedCopy"
+  })
   int copy(Object fs, int target, int source) throws Exception {
     FileDescriptor from = new FileDescriptor();
-    Vm.number(from, source);
+    JdkInternals.number(from, source);
     FileInputStream in = new FileInputStream(from);
     byte[] chunk = new byte[COPY_BYTES];
-    UnixNativeConventions.run(() -> {
+    UnixNativeCallHelpers.run(() -> {
       for (int count = in.read(chunk); count > 0; count = in.read(chunk)) {
         files.file(target).write(ByteBuffer.wrap(chunk, 0, count));
       }
@@ -136,23 +139,23 @@ public final class NioFileInterceptors {
   }
 
   /** The original's text depends on the real {@code errno}. */
-  @Intercept(CALL + "strerror")
+  @InterceptsJdkMethod(CALL + "strerror")
   byte[] describeError(int number) {
-    return UnixNativeConventions.bytes(Errno.describe(number));
+    return UnixNativeCallHelpers.bytes(Errno.describe(number));
   }
 
-  @Intercept(CALL + "symlink0")
+  @InterceptsJdkMethod(CALL + "symlink0")
   void symbolicLink() {
     throw kernel.unsupported("a symbolic link");
   }
 
-  @Intercept("sun.nio.fs.LinuxFileSystem.newWatchService")
+  @InterceptsJdkMethod("sun.nio.fs.LinuxFileSystem.newWatchService")
   void watch() {
     throw kernel.unsupported("a WatchService");
   }
 
   /** The JDK caches open archives by inode number and by URL, which each node has its own of. */
-  @ProcessLocal({
+  @PerProcessStatic({
     "java.util.zip.ZipFile$Source.files",
     "sun.net.www.protocol.jar.JarFileFactory.fileCache",
     "sun.net.www.protocol.jar.JarFileFactory.urlCache"

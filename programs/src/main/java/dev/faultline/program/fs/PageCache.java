@@ -4,8 +4,8 @@ import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.kernel.WaitQueue;
 import dev.faultline.program.storage.Inode;
 import dev.faultline.program.wire.FileChange;
-import dev.faultline.program.wire.ProcessInput;
-import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.program.wire.ProcessInputEvent;
+import dev.faultline.program.wire.ProcessOutputAction;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -77,7 +77,7 @@ final class PageCache {
 
   private void change(Inode file, FileChange.Content change) {
     file.apply(change);
-    kernel.emit(new ProcessOutput.Change(change));
+    kernel.emit(new ProcessOutputAction.Change(change));
   }
 
   /**
@@ -86,10 +86,10 @@ final class PageCache {
   void sync(Inode file) {
     mappingOf(file).ifPresent(MappedFile::collectAll);
     long id = ++syncs;
-    kernel.emit(new ProcessOutput.Sync(id, file.number()));
+    kernel.emit(new ProcessOutputAction.Sync(id, file.number()));
     syncing.await(() -> syncResults.containsKey(id), WaitQueue.FOREVER);
     if (Boolean.FALSE.equals(syncResults.remove(id))) {
-      kernel.emit(new ProcessOutput.DiskError());
+      kernel.emit(new ProcessOutputAction.DiskError());
       failedSyncs.merge(file.number(), 1, Integer::sum);
     }
   }
@@ -98,7 +98,7 @@ final class PageCache {
     return failedSyncs.getOrDefault(file.number(), 0);
   }
 
-  void synced(ProcessInput.Synced result) {
+  void synced(ProcessInputEvent.Synced result) {
     syncResults.put(result.id(), result.isDurable());
     syncing.wakeAll();
   }

@@ -1,6 +1,6 @@
 package dev.faultline.program.io;
 
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.FileDescriptorTarget;
 import dev.faultline.program.kernel.SimulatedKernel;
 import java.nio.ByteBuffer;
@@ -83,14 +83,15 @@ final class Epoll extends FileDescriptorTarget {
 
   /** Fills an array of {@code struct epoll_event} after a poll, and returns its length. */
   int collect(long address, int capacity) {
-    int size = Vm.epollEventSize();
+    int size = JdkInternals.epollEventSize();
     int count = Math.min(capacity, candidates.size());
-    ByteBuffer array = Vm.memory(address, (long) count * size).order(ByteOrder.nativeOrder());
+    ByteBuffer array =
+        JdkInternals.memory(address, (long) count * size).order(ByteOrder.nativeOrder());
     for (int i = 0; i < count; i++) {
       Watch watch = candidates.values().iterator().next();
       array
           .putInt(i * size, watch.ready())
-          .putInt(i * size + Vm.epollDescriptorOffset(), watch.number);
+          .putInt(i * size + JdkInternals.epollDescriptorOffset(), watch.number);
       candidates.remove(watch.number);
       if ((watch.events & ONESHOT) != 0) {
         unwatch(watch.number);

@@ -1,10 +1,10 @@
 package dev.faultline.program.io;
 
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.DescriptorTable;
 import dev.faultline.program.kernel.FileDescriptorTarget;
-import dev.faultline.program.kernel.Intercept;
-import dev.faultline.program.kernel.PassthroughSignal;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
+import dev.faultline.program.kernel.RunOriginalMethodException;
 import dev.faultline.program.kernel.SimulatedKernel;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -29,14 +29,14 @@ public final class FileDescriptorInterceptors {
     this.descriptors = kernel.descriptors();
   }
 
-  @Intercept({SOCKET + "read0", FILE + "read0"})
+  @InterceptsJdkMethod({SOCKET + "read0", FILE + "read0"})
   int read(FileDescriptor fd, long address, int length) throws IOException {
-    return ready(fd, FileDescriptorTarget.POLLIN).read(Vm.memory(address, length));
+    return ready(fd, FileDescriptorTarget.POLLIN).read(JdkInternals.memory(address, length));
   }
 
-  @Intercept({SOCKET + "write0", FILE + "write0"})
+  @InterceptsJdkMethod({SOCKET + "write0", FILE + "write0"})
   int write(FileDescriptor fd, long address, int length) throws IOException {
-    return write(descriptors.get(fd), Vm.memory(address, length));
+    return write(descriptors.get(fd), JdkInternals.memory(address, length));
   }
 
   /** A blocking write returns only when all is written. */
@@ -57,13 +57,13 @@ public final class FileDescriptorInterceptors {
         : length - source.remaining();
   }
 
-  @Intercept({SOCKET + "readv0", FILE + "readv0"})
+  @InterceptsJdkMethod({SOCKET + "readv0", FILE + "readv0"})
   long readVector(FileDescriptor fd, long address, int count) throws IOException {
     return transfer(address, count, ready(fd, FileDescriptorTarget.POLLIN)::read);
   }
 
   /** Writes to a file at once, so that it appends atomically and syncs only once. */
-  @Intercept(FILE + "writev0")
+  @InterceptsJdkMethod(FILE + "writev0")
   long writeGathered(FileDescriptor fd, long address, int count) throws IOException {
     List<ByteBuffer> buffers = buffers(address, count);
     ByteBuffer all = ByteBuffer.allocate(buffers.stream().mapToInt(ByteBuffer::remaining).sum());
@@ -71,7 +71,7 @@ public final class FileDescriptorInterceptors {
     return write(descriptors.get(fd), all.flip());
   }
 
-  @Intercept(SOCKET + "writev0")
+  @InterceptsJdkMethod(SOCKET + "writev0")
   long writeVector(FileDescriptor fd, long address, int count) throws IOException {
     FileDescriptorTarget target = descriptors.get(fd);
     return transfer(address, count, buffer -> write(target, buffer));
@@ -83,10 +83,10 @@ public final class FileDescriptorInterceptors {
 
   private static List<ByteBuffer> buffers(long address, int count) {
     ByteBuffer vector =
-        Vm.memory(address, (long) count * IOVEC_BYTES).order(ByteOrder.nativeOrder());
+        JdkInternals.memory(address, (long) count * IOVEC_BYTES).order(ByteOrder.nativeOrder());
     List<ByteBuffer> buffers = new ArrayList<>(count);
     while (vector.hasRemaining()) {
-      buffers.add(Vm.memory(vector.getLong(), vector.getLong()));
+      buffers.add(JdkInternals.memory(vector.getLong(), vector.getLong()));
     }
     return buffers;
   }
@@ -114,7 +114,7 @@ public final class FileDescriptorInterceptors {
     return total;
   }
 
-  @Intercept("java.io.FileInputStream.readBytes")
+  @InterceptsJdkMethod("java.io.FileInputStream.readBytes")
   int readBytes(FileInputStream in, byte[] target, int offset, int length) throws IOException {
     return length == 0
         ? 0
@@ -122,29 +122,29 @@ public final class FileDescriptorInterceptors {
             .read(ByteBuffer.wrap(target, offset, length));
   }
 
-  @Intercept("java.io.FileInputStream.read0")
+  @InterceptsJdkMethod("java.io.FileInputStream.read0")
   int readByte(FileInputStream in) throws IOException {
     byte[] one = new byte[1];
     return readBytes(in, one, 0, 1) < 0 ? FileDescriptorTarget.EOF : Byte.toUnsignedInt(one[0]);
   }
 
-  @Intercept("java.io.FileOutputStream.writeBytes")
+  @InterceptsJdkMethod("java.io.FileOutputStream.writeBytes")
   void writeBytes(FileOutputStream out, byte[] source, int offset, int length) throws IOException {
     write(descriptors.get(out.getFD()), ByteBuffer.wrap(source, offset, length));
   }
 
-  @Intercept("java.io.FileOutputStream.write")
+  @InterceptsJdkMethod("java.io.FileOutputStream.write")
   void writeByte(FileOutputStream out, int value, boolean appends) throws IOException {
     writeBytes(out, new byte[] {(byte) value}, 0, 1);
   }
 
-  @Intercept("sun.nio.ch.IOUtil.configureBlocking")
+  @InterceptsJdkMethod("sun.nio.ch.IOUtil.configureBlocking")
   void configureBlocking(FileDescriptor fd, boolean blocking) {
     descriptors.get(fd).setBlocking(blocking);
   }
 
   /** Ends the calls of other threads, but keeps the number until they have returned. */
-  @Intercept("sun.nio.ch.UnixDispatcher.preClose0")
+  @InterceptsJdkMethod("sun.nio.ch.UnixDispatcher.preClose0")
   void preClose(FileDescriptor fd) {
     descriptors.get(fd).close();
   }
@@ -152,36 +152,36 @@ public final class FileDescriptorInterceptors {
   /**
    * A channel compares the interrupted thread with the current one, which it knows by its facade.
    */
-  @Intercept("java.nio.channels.spi.AbstractInterruptibleChannel.trySetTarget")
+  @InterceptsJdkMethod("java.nio.channels.spi.AbstractInterruptibleChannel.trySetTarget")
   void interrupted(Object channel, Thread thread) {
-    Thread facade = Vm.facade(thread);
+    Thread facade = JdkInternals.facade(thread);
     if (facade == null) {
-      throw new PassthroughSignal();
+      throw new RunOriginalMethodException();
     }
-    Vm.interruptedBy(channel, facade);
+    JdkInternals.interruptedBy(channel, facade);
   }
 
   /** A signal would end a blocked call, which {@link #preClose} has done. */
-  @Intercept("sun.nio.ch.NativeThread.signal0")
+  @InterceptsJdkMethod("sun.nio.ch.NativeThread.signal0")
   void signal() {}
 
-  @Intercept({"sun.nio.ch.UnixDispatcher.close0", "java.io.FileDescriptor.close0"})
+  @InterceptsJdkMethod({"sun.nio.ch.UnixDispatcher.close0", "java.io.FileDescriptor.close0"})
   void close(FileDescriptor fd) {
-    int number = Vm.number(fd);
+    int number = JdkInternals.number(fd);
     descriptors.close(number);
     // The JDK keeps the numbers of the standard streams taken.
     if (number > 2) {
-      Vm.number(fd, -1);
+      JdkInternals.number(fd, -1);
     }
   }
 
-  @Intercept(FILE + "closeIntFD")
+  @InterceptsJdkMethod(FILE + "closeIntFD")
   void close(int fd) {
     descriptors.close(fd);
   }
 
   /** The garbage collector closes only real descriptors. */
-  @Intercept("java.io.FileCleanable.register")
+  @InterceptsJdkMethod("java.io.FileCleanable.register")
   void registerCleanup(@Nullable FileDescriptor fd) {
     if (fd != null) {
       descriptors.get(fd);

@@ -2,7 +2,7 @@ package dev.faultline.program.io;
 
 import dev.faultline.program.kernel.DescriptorTable;
 import dev.faultline.program.kernel.FileDescriptorTarget;
-import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.kernel.SimulatedKernel;
 import java.io.FileDescriptor;
 import java.io.IOException;
@@ -27,17 +27,17 @@ public final class PollInterceptors {
     this.descriptors = kernel.descriptors();
   }
 
-  @Intercept("sun.nio.ch.Net.poll")
+  @InterceptsJdkMethod("sun.nio.ch.Net.poll")
   int poll(FileDescriptor fd, int events, long timeoutMillis) {
     return descriptors.get(fd).await(events, TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
   }
 
-  @Intercept(EPOLL + "create")
+  @InterceptsJdkMethod(EPOLL + "create")
   int create() throws IOException {
     return descriptors.add(new Epoll(kernel));
   }
 
-  @Intercept(EPOLL + "ctl")
+  @InterceptsJdkMethod(EPOLL + "ctl")
   int control(int instance, int operation, int fd, int events) {
     Epoll epoll = (Epoll) descriptors.get(instance);
     if (operation == EPOLL_CTL_DEL) {
@@ -48,7 +48,7 @@ public final class PollInterceptors {
     return 0;
   }
 
-  @Intercept(EPOLL + "wait")
+  @InterceptsJdkMethod(EPOLL + "wait")
   int await(int instance, long address, int capacity, int timeoutMillis) {
     Epoll epoll = (Epoll) descriptors.get(instance);
     return epoll.await(FileDescriptorTarget.POLLIN, TimeUnit.MILLISECONDS.toNanos(timeoutMillis))
@@ -57,22 +57,22 @@ public final class PollInterceptors {
         : 0;
   }
 
-  @Intercept("sun.nio.ch.EventFD.eventfd0")
+  @InterceptsJdkMethod("sun.nio.ch.EventFD.eventfd0")
   int newEvent() throws IOException {
     return descriptors.add(new PipeEnd(kernel));
   }
 
-  @Intercept({"sun.nio.ch.EventFD.set0", UTIL + "write1"})
+  @InterceptsJdkMethod({"sun.nio.ch.EventFD.set0", UTIL + "write1"})
   int signal(int fd) throws IOException {
     return descriptors.get(fd).write(ByteBuffer.allocate(1));
   }
 
-  @Intercept(UTIL + "drain1")
+  @InterceptsJdkMethod(UTIL + "drain1")
   int drainOne(int fd) throws IOException {
     return Math.max(0, descriptors.get(fd).read(ByteBuffer.allocate(1)));
   }
 
-  @Intercept(UTIL + "drain")
+  @InterceptsJdkMethod(UTIL + "drain")
   boolean drain(int fd) throws IOException {
     boolean any = false;
     while (drainOne(fd) > 0) {
@@ -81,7 +81,7 @@ public final class PollInterceptors {
     return any;
   }
 
-  @Intercept(UTIL + "makePipe")
+  @InterceptsJdkMethod(UTIL + "makePipe")
   long newPipe(boolean blocking) throws IOException {
     PipeEnd source = new PipeEnd(kernel);
     PipeEnd sink = new PipeEnd(kernel);
@@ -92,7 +92,7 @@ public final class PollInterceptors {
   }
 
   /** Parks one of the guest's own virtual threads, which polls again when it wakes. */
-  @Intercept(POLLER + "poll")
+  @InterceptsJdkMethod(POLLER + "poll")
   void park(int fd, int events, long nanos, BooleanSupplier isOpen) {
     FileDescriptorTarget descriptor = descriptors.get(fd);
     if (isOpen.getAsBoolean() && descriptor.poll(events) == 0) {
@@ -108,12 +108,12 @@ public final class PollInterceptors {
     }
   }
 
-  @Intercept(POLLER + "pollSelector")
+  @InterceptsJdkMethod(POLLER + "pollSelector")
   void parkOnSelector(int fd, long nanos) {
     park(fd, FileDescriptorTarget.POLLIN, nanos, () -> true);
   }
 
-  @Intercept(POLLER + "stopPoll")
+  @InterceptsJdkMethod(POLLER + "stopPoll")
   void unparkAll(int fd) {
     descriptors.get(fd).changed();
   }

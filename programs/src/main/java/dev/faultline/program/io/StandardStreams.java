@@ -1,12 +1,12 @@
 package dev.faultline.program.io;
 
-import dev.faultline.program.bridge.Hooks;
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.InstrumentationHooks;
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.FileDescriptorTarget;
-import dev.faultline.program.kernel.Intercept;
-import dev.faultline.program.kernel.ProcessLocal;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
+import dev.faultline.program.kernel.PerProcessStatic;
 import dev.faultline.program.kernel.SimulatedKernel;
-import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.program.wire.ProcessOutputAction;
 import java.io.BufferedInputStream;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -64,7 +64,7 @@ public final class StandardStreams {
       if (exception.matches()) {
         lastException = exception.group(1);
       }
-      kernel.emit(new ProcessOutput.Log(text));
+      kernel.emit(new ProcessOutputAction.Log(text));
     }
   }
 
@@ -78,52 +78,52 @@ public final class StandardStreams {
     return Optional.ofNullable(lastException);
   }
 
-  @ProcessLocal("java.lang.System.in")
+  @PerProcessStatic("java.lang.System.in")
   InputStream in() {
     return new BufferedInputStream(new FileInputStream(descriptor(0)));
   }
 
-  @ProcessLocal("java.lang.System.out")
+  @PerProcessStatic("java.lang.System.out")
   PrintStream out() {
     return printStream(1);
   }
 
-  @ProcessLocal("java.lang.System.err")
+  @PerProcessStatic("java.lang.System.err")
   PrintStream err() {
     return printStream(2);
   }
 
-  @ProcessLocal("java.io.FileDescriptor.in")
+  @PerProcessStatic("java.io.FileDescriptor.in")
   FileDescriptor inDescriptor() {
     return descriptor(0);
   }
 
-  @ProcessLocal("java.io.FileDescriptor.out")
+  @PerProcessStatic("java.io.FileDescriptor.out")
   FileDescriptor outDescriptor() {
     return descriptor(1);
   }
 
-  @ProcessLocal("java.io.FileDescriptor.err")
+  @PerProcessStatic("java.io.FileDescriptor.err")
   FileDescriptor errDescriptor() {
     return descriptor(2);
   }
 
-  @Intercept("java.lang.System.setIn")
+  @InterceptsJdkMethod("java.lang.System.setIn")
   void setIn(InputStream stream) throws Throwable {
-    Hooks.putStatic(stream, "java.lang.System.in");
+    InstrumentationHooks.putStatic(stream, "java.lang.System.in");
   }
 
-  @Intercept("java.lang.System.setOut")
+  @InterceptsJdkMethod("java.lang.System.setOut")
   void setOut(PrintStream stream) throws Throwable {
-    Hooks.putStatic(stream, "java.lang.System.out");
+    InstrumentationHooks.putStatic(stream, "java.lang.System.out");
   }
 
-  @Intercept("java.lang.System.setErr")
+  @InterceptsJdkMethod("java.lang.System.setErr")
   void setErr(PrintStream stream) throws Throwable {
-    Hooks.putStatic(stream, "java.lang.System.err");
+    InstrumentationHooks.putStatic(stream, "java.lang.System.err");
   }
 
-  @Intercept({"java.lang.System.console", "java.lang.System.inheritedChannel"})
+  @InterceptsJdkMethod({"java.lang.System.console", "java.lang.System.inheritedChannel"})
   @Nullable Object absent() {
     return null;
   }
@@ -135,7 +135,7 @@ public final class StandardStreams {
   /** The JDK's shared descriptors would keep every stream that was ever attached to them. */
   private static FileDescriptor descriptor(int number) {
     FileDescriptor descriptor = new FileDescriptor();
-    Vm.number(descriptor, number);
+    JdkInternals.number(descriptor, number);
     return descriptor;
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.program.kernel;
 
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.wire.FailureKind;
 import java.util.Collection;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ final class DeadlockDetector {
     if (waiting.size() < 2) {
       return;
     }
-    Map<GuestThread, GuestThread> waitsFor = HostEscape.call(() -> waitForGraph(waiting));
+    Map<GuestThread, GuestThread> waitsFor = RealMachineAccess.call(() -> waitForGraph(waiting));
     for (GuestThread first : waiting) {
       Set<GuestThread> path = new LinkedHashSet<>();
       GuestThread next = first;
@@ -67,8 +67,8 @@ final class DeadlockDetector {
   private static Map<GuestThread, GuestThread> waitForGraph(List<GuestThread> waiting) {
     IdentityHashMap<@Nullable Object, GuestThread> owners = new IdentityHashMap<>();
     for (GuestThread thread : waiting) {
-      for (Object monitor : Vm.monitors(Vm.snapshot(thread.virtual))) {
-        Object locked = Vm.lockedObject(monitor);
+      for (Object monitor : JdkInternals.monitors(JdkInternals.snapshot(thread.virtual))) {
+        Object locked = JdkInternals.lockedObject(monitor);
         if (locked != null && locked != awaitedMonitor(thread)) {
           owners.put(locked, thread);
         }
@@ -77,7 +77,7 @@ final class DeadlockDetector {
     Map<GuestThread, GuestThread> edges = new HashMap<>();
     for (GuestThread thread : waiting) {
       Optional.ofNullable(thread.awaitedLock())
-          .map(Vm::owner)
+          .map(JdkInternals::owner)
           .map(GuestThread::of)
           .or(() ->
               Optional.ofNullable(
@@ -88,7 +88,9 @@ final class DeadlockDetector {
   }
 
   private static @Nullable Object awaitedMonitor(GuestThread thread) {
-    return thread.isBlocked() ? Vm.blockedOn(Vm.snapshot(thread.virtual)) : null;
+    return thread.isBlocked()
+        ? JdkInternals.blockedOn(JdkInternals.snapshot(thread.virtual))
+        : null;
   }
 
   private void report(Set<GuestThread> cycle) {

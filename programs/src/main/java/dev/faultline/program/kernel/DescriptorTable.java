@@ -1,6 +1,6 @@
 package dev.faultline.program.kernel;
 
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.JdkInternals;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -35,18 +35,19 @@ public final class DescriptorTable {
   }
 
   /**
-   * Returns a simulated descriptor, or throws {@link PassthroughSignal} for a real or closed one.
+   * Returns a simulated descriptor, or throws {@link RunOriginalMethodException} for a real or
+   * closed one.
    */
   public FileDescriptorTarget get(int number) {
     FileDescriptorTarget found = open.get(number);
     if (found == null) {
-      throw new PassthroughSignal();
+      throw new RunOriginalMethodException();
     }
     return found;
   }
 
   public FileDescriptorTarget get(FileDescriptor descriptor) {
-    return get(Vm.number(descriptor));
+    return get(JdkInternals.number(descriptor));
   }
 
   public void close(int number) {

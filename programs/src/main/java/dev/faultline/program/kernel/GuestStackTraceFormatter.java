@@ -1,6 +1,6 @@
 package dev.faultline.program.kernel;
 
-import dev.faultline.program.bridge.Hooks;
+import dev.faultline.program.bridge.InstrumentationHooks;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -93,7 +93,7 @@ public final class GuestStackTraceFormatter {
     return Stream.of(frames)
         .filter(frame ->
             !"app".equals(frame.getClassLoaderName())
-                && !frame.getClassName().startsWith(Hooks.class.getPackageName())
+                && !frame.getClassName().startsWith(InstrumentationHooks.class.getPackageName())
                 && !frame.getClassName().equals("java.lang.VirtualThread")
                 && !frame.getClassName().startsWith("jdk.internal.reflect.")
                 && !method(frame).equals("java.lang.Thread.getStackTrace"));

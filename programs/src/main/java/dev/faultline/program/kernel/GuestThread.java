@@ -1,6 +1,6 @@
 package dev.faultline.program.kernel;
 
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.JdkInternals;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
@@ -36,15 +36,17 @@ public final class GuestThread implements Executor {
       GuestThreadScheduler scheduler, @Nullable String name, int characteristics, Runnable task) {
     this.scheduler = scheduler;
     this.number = scheduler.nextNumber();
-    this.virtual = Vm.newVirtualThread(this, name, characteristics, task);
+    this.virtual = JdkInternals.newVirtualThread(this, name, characteristics, task);
   }
 
   /**
    * Returns the thread behind a facade or a virtual thread; null for a facade that has not started.
    */
   public static @Nullable GuestThread of(Thread thread) {
-    Thread virtual = thread.isVirtual() ? thread : Vm.backing(thread);
-    return virtual != null && Vm.scheduler(virtual) instanceof GuestThread found ? found : null;
+    Thread virtual = thread.isVirtual() ? thread : JdkInternals.backing(thread);
+    return virtual != null && JdkInternals.scheduler(virtual) instanceof GuestThread found
+        ? found
+        : null;
   }
 
   public static GuestThread current() {
@@ -54,7 +56,7 @@ public final class GuestThread implements Executor {
 
   /** Returns the object by which the guest knows this thread. */
   public Thread visible() {
-    return Objects.requireNonNullElse(Vm.facade(virtual), virtual);
+    return Objects.requireNonNullElse(JdkInternals.facade(virtual), virtual);
   }
 
   @Override
@@ -105,7 +107,7 @@ public final class GuestThread implements Executor {
 
   /** Wakes the thread wherever it waits, except for a monitor. */
   void wakeToUnwind() { // Interrupting a channel would close it, which may block.
-    Vm.nioBlocker(virtual, null);
+    JdkInternals.nioBlocker(virtual, null);
     virtual.interrupt();
     resume();
   }
@@ -134,15 +136,15 @@ public final class GuestThread implements Executor {
   }
 
   boolean isTerminated() {
-    return Vm.state(virtual) == TERMINATED;
+    return JdkInternals.state(virtual) == TERMINATED;
   }
 
   boolean isBlocked() {
-    return Vm.state(virtual) == BLOCKED;
+    return JdkInternals.state(virtual) == BLOCKED;
   }
 
   boolean needsMonitor() {
-    int state = Vm.state(virtual);
+    int state = JdkInternals.state(virtual);
     return state == BLOCKED || state == WAIT || state == TIMED_WAIT;
   }
 
@@ -155,9 +157,9 @@ public final class GuestThread implements Executor {
 
   /** Returns the lock for which the thread waits without a timeout. */
   @Nullable AbstractOwnableSynchronizer awaitedLock() {
-    return Vm.state(virtual) == PARKED
+    return JdkInternals.state(virtual) == PARKED
             && LockSupport.getBlocker(virtual) instanceof AbstractOwnableSynchronizer lock
-            && Vm.owner(lock) != null
+            && JdkInternals.owner(lock) != null
         ? lock
         : null;
   }

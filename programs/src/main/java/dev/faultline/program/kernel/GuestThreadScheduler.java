@@ -1,7 +1,7 @@
 package dev.faultline.program.kernel;
 
-import dev.faultline.program.bridge.Hooks;
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.InstrumentationHooks;
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.wire.FailureKind;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -64,12 +64,12 @@ public final class GuestThreadScheduler {
   /** Starts a guest's platform thread on a virtual thread. */
   public void start(Thread facade) {
     Thread virtual =
-        HostEscape.call(
+        RealMachineAccess.call(
             () -> newVirtualThread(facade.getName(), NO_INHERITED_THREAD_LOCALS, facade));
-    Vm.guestId(virtual, Vm.guestId(facade));
-    Vm.facade(virtual, facade);
-    Vm.backing(facade, virtual);
-    if (Vm.isInterrupted(facade)) {
+    JdkInternals.guestId(virtual, JdkInternals.guestId(facade));
+    JdkInternals.facade(virtual, facade);
+    JdkInternals.backing(facade, virtual);
+    if (JdkInternals.isInterrupted(facade)) {
       virtual.interrupt();
     }
     nonDaemons += facade.isDaemon() ? 0 : 1;
@@ -103,7 +103,7 @@ public final class GuestThreadScheduler {
       if (thrown instanceof Error) {
         kernel.fail(thread, thrown);
       } else {
-        Vm.dispatchUncaught(thread, thrown);
+        JdkInternals.dispatchUncaught(thread, thrown);
       }
     } catch (Throwable ignored) { // The JVM also ignores what an uncaught exception handler throws.
     }
@@ -140,9 +140,9 @@ public final class GuestThreadScheduler {
       Collections.swap(ready, random.nextInt(ready.size()), ready.size() - 1);
       GuestThread next = ready.removeLast();
       grantSwitchPoints();
-      Hooks.iterationsLeft = MAX_ITERATIONS;
+      InstrumentationHooks.iterationsLeft = MAX_ITERATIONS;
       step(next);
-      work += granted - Hooks.switchPointsLeft + SWITCH_POINTS_PER_SWITCH;
+      work += granted - InstrumentationHooks.switchPointsLeft + SWITCH_POINTS_PER_SWITCH;
       deadlocks.switchedFrom(next);
     }
   }
@@ -161,7 +161,7 @@ public final class GuestThreadScheduler {
    */
   private void grantSwitchPoints() {
     granted = (int) Math.min(SWITCH_POINTS_PER_EVENT, random.nextExponential() * meanSwitchPoints);
-    Hooks.switchPointsLeft = granted;
+    InstrumentationHooks.switchPointsLeft = granted;
   }
 
   private void step(GuestThread thread) {
@@ -183,12 +183,12 @@ public final class GuestThreadScheduler {
    */
   private void handOverMonitors() {
     for (int i = 0; i < monitorWaiters.size(); i++) {
-      if (Vm.isOnUnblockList(monitorWaiters.get(i).virtual)) {
-        for (Thread thread = Vm.takeUnblockList(); thread != null; ) {
-          Thread next = Vm.nextToUnblock(thread);
-          Vm.nextToUnblock(thread, null);
-          Vm.isOnUnblockList(thread, false);
-          Vm.unblock(thread);
+      if (JdkInternals.isOnUnblockList(monitorWaiters.get(i).virtual)) {
+        for (Thread thread = JdkInternals.takeUnblockList(); thread != null; ) {
+          Thread next = JdkInternals.nextToUnblock(thread);
+          JdkInternals.nextToUnblock(thread, null);
+          JdkInternals.isOnUnblockList(thread, false);
+          JdkInternals.unblock(thread);
           thread = next;
         }
       }
@@ -206,7 +206,8 @@ public final class GuestThreadScheduler {
   private boolean mustKeepRunning(GuestThread thread) {
     return expectsPinning
         && work < 10 * SWITCH_POINTS_PER_EVENT
-        && HostEscape.call(() -> Vm.monitors(Vm.snapshot(thread.virtual)).length > 0);
+        && RealMachineAccess.call(
+            () -> JdkInternals.monitors(JdkInternals.snapshot(thread.virtual)).length > 0);
   }
 
   /** Lets other threads run. A pinned thread continues instead. */
@@ -214,7 +215,7 @@ public final class GuestThreadScheduler {
   public void preempt() {
     kernel.requireAlive();
     work += granted + 1;
-    Hooks.iterationsLeft = MAX_ITERATIONS;
+    InstrumentationHooks.iterationsLeft = MAX_ITERATIONS;
     grantSwitchPoints();
     long maxDelay = kernel.spec().preemptionDelayNanos();
     GuestThread thread = GuestThread.of(Thread.currentThread());
@@ -242,8 +243,8 @@ public final class GuestThreadScheduler {
     List.copyOf(threads).forEach(GuestThread::wakeToUnwind);
     handOverMonitors();
     for (int steps = 100 * threads.size(); steps > 0 && !ready.isEmpty(); steps--) {
-      Hooks.switchPointsLeft = -1;
-      Hooks.iterationsLeft = -1;
+      InstrumentationHooks.switchPointsLeft = -1;
+      InstrumentationHooks.iterationsLeft = -1;
       step(ready.removeLast());
     }
     return threads.isEmpty();

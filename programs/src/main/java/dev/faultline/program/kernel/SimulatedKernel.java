@@ -1,8 +1,8 @@
 package dev.faultline.program.kernel;
 
-import dev.faultline.program.bridge.Hooks;
+import dev.faultline.program.bridge.InstrumentationHooks;
 import dev.faultline.program.wire.FailureKind;
-import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.program.wire.ProcessOutputAction;
 import dev.faultline.program.wire.ProcessSpec;
 import dev.faultline.values.Hash;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ public final class SimulatedKernel {
   private final GuestThreadScheduler scheduler;
   private final DescriptorTable descriptors = new DescriptorTable();
   private final Map<String, SplittableRandom> generators = new HashMap<>();
-  private List<ProcessOutput> outputs = new ArrayList<>();
+  private List<ProcessOutputAction> outputs = new ArrayList<>();
   private boolean isAlive = true;
 
   public SimulatedKernel(ProcessSpec spec, long seed) {
@@ -57,7 +57,7 @@ public final class SimulatedKernel {
   }
 
   /** Passes something to the node at the end of the event, unless the process has ended. */
-  public void emit(ProcessOutput output) {
+  public void emit(ProcessOutputAction output) {
     if (isAlive) {
       outputs.add(output);
       if (outputs.size() == MAX_OUTPUTS_PER_EVENT) {
@@ -72,8 +72,8 @@ public final class SimulatedKernel {
     }
   }
 
-  public List<ProcessOutput> takeOutputs() {
-    List<ProcessOutput> taken = outputs;
+  public List<ProcessOutputAction> takeOutputs() {
+    List<ProcessOutputAction> taken = outputs;
     outputs = new ArrayList<>();
     return taken;
   }
@@ -84,20 +84,20 @@ public final class SimulatedKernel {
 
   public void requireAlive() {
     if (!isAlive) {
-      throw new ProcessDeath();
+      throw new ProcessKilledError();
     }
   }
 
   /** Ends the process. The running thread begins to unwind at its next switch point or loop. */
   public void kill() {
     isAlive = false;
-    Hooks.switchPointsLeft = -1;
-    Hooks.iterationsLeft = -1;
+    InstrumentationHooks.switchPointsLeft = -1;
+    InstrumentationHooks.iterationsLeft = -1;
   }
 
   /** Ends the run; the reason follows the node's name. */
   public void fail(FailureKind kind, String reason, String stack) {
-    emit(new ProcessOutput.Fail(kind, reason, stack));
+    emit(new ProcessOutputAction.Fail(kind, reason, stack));
     kill();
   }
 
@@ -118,7 +118,7 @@ public final class SimulatedKernel {
             + GuestStackTraceFormatter.caller()
             + " while its own class loader loads or initializes a class, which is not simulated",
         GuestStackTraceFormatter.current());
-    throw new ProcessDeath();
+    throw new ProcessKilledError();
   }
 
   /**
@@ -143,7 +143,7 @@ public final class SimulatedKernel {
               + feature
               + " is not simulated",
           GuestStackTraceFormatter.current());
-      throw new ProcessDeath();
+      throw new ProcessKilledError();
     }
     return new UnsupportedOperationException(feature + " is not simulated");
   }

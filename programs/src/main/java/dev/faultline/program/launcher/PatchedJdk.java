@@ -1,8 +1,8 @@
 package dev.faultline.program.launcher;
 
-import dev.faultline.program.bridge.Hooks;
+import dev.faultline.program.bridge.InstrumentationHooks;
 import dev.faultline.program.runtime.EnvironmentInterceptors;
-import dev.faultline.program.worker.PatchMain;
+import dev.faultline.program.worker.JdkPatcherMain;
 import dev.faultline.program.worker.WorkerMain;
 import dev.faultline.simulation.CoreModules;
 import java.io.File;
@@ -40,7 +40,7 @@ public final class PatchedJdk {
           "-XX:+UseTransparentHugePages",
           // The slow paths of hooks would multiply the size of compiled code.
           "-XX:CompileCommand=quiet",
-          "-XX:CompileCommand=dontinline,*GuestHooks::*",
+          "-XX:CompileCommand=dontinline,*GuestProcessBridge::*",
           "-Xms256m",
           "-Xmx2g",
           "-XX:MetaspaceSize=256m",
@@ -84,7 +84,7 @@ public final class PatchedJdk {
 
   /** The class files that decide how the JDK is rewritten. */
   private static final Pattern PATCHER =
-      Pattern.compile("/((bridge|rewrite)/[^/]*|PatchMain)\\.class$");
+      Pattern.compile("/((bridge|rewrite)/[^/]*|JdkPatcherMain)\\.class$");
 
   private final Path patches;
 
@@ -131,7 +131,7 @@ public final class PatchedJdk {
 
   private static void patch(Path folder) throws IOException {
     ProcessBuilder builder =
-        java(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"), PatchMain.class);
+        java(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"), JdkPatcherMain.class);
     builder.command().add(folder.toString());
     Process patcher = builder.redirectErrorStream(true).start();
     String output = new String(patcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -154,7 +154,7 @@ public final class PatchedJdk {
     CRC32 digest = new CRC32();
     digest.update(
         (HOME + " " + Files.size(HOME.resolve("lib/modules"))).getBytes(StandardCharsets.UTF_8));
-    digest.update(PatchMain.hooks().getBytes(StandardCharsets.UTF_8));
+    digest.update(JdkPatcherMain.hooks().getBytes(StandardCharsets.UTF_8));
     Path code = location(WorkerMain.class);
     try (java.nio.file.FileSystem jar =
             Files.isDirectory(code) ? null : FileSystems.newFileSystem(code);
@@ -168,12 +168,15 @@ public final class PatchedJdk {
   }
 
   ProcessBuilder worker() {
-    String modules = String.join(",", PatchMain.MODULES);
+    String modules = String.join(",", JdkPatcherMain.MODULES);
     List<String> options = new ArrayList<>(OPTIONS);
     options.add("--limit-modules=" + modules);
     options.add(
-        "--add-exports=java.base/" + Hooks.class.getPackageName() + "=ALL-UNNAMED," + modules);
-    PatchMain.MODULES.forEach(
+        "--add-exports=java.base/"
+            + InstrumentationHooks.class.getPackageName()
+            + "=ALL-UNNAMED,"
+            + modules);
+    JdkPatcherMain.MODULES.forEach(
         module -> options.add("--patch-module=" + module + "=" + patches.resolve(module + ".jar")));
     Stream.of(System.getenv().getOrDefault("FAULTLINE_WORKER_OPTS", "").split("\\s+"))
         .filter(each -> !each.isEmpty())

@@ -1,7 +1,7 @@
 package dev.faultline.program.launcher;
 
 import dev.faultline.program.wire.FailureKind;
-import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.program.wire.ProcessOutputAction;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,7 +29,7 @@ final class WorkerExitDiagnosis {
   private WorkerExitDiagnosis() {}
 
   /** Describes a hang, given a thread dump, in which only the running thread of a guest appears. */
-  static ProcessOutput.Fail hang(String errors) {
+  static ProcessOutputAction.Fail hang(String errors) {
     String frames =
         errors
             .substring(Math.max(0, errors.lastIndexOf("Full thread dump")))
@@ -39,21 +39,21 @@ final class WorkerExitDiagnosis {
             .limit(MAX_LINES)
             .map(frame -> "  " + frame + "\n")
             .collect(Collectors.joining());
-    return new ProcessOutput.Fail(
+    return new ProcessOutputAction.Fail(
         FailureKind.HANG,
         "never blocked: it ran for longer than --hang-after",
         frames.isEmpty() ? "" : "the running thread\n" + frames);
   }
 
   /** Returns the failure of the guest; empty if the simulator or the machine is to blame. */
-  static Optional<ProcessOutput.Fail> ofGuest(WorkerProcess.Exit exit) {
+  static Optional<ProcessOutputAction.Fail> ofGuest(WorkerProcess.Exit exit) {
     return find(OUT_OF_MEMORY, exit)
         .map(error -> "killed its JVM with " + error)
         .or(() ->
             find(SIGNAL, exit)
                 .filter(signal -> IN_JAVA.matcher(exit.errors()).find())
                 .map(signal -> "crashed its JVM with " + signal + ", an invalid memory access"))
-        .map(reason -> new ProcessOutput.Fail(FailureKind.EXIT, reason, ""));
+        .map(reason -> new ProcessOutputAction.Fail(FailureKind.EXIT, reason, ""));
   }
 
   /** Describes an exit for which no guest is to blame. */

@@ -1,7 +1,7 @@
 package dev.faultline.program.launcher;
 
-import dev.faultline.node.SimulatorFailure;
-import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.node.SimulatorFailureException;
+import dev.faultline.program.wire.ProcessOutputAction;
 import dev.faultline.program.wire.WireDecoder;
 import dev.faultline.program.wire.WireEncoder;
 import dev.faultline.program.wire.WorkerRequest;
@@ -33,7 +33,7 @@ final class WorkerJvmConnection {
     try {
       decoder.readFrame(responses, WorkerProcess.CONSOLE);
     } catch (IOException | RuntimeException e) {
-      throw new SimulatorFailure(
+      throw new SimulatorFailureException(
           hangs.hasKilled()
               ? "a worker JVM did not start in time"
               : WorkerExitDiagnosis.ofWorker(awaitExit()),
@@ -47,7 +47,7 @@ final class WorkerJvmConnection {
    * Sends a request and waits for its response, which is a failure if a guest has hung or killed
    * the JVM.
    *
-   * @throws SimulatorFailure if the worker has failed for another reason
+   * @throws SimulatorFailureException if the worker has failed for another reason
    */
   synchronized WorkerResponse call(WorkerRequest request, Duration hangTimeout) {
     hangs.begin(hangTimeout);
@@ -55,7 +55,7 @@ final class WorkerJvmConnection {
       encoder.writeFrame(request, process.input());
       WorkerResponse response =
           (WorkerResponse) decoder.readFrame(responses, WorkerProcess.CONSOLE);
-      if (response.outputs().contains(new ProcessOutput.Leak())) {
+      if (response.outputs().contains(new ProcessOutputAction.Leak())) {
         isHealthy = false;
       }
       return response;
@@ -64,20 +64,21 @@ final class WorkerJvmConnection {
       return new WorkerResponse(List.of(diagnose(e)), WorkerResponse.NEVER);
     } catch (RuntimeException e) {
       close();
-      throw new SimulatorFailure("cannot communicate with a worker JVM: " + e, e);
+      throw new SimulatorFailureException("cannot communicate with a worker JVM: " + e, e);
     } finally {
       hangs.end();
     }
   }
 
-  private ProcessOutput.Fail diagnose(IOException brokenPipe) {
+  private ProcessOutputAction.Fail diagnose(IOException brokenPipe) {
     WorkerProcess.Exit exit = awaitExit();
     return WorkerExitDiagnosis.ofGuest(exit)
         .or(() ->
             hangs.hasKilled()
                 ? Optional.of(WorkerExitDiagnosis.hang(exit.errors()))
                 : Optional.empty())
-        .orElseThrow(() -> new SimulatorFailure(WorkerExitDiagnosis.ofWorker(exit), brokenPipe));
+        .orElseThrow(
+            () -> new SimulatorFailureException(WorkerExitDiagnosis.ofWorker(exit), brokenPipe));
   }
 
   private WorkerProcess.Exit awaitExit() {
@@ -86,7 +87,7 @@ final class WorkerJvmConnection {
     } catch (InterruptedException e) {
       process.kill();
       Thread.currentThread().interrupt();
-      throw new SimulatorFailure("interrupted while a worker JVM ended", e);
+      throw new SimulatorFailureException("interrupted while a worker JVM ended", e);
     }
   }
 

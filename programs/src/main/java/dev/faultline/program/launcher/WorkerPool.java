@@ -1,6 +1,6 @@
 package dev.faultline.program.launcher;
 
-import dev.faultline.node.SimulatorFailure;
+import dev.faultline.node.SimulatorFailureException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -51,7 +51,7 @@ final class WorkerPool {
       Optional<Lease> reused = reuse();
       return reused.isPresent() ? reused.get() : lend(new WorkerJvmConnection(jdk().worker()));
     } catch (IOException e) {
-      throw new SimulatorFailure("cannot start a worker JVM: " + e, e);
+      throw new SimulatorFailureException("cannot start a worker JVM: " + e, e);
     } finally {
       starting.remove(thread);
     }

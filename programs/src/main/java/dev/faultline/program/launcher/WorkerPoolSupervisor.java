@@ -1,10 +1,10 @@
 package dev.faultline.program.launcher;
 
-import dev.faultline.simulation.WorkerSupervisor;
+import dev.faultline.simulation.WorkerJvmSupervisor;
 import java.time.Duration;
 
 /** Passes the hang timeout of a command or test to the workers. */
-public final class WorkerPoolSupervisor implements WorkerSupervisor {
+public final class WorkerPoolSupervisor implements WorkerJvmSupervisor {
 
   @Override
   public boolean takeOver(long threadId, Duration hangTimeout) {

@@ -1,9 +1,9 @@
 package dev.faultline.program.loader;
 
-import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.kernel.HostEscape;
-import dev.faultline.program.kernel.Intercept;
-import dev.faultline.program.kernel.PassthroughSignal;
+import dev.faultline.program.bridge.JdkInternals;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
+import dev.faultline.program.kernel.RealMachineAccess;
+import dev.faultline.program.kernel.RunOriginalMethodException;
 import dev.faultline.program.kernel.SimulatedKernel;
 import java.nio.ByteBuffer;
 import java.security.ProtectionDomain;
@@ -28,12 +28,12 @@ public final class ClassLoaderInterceptors {
     this.application = application;
   }
 
-  @Intercept(LOADER + "getSystemClassLoader")
+  @InterceptsJdkMethod(LOADER + "getSystemClassLoader")
   ClassLoader systemLoader() {
     return application;
   }
 
-  @Intercept(LOADER + "defineClass1")
+  @InterceptsJdkMethod(LOADER + "defineClass1")
   Class<?> define(
       ClassLoader loader,
       String name,
@@ -43,13 +43,13 @@ public final class ClassLoaderInterceptors {
       ProtectionDomain domain,
       String source) {
     if ("__dynamic_proxy__".equals(source)) {
-      throw new PassthroughSignal();
+      throw new RunOriginalMethodException();
     }
     byte[] code = rewrite(loader, bytes, offset, length);
-    return Vm.defineClass(loader, name, code, 0, code.length, domain, source);
+    return JdkInternals.defineClass(loader, name, code, 0, code.length, domain, source);
   }
 
-  @Intercept(LOADER + "defineClass2")
+  @InterceptsJdkMethod(LOADER + "defineClass2")
   Class<?> define(
       ClassLoader loader,
       String name,
@@ -63,7 +63,7 @@ public final class ClassLoaderInterceptors {
     return define(loader, name, bytes, 0, length, domain, source);
   }
 
-  @Intercept(LOADER + "defineClass0")
+  @InterceptsJdkMethod(LOADER + "defineClass0")
   Class<?> define(
       ClassLoader loader,
       Class<?> lookup,
@@ -78,10 +78,10 @@ public final class ClassLoaderInterceptors {
     // The JDK generates these once for each class that calls a caller-sensitive method
     // reflectively.
     if (name != null && name.contains("$$InjectedInvoker")) {
-      throw new PassthroughSignal();
+      throw new RunOriginalMethodException();
     }
     byte[] code = rewrite(loader, bytes, offset, length);
-    return Vm.defineClass(
+    return JdkInternals.defineClass(
         loader, lookup, name, code, 0, code.length, domain, initialize, flags, data);
   }
 
@@ -89,7 +89,7 @@ public final class ClassLoaderInterceptors {
     if (bytes == rewritten
         || loader == null
         || loader.getClass().getName().matches("(jdk\\.internal|sun)\\..*")) {
-      throw new PassthroughSignal();
+      throw new RunOriginalMethodException();
     }
     if (loader == application) {
       application.preventReuse();
@@ -97,7 +97,7 @@ public final class ClassLoaderInterceptors {
       kernel.scheduler().expectPinning();
     }
     rewritten =
-        HostEscape.call(() ->
+        RealMachineAccess.call(() ->
             application
                 .path
                 .rewriter
@@ -107,20 +107,20 @@ public final class ClassLoaderInterceptors {
   }
 
   /** A proxy class keeps its methods, and they keep the enum constants of their annotations. */
-  @Intercept("java.lang.reflect.Proxy$ProxyBuilder.defineProxyClass")
+  @InterceptsJdkMethod("java.lang.reflect.Proxy$ProxyBuilder.defineProxyClass")
   void defineProxy(Object context, List<Class<?>> interfaces) {
     if (!interfaces.stream().allMatch(Class::isAnnotation)) {
       application.preventReuse();
     }
-    throw new PassthroughSignal();
+    throw new RunOriginalMethodException();
   }
 
-  @Intercept({"java.lang.Runtime.load0", "java.lang.Runtime.loadLibrary0"})
+  @InterceptsJdkMethod({"java.lang.Runtime.load0", "java.lang.Runtime.loadLibrary0"})
   void loadLibrary(Runtime runtime, Class<?> caller, String name) {
     throw new UnsatisfiedLinkError(kernel.unsupported("the native library " + name).getMessage());
   }
 
-  @Intercept({
+  @InterceptsJdkMethod({
     "java.lang.foreign.Linker.nativeLinker",
     "java.lang.foreign.SymbolLookup.libraryLookup"
   })

@@ -1,7 +1,7 @@
 package dev.faultline.program.loader;
 
-import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.kernel.HostEscape;
+import dev.faultline.program.bridge.JdkInternals;
+import dev.faultline.program.kernel.RealMachineAccess;
 import dev.faultline.program.rewrite.ClassHierarchy;
 import dev.faultline.program.rewrite.GuestRewriter;
 import java.io.IOException;
@@ -31,7 +31,7 @@ public final class GuestClassLoader extends URLClassLoader {
               "annotationData",
               "annotationType",
               "classValueMap")
-          .mapToLong(name -> Vm.fieldOffset(Vm.unsafe(), Class.class, name))
+          .mapToLong(name -> JdkInternals.fieldOffset(JdkInternals.unsafe(), Class.class, name))
           .toArray();
 
   static {
@@ -55,7 +55,7 @@ public final class GuestClassLoader extends URLClassLoader {
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    return HostEscape.call(() -> {
+    return RealMachineAccess.call(() -> {
       Class<?> loaded = findLoadedClass(name);
       if (loaded != null) {
         return loaded;
@@ -83,13 +83,13 @@ public final class GuestClassLoader extends URLClassLoader {
 
   @Override
   public @Nullable URL findResource(String name) {
-    return HostEscape.<@Nullable URL, RuntimeException>call(
+    return RealMachineAccess.<@Nullable URL, RuntimeException>call(
         () -> path.resources.findResource(name));
   }
 
   @Override
   public Enumeration<URL> findResources(String name) throws IOException {
-    return HostEscape.call(
+    return RealMachineAccess.call(
         () -> Collections.enumeration(Collections.list(path.resources.findResources(name))));
   }
 
@@ -103,7 +103,7 @@ public final class GuestClassLoader extends URLClassLoader {
 
   StatefulClass stateful(int id) {
     return stateful.computeIfAbsent(
-        id, first -> HostEscape.call(() -> link(path.hierarchy.binaryName(id))));
+        id, first -> RealMachineAccess.call(() -> link(path.hierarchy.binaryName(id))));
   }
 
   private StatefulClass link(String name) {
@@ -113,8 +113,8 @@ public final class GuestClassLoader extends URLClassLoader {
       return new StatefulClass(
           type,
           path.hierarchy.interfacesToInitialize(name.replace('.', '/')),
-          Vm.trustedLookup().findStatic(type, GuestRewriter.INITIALIZER, signature),
-          Vm.trustedLookup().findStatic(type, GuestRewriter.RESET, signature));
+          JdkInternals.trustedLookup().findStatic(type, GuestRewriter.INITIALIZER, signature),
+          JdkInternals.trustedLookup().findStatic(type, GuestRewriter.RESET, signature));
     } catch (ReflectiveOperationException e) {
       throw new LinkageError(name, e);
     }
@@ -136,7 +136,7 @@ public final class GuestClassLoader extends URLClassLoader {
     }
     for (Class<?> type : ids.keySet()) {
       for (long cache : CLASS_CACHES) {
-        Vm.putReference(Vm.unsafe(), type, cache, null);
+        JdkInternals.putReference(JdkInternals.unsafe(), type, cache, null);
       }
     }
     return isReusable;

@@ -1,7 +1,7 @@
 package dev.faultline.program.net;
 
-import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.bridge.JdkInternals;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.kernel.SimulatedKernel;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,7 +36,7 @@ public final class DnsInterceptors {
     this.host = kernel.spec().host();
   }
 
-  @Intercept(ADDRESS + "getAllByName0")
+  @InterceptsJdkMethod(ADDRESS + "getAllByName0")
   InetAddress[] resolve(String name) throws UnknownHostException {
     String node =
         name.substring(0, name.length() - (name.endsWith(".") ? 1 : 0)).toLowerCase(Locale.ROOT);
@@ -49,24 +49,27 @@ public final class DnsInterceptors {
     return new InetAddress[] {NodeIpAddresses.named(name, address.getAddress())};
   }
 
-  @Intercept(ADDRESS + "getHostFromNameService")
+  @InterceptsJdkMethod(ADDRESS + "getHostFromNameService")
   String reverse(InetAddress address) {
     return address.isLoopbackAddress()
         ? "localhost"
         : network.nodeAt(address).orElse(address.getHostAddress());
   }
 
-  @Intercept(ADDRESS + "getLocalHost")
+  @InterceptsJdkMethod(ADDRESS + "getLocalHost")
   InetAddress localHost() throws UnknownHostException {
     return resolve(host)[0];
   }
 
-  @Intercept({"java.net.Inet4AddressImpl.isReachable0", "java.net.Inet6AddressImpl.isReachable0"})
+  @InterceptsJdkMethod({
+    "java.net.Inet4AddressImpl.isReachable0",
+    "java.net.Inet6AddressImpl.isReachable0"
+  })
   void ping() throws IOException {
     throw new IOException(kernel.unsupported("ICMP"));
   }
 
-  @Intercept(INTERFACE + "getAll")
+  @InterceptsJdkMethod(INTERFACE + "getAll")
   NetworkInterface[] interfaces() throws UnknownHostException {
     return new NetworkInterface[] {
       newInterface("eth0", 2, host), newInterface(LOOPBACK, 1, "localhost")
@@ -76,57 +79,57 @@ public final class DnsInterceptors {
   private NetworkInterface newInterface(String name, int index, String node)
       throws UnknownHostException {
     InetAddress[] addresses = resolve(node);
-    InterfaceAddress binding = Vm.newInterfaceAddress();
-    Vm.address(binding, addresses[0]);
-    Vm.prefixLength(binding, PREFIX_BITS);
-    NetworkInterface created = Vm.newInterface(name, index, addresses);
-    Vm.displayName(created, name);
-    Vm.bindings(created, new InterfaceAddress[] {binding});
-    Vm.subInterfaces(created, new NetworkInterface[0]);
+    InterfaceAddress binding = JdkInternals.newInterfaceAddress();
+    JdkInternals.address(binding, addresses[0]);
+    JdkInternals.prefixLength(binding, PREFIX_BITS);
+    NetworkInterface created = JdkInternals.newInterface(name, index, addresses);
+    JdkInternals.displayName(created, name);
+    JdkInternals.bindings(created, new InterfaceAddress[] {binding});
+    JdkInternals.subInterfaces(created, new NetworkInterface[0]);
     return created;
   }
 
-  @Intercept(INTERFACE + "getByName0")
+  @InterceptsJdkMethod(INTERFACE + "getByName0")
   @Nullable NetworkInterface byName(String name) throws UnknownHostException {
     return find(each -> each.getName().equals(name));
   }
 
-  @Intercept(INTERFACE + "getByIndex0")
+  @InterceptsJdkMethod(INTERFACE + "getByIndex0")
   @Nullable NetworkInterface byIndex(int index) throws UnknownHostException {
     return find(each -> each.getIndex() == index);
   }
 
-  @Intercept(INTERFACE + "getByInetAddress0")
+  @InterceptsJdkMethod(INTERFACE + "getByInetAddress0")
   @Nullable NetworkInterface byAddress(InetAddress address) throws UnknownHostException {
     return find(each -> each.inetAddresses().anyMatch(address::equals));
   }
 
-  @Intercept(INTERFACE + "boundInetAddress0")
+  @InterceptsJdkMethod(INTERFACE + "boundInetAddress0")
   boolean isBound(InetAddress address) throws UnknownHostException {
     return byAddress(address) != null;
   }
 
-  @Intercept(INTERFACE + "isUp0")
+  @InterceptsJdkMethod(INTERFACE + "isUp0")
   boolean isUp() {
     return true;
   }
 
-  @Intercept(INTERFACE + "isLoopback0")
+  @InterceptsJdkMethod(INTERFACE + "isLoopback0")
   boolean isLoopback(String name) {
     return name.equals(LOOPBACK);
   }
 
-  @Intercept({INTERFACE + "supportsMulticast0", INTERFACE + "isP2P0"})
+  @InterceptsJdkMethod({INTERFACE + "supportsMulticast0", INTERFACE + "isP2P0"})
   boolean hasSpecialFeature() {
     return false;
   }
 
-  @Intercept(INTERFACE + "getMTU0")
+  @InterceptsJdkMethod(INTERFACE + "getMTU0")
   int mtu() {
     return 1500;
   }
 
-  @Intercept(INTERFACE + "getMacAddr0")
+  @InterceptsJdkMethod(INTERFACE + "getMacAddr0")
   byte @Nullable [] hardwareAddress(byte[] address, String name) {
     return isLoopback(name)
         ? null

@@ -1,8 +1,8 @@
 package dev.faultline.program.net;
 
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.FileDescriptorTarget;
-import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.kernel.SimulatedKernel;
 import java.io.FileDescriptor;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public final class SocketInterceptors {
     this.stack = stack;
   }
 
-  @Intercept(NET + "socket0")
+  @InterceptsJdkMethod(NET + "socket0")
   int open(boolean prefersIpv6, boolean isStream, boolean reusesAddress) throws IOException {
     if (!isStream) {
       throw new SocketException(kernel.unsupported("UDP"));
@@ -38,19 +38,19 @@ public final class SocketInterceptors {
     return kernel.descriptors().add(socket);
   }
 
-  @Intercept(NET + "bind0")
+  @InterceptsJdkMethod(NET + "bind0")
   void bind(
       FileDescriptor fd, boolean prefersIpv6, boolean exclusive, InetAddress address, int port)
       throws IOException {
     stack.bind(socket(fd), address, port);
   }
 
-  @Intercept(NET + "listen")
+  @InterceptsJdkMethod(NET + "listen")
   void listen(FileDescriptor fd) throws IOException {
     stack.listen(socket(fd));
   }
 
-  @Intercept(NET + "accept")
+  @InterceptsJdkMethod(NET + "accept")
   int accept(FileDescriptor fd, FileDescriptor result, InetSocketAddress[] remote)
       throws IOException {
     TcpSocket listener = socket(fd);
@@ -59,12 +59,12 @@ public final class SocketInterceptors {
     if (accepted == null) {
       return FileDescriptorTarget.WOULD_BLOCK;
     }
-    Vm.number(result, kernel.descriptors().add(accepted));
+    JdkInternals.number(result, kernel.descriptors().add(accepted));
     remote[0] = accepted.connected().remote;
     return 1;
   }
 
-  @Intercept(NET + "connect0")
+  @InterceptsJdkMethod(NET + "connect0")
   int connect(boolean prefersIpv6, FileDescriptor fd, InetAddress address, int port)
       throws IOException {
     TcpSocket socket = socket(fd);
@@ -73,19 +73,19 @@ public final class SocketInterceptors {
     return awaitConnected(fd, 0) ? 1 : FileDescriptorTarget.WOULD_BLOCK;
   }
 
-  @Intercept(NET + "pollConnect")
+  @InterceptsJdkMethod(NET + "pollConnect")
   boolean awaitConnected(FileDescriptor fd, long timeoutMillis) throws IOException {
     TcpSocket socket = socket(fd);
     socket.await(FileDescriptorTarget.POLLOUT, TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
     return !socket.isClosed() && socket.connected().isEstablished();
   }
 
-  @Intercept("sun.nio.ch.UnixAsynchronousSocketChannelImpl.checkConnect")
+  @InterceptsJdkMethod("sun.nio.ch.UnixAsynchronousSocketChannelImpl.checkConnect")
   void checkConnected(int fd) throws IOException {
     socket(fd).connected().isEstablished();
   }
 
-  @Intercept(NET + "shutdown")
+  @InterceptsJdkMethod(NET + "shutdown")
   void shutdown(FileDescriptor fd, int how) {
     TcpConnection connection = socket(fd).connection;
     if (connection != null && how != SHUT_WR) {
@@ -96,82 +96,82 @@ public final class SocketInterceptors {
     }
   }
 
-  @Intercept(NET + "available")
+  @InterceptsJdkMethod(NET + "available")
   int available(FileDescriptor fd) throws IOException {
     return socket(fd).connected().available();
   }
 
-  @Intercept(NET + "localPort")
+  @InterceptsJdkMethod(NET + "localPort")
   int localPort(FileDescriptor fd) {
     return socket(fd).local.getPort();
   }
 
-  @Intercept(NET + "localInetAddress")
+  @InterceptsJdkMethod(NET + "localInetAddress")
   InetAddress localAddress(FileDescriptor fd) {
     return socket(fd).local.getAddress();
   }
 
-  @Intercept(NET + "getIntOption0")
+  @InterceptsJdkMethod(NET + "getIntOption0")
   int getOption(FileDescriptor fd, boolean converts, int level, int name) {
     return socket(fd).option(level + "/" + name);
   }
 
-  @Intercept(NET + "setIntOption0")
+  @InterceptsJdkMethod(NET + "setIntOption0")
   void setOption(FileDescriptor fd, boolean converts, int level, int name, int value) {
     socket(fd).setOption(level + "/" + name, value);
   }
 
-  @Intercept(OPTIONS + "getTcpKeepAliveTime0")
+  @InterceptsJdkMethod(OPTIONS + "getTcpKeepAliveTime0")
   int keepaliveTime(int fd) {
     return socket(fd).option(TcpSocket.TCP_KEEPIDLE);
   }
 
-  @Intercept(OPTIONS + "setTcpKeepAliveTime0")
+  @InterceptsJdkMethod(OPTIONS + "setTcpKeepAliveTime0")
   void setKeepaliveTime(int fd, int value) throws SocketException {
     socket(fd).setOption(TcpSocket.TCP_KEEPIDLE, positive(value));
   }
 
-  @Intercept(OPTIONS + "getTcpKeepAliveIntvl0")
+  @InterceptsJdkMethod(OPTIONS + "getTcpKeepAliveIntvl0")
   int keepaliveInterval(int fd) {
     return socket(fd).option(TcpSocket.TCP_KEEPINTVL);
   }
 
-  @Intercept(OPTIONS + "setTcpKeepAliveIntvl0")
+  @InterceptsJdkMethod(OPTIONS + "setTcpKeepAliveIntvl0")
   void setKeepaliveInterval(int fd, int value) throws SocketException {
     socket(fd).setOption(TcpSocket.TCP_KEEPINTVL, positive(value));
   }
 
-  @Intercept(OPTIONS + "getTcpKeepAliveProbes0")
+  @InterceptsJdkMethod(OPTIONS + "getTcpKeepAliveProbes0")
   int keepaliveProbes(int fd) {
     return socket(fd).option(TcpSocket.TCP_KEEPCNT);
   }
 
-  @Intercept(OPTIONS + "setTcpKeepAliveProbes0")
+  @InterceptsJdkMethod(OPTIONS + "setTcpKeepAliveProbes0")
   void setKeepaliveProbes(int fd, int value) throws SocketException {
     socket(fd).setOption(TcpSocket.TCP_KEEPCNT, positive(value));
   }
 
-  @Intercept(OPTIONS + "getQuickAck0")
+  @InterceptsJdkMethod(OPTIONS + "getQuickAck0")
   boolean quickAck(int fd) {
     return socket(fd).option(TcpSocket.TCP_QUICKACK) != 0;
   }
 
-  @Intercept(OPTIONS + "setQuickAck0")
+  @InterceptsJdkMethod(OPTIONS + "setQuickAck0")
   void setQuickAck(int fd, boolean isOn) {
     socket(fd).setOption(TcpSocket.TCP_QUICKACK, isOn ? 1 : 0);
   }
 
-  @Intercept(OPTIONS + "getIncomingNapiId0")
+  @InterceptsJdkMethod(OPTIONS + "getIncomingNapiId0")
   int receiveQueue() {
     return 0;
   }
 
-  @Intercept("sun.nio.ch.UnixDomainSockets.socket0")
+  @InterceptsJdkMethod("sun.nio.ch.UnixDomainSockets.socket0")
   void openUnixDomain() {
     throw kernel.unsupported("a Unix domain socket");
   }
 
-  @Intercept(NET + "sendOOB")
+  @InterceptsJdkMethod(NET + "sendOOB")
   void sendUrgent() throws SocketException {
     throw new SocketException(kernel.unsupported("urgent data"));
   }

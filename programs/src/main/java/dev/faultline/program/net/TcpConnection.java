@@ -1,11 +1,11 @@
 package dev.faultline.program.net;
 
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.ByteQueue;
 import dev.faultline.program.kernel.FileDescriptorTarget;
 import dev.faultline.program.kernel.ProcessTimers;
 import dev.faultline.program.kernel.SimulatedKernel;
-import dev.faultline.program.wire.Segment;
+import dev.faultline.program.wire.TcpSegment;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -105,15 +105,16 @@ final class TcpConnection {
   }
 
   private void sendSyn() {
-    stack.send(peer, new Segment.Syn(~id, socket.local.getPort(), remote.getPort(), receiveWindow));
+    stack.send(
+        peer, new TcpSegment.Syn(~id, socket.local.getPort(), remote.getPort(), receiveWindow));
   }
 
   /** Answers a SYN. The listener gets the connection only if the client still wants it then. */
-  void accept(Segment.Syn syn, TcpSocket listening) {
+  void accept(TcpSegment.Syn syn, TcpSocket listening) {
     listener = listening;
     sendWindow = syn.window();
     enter(State.SYN_RECEIVED);
-    stack.send(peer, new Segment.SynAck(~id, receiveWindow));
+    stack.send(peer, new TcpSegment.SynAck(~id, receiveWindow));
   }
 
   void completeHandshake() {
@@ -138,14 +139,14 @@ final class TcpConnection {
     };
   }
 
-  void receive(Segment segment) {
-    if (!(segment instanceof Segment.Syn || segment instanceof Segment.Rst)) {
+  void receive(TcpSegment segment) {
+    if (!(segment instanceof TcpSegment.Syn || segment instanceof TcpSegment.Rst)) {
       completeHandshake();
     }
     probes.answered();
     switch (segment) {
-      case Segment.Syn retransmitted -> {}
-      case Segment.SynAck ack -> {
+      case TcpSegment.Syn retransmitted -> {}
+      case TcpSegment.SynAck ack -> {
         if (state == State.SYN_SENT) {
           sendWindow = ack.window();
           enter(State.ESTABLISHED);
@@ -154,7 +155,7 @@ final class TcpConnection {
           abort();
         }
       }
-      case Segment.Data data -> {
+      case TcpSegment.Data data -> {
         if (data.payload().isEmpty()) {
           acknowledge();
         } else if (socket.isClosed()) {
@@ -165,9 +166,9 @@ final class TcpConnection {
               Integer.MAX_VALUE);
         }
       }
-      case Segment.WindowUpdate update -> sendWindow += update.increment();
-      case Segment.Fin fin -> isInputEnded = true;
-      case Segment.Rst reset -> reset(RESET_BY_PEER);
+      case TcpSegment.WindowUpdate update -> sendWindow += update.increment();
+      case TcpSegment.Fin fin -> isInputEnded = true;
+      case TcpSegment.Rst reset -> reset(RESET_BY_PEER);
     }
     socket.changed();
   }
@@ -195,7 +196,7 @@ final class TcpConnection {
 
   /** Sends an empty segment, which the peer acknowledges or resets. */
   void probe() {
-    stack.send(peer, new Segment.Data(~id, ""));
+    stack.send(peer, new TcpSegment.Data(~id, ""));
   }
 
   void timeOut() {
@@ -209,7 +210,7 @@ final class TcpConnection {
       int growth = socket.bufferSize(TcpSocket.SO_RCVBUF) - receiveWindow;
       if (growth > 0) {
         receiveWindow += growth;
-        stack.send(peer, new Segment.WindowUpdate(~id, growth));
+        stack.send(peer, new TcpSegment.WindowUpdate(~id, growth));
       }
       probes.restartKeepalive();
       socket.changed();
@@ -228,14 +229,14 @@ final class TcpConnection {
       if (state == State.RESET) {
         throw takeError().equals(NO_ANSWER)
             ? new IOException(NO_ANSWER)
-            : Vm.connectionReset("Connection reset");
+            : JdkInternals.connectionReset("Connection reset");
       }
       return FileDescriptorTarget.WOULD_BLOCK;
     }
     int count = received.read(target, readLimit(Math.min(target.remaining(), received.size())));
     readSinceUpdate += count;
     if (readSinceUpdate >= receiveWindow / 2 && state == State.ESTABLISHED) {
-      stack.send(peer, new Segment.WindowUpdate(~id, readSinceUpdate));
+      stack.send(peer, new TcpSegment.WindowUpdate(~id, readSinceUpdate));
       readSinceUpdate = 0;
     }
     return count;
@@ -315,7 +316,7 @@ final class TcpConnection {
   void abort() {
     if (state == State.ESTABLISHED) {
       sendPending();
-      stack.send(peer, new Segment.Rst(~id));
+      stack.send(peer, new TcpSegment.Rst(~id));
     }
     enter(State.RESET);
   }
@@ -337,14 +338,14 @@ final class TcpConnection {
   private void sendPending() {
     if (!unsent.isEmpty()) {
       sendWindow -= unsent.size();
-      stack.send(peer, new Segment.Data(~id, unsent.take(unsent.size())));
+      stack.send(peer, new TcpSegment.Data(~id, unsent.take(unsent.size())));
     } else if (isAckDue) {
-      stack.send(peer, new Segment.WindowUpdate(~id, 0));
+      stack.send(peer, new TcpSegment.WindowUpdate(~id, 0));
     }
     isAckDue = false;
     if (isOutputEnded && !isFinSent) {
       isFinSent = true;
-      stack.send(peer, new Segment.Fin(~id));
+      stack.send(peer, new TcpSegment.Fin(~id));
     }
   }
 

@@ -1,8 +1,8 @@
 package dev.faultline.program.net;
 
 import dev.faultline.program.kernel.SimulatedKernel;
-import dev.faultline.program.wire.ProcessOutput;
-import dev.faultline.program.wire.Segment;
+import dev.faultline.program.wire.ProcessOutputAction;
+import dev.faultline.program.wire.TcpSegment;
 import dev.faultline.values.NodeId;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -138,18 +138,18 @@ public final class TcpStack {
     connections.remove(new Key(connection.peer, connection.id));
   }
 
-  public void receive(String peer, Segment segment) {
+  public void receive(String peer, TcpSegment segment) {
     TcpConnection connection = connections.get(new Key(peer, segment.socket()));
     if (connection != null) {
       connection.receive(segment);
-    } else if (segment instanceof Segment.Syn syn) {
+    } else if (segment instanceof TcpSegment.Syn syn) {
       accept(peer, syn);
-    } else if (segment instanceof Segment.Data || segment instanceof Segment.SynAck) {
-      send(peer, new Segment.Rst(~segment.socket()));
+    } else if (segment instanceof TcpSegment.Data || segment instanceof TcpSegment.SynAck) {
+      send(peer, new TcpSegment.Rst(~segment.socket()));
     }
   }
 
-  private void accept(String peer, Segment.Syn syn) {
+  private void accept(String peer, TcpSegment.Syn syn) {
     TcpConnection own = peer.equals(host) ? connections.get(new Key(host, ~syn.socket())) : null;
     InetAddress target =
         own != null
@@ -160,7 +160,7 @@ public final class TcpStack {
             .filter(each -> each.isListening && each.covers(target))
             .toList();
     if (listeners.isEmpty()) {
-      send(peer, new Segment.Rst(~syn.socket()));
+      send(peer, new TcpSegment.Rst(~syn.socket()));
       return;
     }
     TcpSocket listener = listeners.get(syn.sourcePort() % listeners.size());
@@ -183,11 +183,11 @@ public final class TcpStack {
         .forEach(TcpConnection::disconnected);
   }
 
-  void send(String peer, Segment segment) {
+  void send(String peer, TcpSegment segment) {
     if (peer.equals(host)) {
       kernel.timers().after(LOOPBACK_NANOS, () -> receive(host, segment));
     } else {
-      kernel.emit(new ProcessOutput.Send(peer, segment));
+      kernel.emit(new ProcessOutputAction.Send(peer, segment));
     }
   }
 

@@ -3,9 +3,9 @@ package dev.faultline.program.rewrite;
 import static org.objectweb.asm.Opcodes.H_INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 
-import dev.faultline.program.bridge.Advice;
+import dev.faultline.program.bridge.BytecodeAdvice;
 import dev.faultline.program.bridge.ClockAdvice;
-import dev.faultline.program.bridge.ObjectAdvice;
+import dev.faultline.program.bridge.ObjectIdentityAdvice;
 import dev.faultline.program.bridge.ReflectionAdvice;
 import dev.faultline.program.bridge.ThreadAdvice;
 import java.lang.reflect.Method;
@@ -22,12 +22,15 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Inserts the calls of the methods that have {@link Advice}. */
+/** Inserts the calls of the methods that have {@link BytecodeAdvice}. */
 final class AdviceWeaver {
 
   private static final List<Method> ADVICE =
       AnnotatedMethodIndex.methodsOf(
-          ClockAdvice.class, ObjectAdvice.class, ReflectionAdvice.class, ThreadAdvice.class);
+          ClockAdvice.class,
+          ObjectIdentityAdvice.class,
+          ReflectionAdvice.class,
+          ThreadAdvice.class);
 
   /** The code that implements virtual threads, and so has to see them instead of their facades. */
   private static final Pattern THREAD_INTERNALS =
@@ -40,11 +43,11 @@ final class AdviceWeaver {
   private static final Set<String> THREAD_CALLS = Set.of("currentThread", "park", "unpark");
 
   private final AnnotatedMethodIndex before =
-      new AnnotatedMethodIndex(ADVICE, Advice.class, Advice::before);
+      new AnnotatedMethodIndex(ADVICE, BytecodeAdvice.class, BytecodeAdvice::before);
   private final AnnotatedMethodIndex after =
-      new AnnotatedMethodIndex(ADVICE, Advice.class, Advice::after);
+      new AnnotatedMethodIndex(ADVICE, BytecodeAdvice.class, BytecodeAdvice::after);
   private final AnnotatedMethodIndex insteadOf =
-      new AnnotatedMethodIndex(ADVICE, Advice.class, Advice::insteadOf);
+      new AnnotatedMethodIndex(ADVICE, BytecodeAdvice.class, BytecodeAdvice::insteadOf);
 
   void weaveBody(String owner, MethodNode method) {
     List<Type> parameters = BytecodeHelpers.parameters(owner, method);

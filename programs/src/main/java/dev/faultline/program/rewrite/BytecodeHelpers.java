@@ -23,7 +23,7 @@ import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.RETURN;
 import static org.objectweb.asm.Opcodes.V1_5;
 
-import dev.faultline.program.bridge.Hooks;
+import dev.faultline.program.bridge.InstrumentationHooks;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
@@ -55,12 +55,12 @@ import org.objectweb.asm.tree.VarInsnNode;
 /** Small building blocks of generated code. */
 final class BytecodeHelpers {
 
-  static final String HOOKS = Type.getInternalName(Hooks.class);
+  static final String HOOKS = Type.getInternalName(InstrumentationHooks.class);
   static final Type OBJECT = Type.getType(Object.class);
   static final int GENERATED = ACC_PUBLIC | ACC_STATIC | ACC_SYNTHETIC;
 
   private static final Map<String, String> HOOK_DESCRIPTORS =
-      Stream.of(Hooks.class.getDeclaredMethods())
+      Stream.of(InstrumentationHooks.class.getDeclaredMethods())
           .collect(Collectors.toMap(Method::getName, Type::getMethodDescriptor));
 
   private BytecodeHelpers() {}
@@ -100,7 +100,7 @@ final class BytecodeHelpers {
     return list;
   }
 
-  /** Returns a call of the method of {@link Hooks} that has this name. */
+  /** Returns a call of the method of {@link InstrumentationHooks} that has this name. */
   static MethodInsnNode hook(String name) {
     return new MethodInsnNode(INVOKESTATIC, HOOKS, name, HOOK_DESCRIPTORS.get(name));
   }

@@ -2,7 +2,7 @@ package dev.faultline.program.rewrite;
 
 import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
 
-import dev.faultline.program.bridge.Hooks;
+import dev.faultline.program.bridge.InstrumentationHooks;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +23,10 @@ import org.objectweb.asm.tree.MethodNode;
 public final class GuestRewriter {
 
   /** The method that a static initializer becomes. */
-  public static final String INITIALIZER = Hooks.PREFIX + "clinit";
+  public static final String INITIALIZER = InstrumentationHooks.PREFIX + "clinit";
 
   /** The method that gives a class's static fields their default values. */
-  public static final String RESET = Hooks.PREFIX + "reset";
+  public static final String RESET = InstrumentationHooks.PREFIX + "reset";
 
   /** The bootstrap methods whose call sites keep no objects of the process that linked them. */
   private static final Set<String> STATELESS_BOOTSTRAPS =

@@ -11,7 +11,7 @@ import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.NEW;
 import static org.objectweb.asm.Opcodes.PUTFIELD;
 
-import dev.faultline.program.bridge.ObjectAdvice;
+import dev.faultline.program.bridge.ObjectIdentityAdvice;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
@@ -28,7 +28,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 /** Stores identity hash codes in a field, which the running process fills on first use. */
 final class IdentityHashRewriter {
 
-  private static final String FIELD = ObjectAdvice.HASH_FIELD;
+  private static final String FIELD = ObjectIdentityAdvice.HASH_FIELD;
 
   private IdentityHashRewriter() {}
 
@@ -60,7 +60,7 @@ final class IdentityHashRewriter {
         new VarInsnNode(ALOAD, 0),
         new MethodInsnNode(
             INVOKESTATIC,
-            Type.getInternalName(ObjectAdvice.class),
+            Type.getInternalName(ObjectIdentityAdvice.class),
             "hashOfClass",
             "(Ljava/lang/Class;)I"));
   }
@@ -75,7 +75,7 @@ final class IdentityHashRewriter {
   /** Replaces {@code new Object()}, but not a constructor's call of {@code super()}. */
   static void replacePlainObjects(MethodNode method) {
     String object = BytecodeHelpers.OBJECT.getInternalName();
-    String plain = Type.getInternalName(ObjectAdvice.PlainObject.class);
+    String plain = Type.getInternalName(ObjectIdentityAdvice.PlainObject.class);
     int uninitialized = 0;
     for (AbstractInsnNode each : method.instructions) {
       if (each instanceof TypeInsnNode allocation

@@ -17,8 +17,8 @@ import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.POP;
 
-import dev.faultline.program.bridge.Guest;
-import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.bridge.CurrentGuestProcess;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +37,8 @@ import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Makes methods of the JDK call their {@link Intercept} handlers in guests. A native method without
- * a handler is refused, unless it is known to only compute.
+ * Makes methods of the JDK call their {@link InterceptsJdkMethod} handlers in guests. A native
+ * method without a handler is refused, unless it is known to only compute.
  */
 final class JdkMethodInterceptor {
 
@@ -55,7 +55,8 @@ final class JdkMethodInterceptor {
 
   JdkMethodInterceptor(List<Method> handlers) {
     this.handlers = handlers;
-    this.targets = new AnnotatedMethodIndex(handlers, Intercept.class, Intercept::value);
+    this.targets =
+        new AnnotatedMethodIndex(handlers, InterceptsJdkMethod.class, InterceptsJdkMethod::value);
   }
 
   void intercept(ClassNode type, MethodNode method) {
@@ -98,7 +99,10 @@ final class JdkMethodInterceptor {
             BytecodeHelpers.returning(method.desc)));
   }
 
-  /** {@code if (isInGuest() && (result = call(id, arguments)) != Guest.class) return result;} */
+  /**
+   * {@code if (isInGuest() && (result = call(id, arguments)) != CurrentGuestProcess.class) return
+   * result;}
+   */
   private InsnList callHandler(Method handler, List<Type> parameters, String descriptor) {
     LabelNode original = new LabelNode();
     LabelNode declined = new LabelNode();
@@ -123,7 +127,7 @@ final class JdkMethodInterceptor {
         BytecodeHelpers.list(
             BytecodeHelpers.hook("call"),
             new InsnNode(DUP),
-            new LdcInsnNode(Type.getType(Guest.class)),
+            new LdcInsnNode(Type.getType(CurrentGuestProcess.class)),
             new JumpInsnNode(IF_ACMPEQ, declined)));
     code.add(BytecodeHelpers.unbox(Type.getReturnType(descriptor)));
     code.add(

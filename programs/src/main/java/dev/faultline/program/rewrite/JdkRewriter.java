@@ -1,14 +1,14 @@
 package dev.faultline.program.rewrite;
 
-import dev.faultline.program.bridge.Advice;
+import dev.faultline.program.bridge.BytecodeAdvice;
 import dev.faultline.program.bridge.ClockAdvice;
-import dev.faultline.program.bridge.Guest;
-import dev.faultline.program.bridge.Hooks;
-import dev.faultline.program.bridge.Monitors;
-import dev.faultline.program.bridge.ObjectAdvice;
+import dev.faultline.program.bridge.CurrentGuestProcess;
+import dev.faultline.program.bridge.InstrumentationHooks;
+import dev.faultline.program.bridge.JdkInternals;
+import dev.faultline.program.bridge.ObjectIdentityAdvice;
+import dev.faultline.program.bridge.PerProcessMonitors;
 import dev.faultline.program.bridge.ReflectionAdvice;
 import dev.faultline.program.bridge.ThreadAdvice;
-import dev.faultline.program.bridge.Vm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
@@ -28,15 +28,15 @@ public final class JdkRewriter {
 
   private static final List<Class<?>> BRIDGE =
       Stream.of(
-              Advice.class,
+              BytecodeAdvice.class,
               ClockAdvice.class,
-              Guest.class,
-              Hooks.class,
-              Monitors.class,
-              ObjectAdvice.class,
+              CurrentGuestProcess.class,
+              InstrumentationHooks.class,
+              PerProcessMonitors.class,
+              ObjectIdentityAdvice.class,
               ReflectionAdvice.class,
               ThreadAdvice.class,
-              Vm.class)
+              JdkInternals.class)
           .flatMap(type -> Stream.of(type.getNestMembers()))
           .toList();
 
@@ -80,7 +80,7 @@ public final class JdkRewriter {
           "java/util/concurrent/ForkJoinTask",
           "java/util/concurrent/FutureTask");
 
-  private final AccessorGenerator accessors = new AccessorGenerator(BRIDGE);
+  private final JdkAccessorGenerator accessors = new JdkAccessorGenerator(BRIDGE);
   private final AdviceWeaver advice = new AdviceWeaver();
   private final JdkMethodInterceptor interceptor;
   private final StaticFieldIsolator statics;

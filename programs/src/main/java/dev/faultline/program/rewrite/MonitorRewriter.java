@@ -5,16 +5,16 @@ import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.MONITORENTER;
 
-import dev.faultline.program.bridge.Monitors;
+import dev.faultline.program.bridge.PerProcessMonitors;
 import java.util.Set;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Routes a guest's use of monitors through {@link Monitors}. */
+/** Routes a guest's use of monitors through {@link PerProcessMonitors}. */
 final class MonitorRewriter {
-  private static final String MONITORS = Type.getInternalName(Monitors.class);
+  private static final String MONITORS = Type.getInternalName(PerProcessMonitors.class);
   private static final Set<String> CALLS =
       Set.of("wait()V", "wait(J)V", "wait(JI)V", "notify()V", "notifyAll()V");
 

@@ -27,8 +27,8 @@ import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Gives each process its own copy of some static fields of the JDK: those with a {@link
- * ProcessLocal} handler, and all of the isolated classes, whose initializers each process runs
+ * Gives each process its own copy of some static fields of the JDK: those with a {@code
+ * PerProcessStatic} handler, and all of the isolated classes, whose initializers each process runs
  * again.
  */
 final class StaticFieldIsolator {

@@ -1,9 +1,9 @@
 package dev.faultline.program.runtime;
 
-import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.kernel.HostEscape;
-import dev.faultline.program.kernel.Intercept;
-import dev.faultline.program.kernel.ProcessLocal;
+import dev.faultline.program.bridge.JdkInternals;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
+import dev.faultline.program.kernel.PerProcessStatic;
+import dev.faultline.program.kernel.RealMachineAccess;
 import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.wire.ProcessSpec;
 import java.io.File;
@@ -34,10 +34,10 @@ public final class EnvironmentInterceptors {
     this.spec = kernel.spec();
   }
 
-  @ProcessLocal("java.lang.System.props")
+  @PerProcessStatic("java.lang.System.props")
   Properties properties() {
     Properties properties = new Properties();
-    HostEscape.call(System::getProperties)
+    RealMachineAccess.call(System::getProperties)
         .forEach((key, value) -> {
           if (INHERITED.matcher(key.toString()).matches()) {
             properties.put(key, value);
@@ -69,17 +69,17 @@ public final class EnvironmentInterceptors {
     return properties;
   }
 
-  @Intercept("java.lang.System.getenv")
+  @InterceptsJdkMethod("java.lang.System.getenv")
   Map<String, String> environment() {
     return spec.environment();
   }
 
-  @Intercept("java.lang.System.getenv")
+  @InterceptsJdkMethod("java.lang.System.getenv")
   @Nullable String variable(String name) {
     return spec.environment().get(name);
   }
 
-  @ProcessLocal({
+  @PerProcessStatic({
     "java.util.Locale.defaultLocale",
     "java.util.Locale.defaultDisplayLocale",
     "java.util.Locale.defaultFormatLocale"
@@ -88,7 +88,7 @@ public final class EnvironmentInterceptors {
     return Locale.of(System.getProperty("user.language"), System.getProperty("user.country"));
   }
 
-  @ProcessLocal({
+  @PerProcessStatic({
     "java.lang.Thread.defaultUncaughtExceptionHandler",
     "java.net.ServerSocket.factory",
     "java.net.Socket.factory",
@@ -103,28 +103,31 @@ public final class EnvironmentInterceptors {
     return null;
   }
 
-  @ProcessLocal("java.net.URL.handlers")
+  @PerProcessStatic("java.net.URL.handlers")
   @SuppressWarnings("JdkObsolete") // The type of the field.
   Hashtable<String, Object> urlHandlers() {
     return new Hashtable<>();
   }
 
-  @ProcessLocal("javax.net.ssl.SSLContext.defaultContext")
+  @PerProcessStatic("javax.net.ssl.SSLContext.defaultContext")
   javax.net.ssl.SSLContext defaultTlsContext() throws NoSuchAlgorithmException {
     return javax.net.ssl.SSLContext.getInstance("Default");
   }
 
-  @ProcessLocal("sun.security.jca.Providers.providerList")
+  @PerProcessStatic("sun.security.jca.Providers.providerList")
   Object securityProviders() {
-    return Vm.securityProviders();
+    return JdkInternals.securityProviders();
   }
 
-  @ProcessLocal("java.security.Security.props")
+  @PerProcessStatic("java.security.Security.props")
   Object securityProperties() {
-    return Vm.securityProperties().clone();
+    return JdkInternals.securityProperties().clone();
   }
 
-  @Intercept({"java.lang.ProcessHandleImpl.pid", "sun.management.VMManagementImpl.getProcessId"})
+  @InterceptsJdkMethod({
+    "java.lang.ProcessHandleImpl.pid",
+    "sun.management.VMManagementImpl.getProcessId"
+  })
   int processId() {
     return 1;
   }

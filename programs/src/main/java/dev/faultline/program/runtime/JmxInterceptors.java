@@ -1,8 +1,8 @@
 package dev.faultline.program.runtime;
 
 import dev.faultline.program.kernel.DescriptorTable;
-import dev.faultline.program.kernel.Intercept;
-import dev.faultline.program.kernel.ProcessLocal;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
+import dev.faultline.program.kernel.PerProcessStatic;
 import dev.faultline.program.kernel.SimulatedKernel;
 import java.lang.management.MemoryUsage;
 import java.lang.management.ThreadInfo;
@@ -32,27 +32,27 @@ public final class JmxInterceptors {
     this.startMillis = TimeUnit.NANOSECONDS.toMillis(kernel.timers().epochNanos());
   }
 
-  @ProcessLocal(FACTORY + "platformMBeanServer")
+  @PerProcessStatic(FACTORY + "platformMBeanServer")
   MBeanServer server() {
     return MBeanServerFactory.createMBeanServer();
   }
 
-  @Intercept({"java.lang.Runtime.availableProcessors", VM + "getAvailableProcessors"})
+  @InterceptsJdkMethod({"java.lang.Runtime.availableProcessors", VM + "getAvailableProcessors"})
   int processors() {
     return PROCESSORS;
   }
 
-  @Intercept({VM + "getStartupTime", "sun.management.RuntimeImpl.getStartTime"})
+  @InterceptsJdkMethod({VM + "getStartupTime", "sun.management.RuntimeImpl.getStartTime"})
   long startTime() {
     return startMillis;
   }
 
-  @Intercept(VM + "getUptime0")
+  @InterceptsJdkMethod(VM + "getUptime0")
   long uptime() {
     return TimeUnit.NANOSECONDS.toMillis(kernel.timers().nanoTime() - startNanos);
   }
 
-  @Intercept({
+  @InterceptsJdkMethod({
     VM + "getVmArguments",
     FACTORY + "getGarbageCollectorMXBeans",
     FACTORY + "getMemoryPoolMXBeans",
@@ -63,13 +63,13 @@ public final class JmxInterceptors {
     return List.of();
   }
 
-  @Intercept("sun.management.MemoryImpl.getMemoryUsage0")
+  @InterceptsJdkMethod("sun.management.MemoryImpl.getMemoryUsage0")
   MemoryUsage memoryUsage() {
     long heap = MemoryInterceptors.HEAP_BYTES;
     return new MemoryUsage(heap, heap / 2, heap, heap);
   }
 
-  @Intercept({
+  @InterceptsJdkMethod({
     OS + "getTotalMemorySize",
     OS + "getFreeMemorySize",
     OS + "getCommittedVirtualMemorySize"
@@ -78,22 +78,26 @@ public final class JmxInterceptors {
     return 4 * MemoryInterceptors.HEAP_BYTES;
   }
 
-  @Intercept({VM + "getLiveThreadCount", VM + "getPeakThreadCount", VM + "getTotalThreadCount"})
+  @InterceptsJdkMethod({
+    VM + "getLiveThreadCount",
+    VM + "getPeakThreadCount",
+    VM + "getTotalThreadCount"
+  })
   long threads() {
     return kernel.scheduler().threads().count();
   }
 
-  @Intercept(OS + "getOpenFileDescriptorCount0")
+  @InterceptsJdkMethod(OS + "getOpenFileDescriptorCount0")
   int openDescriptors() {
     return kernel.descriptors().size();
   }
 
-  @Intercept(OS + "getMaxFileDescriptorCount0")
+  @InterceptsJdkMethod(OS + "getMaxFileDescriptorCount0")
   int maxDescriptors() {
     return DescriptorTable.MAX_OPEN;
   }
 
-  @Intercept({
+  @InterceptsJdkMethod({
     OS + "getProcessCpuTime0",
     OS + "getProcessCpuLoad",
     OS + "getCpuLoad",
@@ -113,28 +117,34 @@ public final class JmxInterceptors {
     return 0;
   }
 
-  @Intercept(THREADS + "getThreads")
+  @InterceptsJdkMethod(THREADS + "getThreads")
   Thread[] noThreads() {
     return new Thread[0];
   }
 
-  @Intercept(THREADS + "dumpThreads0")
+  @InterceptsJdkMethod(THREADS + "dumpThreads0")
   ThreadInfo[] emptyDump() {
     return new ThreadInfo[0];
   }
 
-  @Intercept({THREADS + "findDeadlockedThreads0", THREADS + "findMonitorDeadlockedThreads0"})
+  @InterceptsJdkMethod({
+    THREADS + "findDeadlockedThreads0",
+    THREADS + "findMonitorDeadlockedThreads0"
+  })
   Thread @Nullable [] noDeadlock() {
     return null;
   }
 
-  @Intercept("sun.rmi.server.UnicastServerRef.exportObject")
+  @InterceptsJdkMethod("sun.rmi.server.UnicastServerRef.exportObject")
   void exportRemoteObject() {
     throw kernel.unsupported("RMI");
   }
 
   /** The JDK writes preferences from a thread that all processes would share. */
-  @Intercept({"java.util.prefs.Preferences.userRoot", "java.util.prefs.Preferences.systemRoot"})
+  @InterceptsJdkMethod({
+    "java.util.prefs.Preferences.userRoot",
+    "java.util.prefs.Preferences.systemRoot"
+  })
   void preferences() {
     throw kernel.unsupported("java.util.prefs");
   }

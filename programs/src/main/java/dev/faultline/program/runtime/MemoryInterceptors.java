@@ -1,8 +1,8 @@
 package dev.faultline.program.runtime;
 
-import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.kernel.Intercept;
-import dev.faultline.program.kernel.PassthroughSignal;
+import dev.faultline.program.bridge.JdkInternals;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
+import dev.faultline.program.kernel.RunOriginalMethodException;
 import java.lang.ref.Cleaner;
 import java.util.HashMap;
 import java.util.List;
@@ -22,21 +22,25 @@ public final class MemoryInterceptors {
   /** The sizes of the allocations, by address. */
   private final Map<Long, Long> allocated = new HashMap<>();
 
-  @Intercept({RUNTIME + "maxMemory", RUNTIME + "totalMemory"})
+  @InterceptsJdkMethod({RUNTIME + "maxMemory", RUNTIME + "totalMemory"})
   long heap() {
     return HEAP_BYTES;
   }
 
-  @Intercept(RUNTIME + "freeMemory")
+  @InterceptsJdkMethod(RUNTIME + "freeMemory")
   long freeHeap() {
     return HEAP_BYTES / 2;
   }
 
-  @Intercept({RUNTIME + "gc", RUNTIME + "runFinalization", "jdk.internal.ref.CleanerImpl.start"})
+  @InterceptsJdkMethod({
+    RUNTIME + "gc",
+    RUNTIME + "runFinalization",
+    "jdk.internal.ref.CleanerImpl.start"
+  })
   void collectGarbage() {}
 
   /** A cleanup runs only on request, except for the JDK's own, which release real resources. */
-  @Intercept("java.lang.ref.Cleaner.register")
+  @InterceptsJdkMethod("java.lang.ref.Cleaner.register")
   Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
     String type = action.getClass().getName();
     if (Stream.of(
@@ -47,7 +51,7 @@ public final class MemoryInterceptors {
             "jdk.internal.foreign.",
             "sun.nio.fs.")
         .anyMatch(type::startsWith)) {
-      throw new PassthroughSignal();
+      throw new RunOriginalMethodException();
     }
     AtomicBoolean isDone = new AtomicBoolean();
     return () -> {
@@ -57,37 +61,37 @@ public final class MemoryInterceptors {
     };
   }
 
-  @Intercept(UNSAFE + "allocateMemory")
+  @InterceptsJdkMethod(UNSAFE + "allocateMemory")
   long allocate(Object unsafe, long bytes) {
     return resize(0, bytes);
   }
 
-  @Intercept(UNSAFE + "reallocateMemory")
+  @InterceptsJdkMethod(UNSAFE + "reallocateMemory")
   long reallocate(Object unsafe, long address, long bytes) {
     return resize(address, bytes);
   }
 
-  @Intercept(UNSAFE + "freeMemory")
+  @InterceptsJdkMethod(UNSAFE + "freeMemory")
   void free(Object unsafe, long address) {
     resize(address, 0);
   }
 
-  @Intercept("sun.nio.ch.EPoll.allocatePollArray")
+  @InterceptsJdkMethod("sun.nio.ch.EPoll.allocatePollArray")
   long allocatePollArray(int events) {
-    return resize(0, (long) events * Vm.epollEventSize());
+    return resize(0, (long) events * JdkInternals.epollEventSize());
   }
 
-  @Intercept("sun.nio.ch.EPoll.freePollArray")
+  @InterceptsJdkMethod("sun.nio.ch.EPoll.freePollArray")
   void freePollArray(long address) {
     resize(address, 0);
   }
 
   private long resize(long address, long bytes) {
-    long resized = Vm.reallocate(Vm.unsafe(), address, bytes);
+    long resized = JdkInternals.reallocate(JdkInternals.unsafe(), address, bytes);
     long kept = Objects.requireNonNullElse(allocated.remove(address), 0L);
     if (bytes > kept) {
       // What an earlier process has left there must not show.
-      Vm.fill(Vm.unsafe(), resized + kept, bytes - kept, (byte) 0);
+      JdkInternals.fill(JdkInternals.unsafe(), resized + kept, bytes - kept, (byte) 0);
     }
     allocated.put(resized, bytes);
     return resized;

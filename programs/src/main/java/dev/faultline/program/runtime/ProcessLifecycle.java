@@ -1,16 +1,16 @@
 package dev.faultline.program.runtime;
 
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.bridge.ThreadAdvice;
-import dev.faultline.program.bridge.Vm;
 import dev.faultline.program.io.StandardStreams;
 import dev.faultline.program.kernel.GuestStackTraceFormatter;
-import dev.faultline.program.kernel.Intercept;
-import dev.faultline.program.kernel.ProcessDeath;
-import dev.faultline.program.kernel.ProcessLocal;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
+import dev.faultline.program.kernel.PerProcessStatic;
+import dev.faultline.program.kernel.ProcessKilledError;
 import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.kernel.WaitQueue;
 import dev.faultline.program.net.TcpStack;
-import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.program.wire.ProcessOutputAction;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -77,7 +77,7 @@ public final class ProcessLifecycle {
   /** Calls {@code main} in any of the forms that the {@code java} launcher accepts. */
   private void runMain() throws Throwable {
     Class<?> type = Class.forName(kernel.spec().entryPoint(), true, loader);
-    Method main = Vm.findMain(type);
+    Method main = JdkInternals.findMain(type);
     if (main == null) {
       throw new NoSuchMethodException(type.getName() + ".main");
     }
@@ -85,7 +85,9 @@ public final class ProcessLifecycle {
     Object receiver =
         Modifier.isStatic(main.getModifiers())
             ? null
-            : Vm.trustedLookup().unreflectConstructor(type.getDeclaredConstructor()).invoke();
+            : JdkInternals.trustedLookup()
+                .unreflectConstructor(type.getDeclaredConstructor())
+                .invoke();
     try {
       main.invoke(
           receiver,
@@ -99,7 +101,7 @@ public final class ProcessLifecycle {
       }
 
       kernel.emit(
-          new ProcessOutput.MainThrew(
+          new ProcessOutputAction.MainThrew(
               "threw " + thrown + " in the thread \"main\"", GuestStackTraceFormatter.of(thrown)));
       kernel.scheduler().uncaught(ThreadAdvice.currentThread(), thrown);
     }
@@ -116,17 +118,17 @@ public final class ProcessLifecycle {
     }
   }
 
-  @ProcessLocal("java.lang.ApplicationShutdownHooks.hooks")
+  @PerProcessStatic("java.lang.ApplicationShutdownHooks.hooks")
   IdentityHashMap<Thread, Thread> hooks() {
     return new IdentityHashMap<>();
   }
 
-  @Intercept("java.io.File.deleteOnExit")
+  @InterceptsJdkMethod("java.io.File.deleteOnExit")
   void deleteOnExit(File file) {
     deleteOnExit.add(file);
   }
 
-  @Intercept("java.lang.Runtime.exit")
+  @InterceptsJdkMethod("java.lang.Runtime.exit")
   void exit(Runtime runtime, int status) {
     exit(withLastException("exited with status " + status), GuestStackTraceFormatter.current());
   }
@@ -134,13 +136,13 @@ public final class ProcessLifecycle {
   private void exit(String reason, String stack) { // As in the JDK, a second call never returns.
     new WaitQueue(kernel).await(() -> !isExiting, WaitQueue.FOREVER);
     isExiting = true;
-    kernel.emit(new ProcessOutput.Exiting());
-    Vm.runShutdownHooks();
+    kernel.emit(new ProcessOutputAction.Exiting());
+    JdkInternals.runShutdownHooks();
     deleteOnExit.reversed().forEach(File::delete);
     halt(reason, stack);
   }
 
-  @Intercept("java.lang.Runtime.halt")
+  @InterceptsJdkMethod("java.lang.Runtime.halt")
   void halt(Runtime runtime, int status) {
     halt(withLastException("halted with status " + status), GuestStackTraceFormatter.current());
   }
@@ -148,16 +150,16 @@ public final class ProcessLifecycle {
   private void halt(String reason, String stack) {
     kernel.descriptors().closeAll();
     network.abortAll();
-    kernel.emit(new ProcessOutput.Exit(reason, stack));
+    kernel.emit(new ProcessOutputAction.Exit(reason, stack));
     kernel.kill();
-    throw new ProcessDeath();
+    throw new ProcessKilledError();
   }
 
   private String withLastException(String reason) {
     return reason + streams.lastException().map(each -> "; it last logged " + each).orElse("");
   }
 
-  @Intercept("java.lang.ProcessImpl.start")
+  @InterceptsJdkMethod("java.lang.ProcessImpl.start")
   void startProcess() throws IOException {
     throw new IOException(kernel.unsupported("a child process"));
   }

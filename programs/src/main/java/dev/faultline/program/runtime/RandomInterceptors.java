@@ -1,7 +1,7 @@
 package dev.faultline.program.runtime;
 
-import dev.faultline.program.kernel.Intercept;
-import dev.faultline.program.kernel.ProcessLocal;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
+import dev.faultline.program.kernel.PerProcessStatic;
 import dev.faultline.program.kernel.SimulatedKernel;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,7 +22,7 @@ public final class RandomInterceptors {
     this.kernel = kernel;
   }
 
-  @Intercept({
+  @InterceptsJdkMethod({
     "java.util.Random.seedUniquifier",
     "jdk.internal.util.random.RandomSupport.initialSeed"
   })
@@ -30,7 +30,7 @@ public final class RandomInterceptors {
     return ofCaller().nextLong();
   }
 
-  @ProcessLocal({
+  @PerProcessStatic({
     LOCAL + "seeder",
     "java.util.SplittableRandom.defaultGen",
     "jdk.internal.random.L128X1024MixRandom.defaultGen",
@@ -48,17 +48,17 @@ public final class RandomInterceptors {
     return new AtomicLong(kernel.random("seeders").nextLong());
   }
 
-  @ProcessLocal(LOCAL + "probeGenerator")
+  @PerProcessStatic(LOCAL + "probeGenerator")
   AtomicInteger probes() {
     return new AtomicInteger();
   }
 
-  @Intercept(NATIVE + "implNextBytes")
+  @InterceptsJdkMethod(NATIVE + "implNextBytes")
   void nextBytes(Object source, byte[] bytes) {
     fill(bytes);
   }
 
-  @Intercept(NATIVE + "implGenerateSeed")
+  @InterceptsJdkMethod(NATIVE + "implGenerateSeed")
   byte[] generateSeed(@Nullable Object source, int length) {
     byte[] bytes = new byte[length];
     fill(bytes);
@@ -66,15 +66,15 @@ public final class RandomInterceptors {
   }
 
   /** The original writes to the real /dev/random. */
-  @Intercept(NATIVE + "implSetSeed")
+  @InterceptsJdkMethod(NATIVE + "implSetSeed")
   void addEntropy() {}
 
-  @Intercept(SEEDS + "generateSeed")
+  @InterceptsJdkMethod(SEEDS + "generateSeed")
   void fill(byte[] bytes) {
     ofCaller().nextBytes(bytes);
   }
 
-  @Intercept(SEEDS + "getSystemEntropy")
+  @InterceptsJdkMethod(SEEDS + "getSystemEntropy")
   byte[] systemEntropy() {
     return generateSeed(null, SHA1_BYTES);
   }

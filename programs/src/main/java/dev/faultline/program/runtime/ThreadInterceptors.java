@@ -1,11 +1,11 @@
 package dev.faultline.program.runtime;
 
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.bridge.ThreadAdvice;
-import dev.faultline.program.bridge.Vm;
 import dev.faultline.program.kernel.GuestThread;
-import dev.faultline.program.kernel.Intercept;
-import dev.faultline.program.kernel.PassthroughSignal;
-import dev.faultline.program.kernel.ProcessLocal;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
+import dev.faultline.program.kernel.PerProcessStatic;
+import dev.faultline.program.kernel.RunOriginalMethodException;
 import dev.faultline.program.kernel.SimulatedKernel;
 import java.util.HashSet;
 import java.util.Map;
@@ -35,38 +35,38 @@ public final class ThreadInterceptors {
     this.kernel = kernel;
   }
 
-  @Intercept(THREAD + "start")
+  @InterceptsJdkMethod(THREAD + "start")
   void start(Thread thread) {
-    if (Vm.backing(thread) != null) {
+    if (JdkInternals.backing(thread) != null) {
       throw new IllegalThreadStateException();
     }
     kernel.scheduler().start(thread);
   }
 
-  @Intercept("java.lang.ThreadBuilders.newVirtualThread")
+  @InterceptsJdkMethod("java.lang.ThreadBuilders.newVirtualThread")
   Thread newVirtualThread(Object scheduler, String name, int characteristics, Runnable task) {
     return kernel.scheduler().newVirtualThread(name, characteristics, task);
   }
 
-  @Intercept(THREAD + "interrupt")
+  @InterceptsJdkMethod(THREAD + "interrupt")
   void interrupt(Thread thread) {
     backing(thread).interrupt();
   }
 
-  @Intercept(THREAD + "alive")
+  @InterceptsJdkMethod(THREAD + "alive")
   boolean isAlive(Thread thread) {
     GuestThread started = GuestThread.of(thread);
     return started != null && !started.isFinished();
   }
 
-  @Intercept(THREAD + "threadState")
+  @InterceptsJdkMethod(THREAD + "threadState")
   Thread.State state(Thread thread) {
     Thread virtual = backing(thread);
     return isAlive(thread) ? virtual.getState() : Thread.State.TERMINATED;
   }
 
   /** Loggers find their caller by its depth, so the frames of the interception are dropped. */
-  @Intercept(THREAD + "getStackTrace")
+  @InterceptsJdkMethod(THREAD + "getStackTrace")
   StackTraceElement[] stackTrace(Thread thread) {
     Thread virtual = backing(thread);
     Stream<StackTraceElement> frames = Stream.of(virtual.getStackTrace());
@@ -76,52 +76,52 @@ public final class ThreadInterceptors {
         .toArray(StackTraceElement[]::new);
   }
 
-  @Intercept(THREAD + "getAllStackTraces")
+  @InterceptsJdkMethod(THREAD + "getAllStackTraces")
   Map<Thread, StackTraceElement[]> allStackTraces() {
     return Stream.of(ThreadAdvice.allThreads())
         .collect(Collectors.toMap(each -> each, Thread::getStackTrace));
   }
 
-  @Intercept(THREAD + "genThreadName")
+  @InterceptsJdkMethod(THREAD + "genThreadName")
   String nextName() {
     return "Thread-" + unnamedThreads++;
   }
 
-  @Intercept("java.lang.VirtualThread.schedule")
+  @InterceptsJdkMethod("java.lang.VirtualThread.schedule")
   Future<?> schedule(Object thread, Runnable action, long delay, TimeUnit unit) {
     return kernel.timers().schedule(Math.max(TIMER_SLACK_NANOS, unit.toNanos(delay)), action);
   }
 
-  @Intercept("java.lang.VirtualThread.parkOnCarrierThread")
+  @InterceptsJdkMethod("java.lang.VirtualThread.parkOnCarrierThread")
   void parkPinned() {
     kernel.failPinned();
   }
 
-  @Intercept("java.util.concurrent.ForkJoinPool.getAndAddPoolIds")
+  @InterceptsJdkMethod("java.util.concurrent.ForkJoinPool.getAndAddPoolIds")
   int nextPoolId() {
     return pools++;
   }
 
-  @ProcessLocal("java.util.concurrent.ForkJoinPool.common")
+  @PerProcessStatic("java.util.concurrent.ForkJoinPool.common")
   ForkJoinPool commonPool() {
-    return Vm.newCommonPool((byte) 0);
+    return JdkInternals.newCommonPool((byte) 0);
   }
 
-  @ProcessLocal("java.util.concurrent.CompletableFuture.ASYNC_POOL")
+  @PerProcessStatic("java.util.concurrent.CompletableFuture.ASYNC_POOL")
   ForkJoinPool asyncPool() {
     return ForkJoinPool.commonPool();
   }
 
   /** The registry serves only thread dumps. */
-  @ProcessLocal("jdk.internal.vm.ThreadContainers.CONTAINER_REGISTRY")
+  @PerProcessStatic("jdk.internal.vm.ThreadContainers.CONTAINER_REGISTRY")
   Set<Object> containers() {
     return new HashSet<>();
   }
 
   private static Thread backing(Thread thread) {
-    Thread virtual = Vm.backing(thread);
+    Thread virtual = JdkInternals.backing(thread);
     if (virtual == null) {
-      throw new PassthroughSignal();
+      throw new RunOriginalMethodException();
     }
     return virtual;
   }

@@ -1,14 +1,14 @@
 package dev.faultline.program.system;
 
 import dev.faultline.node.Context;
-import dev.faultline.node.NodeFailure;
+import dev.faultline.node.NodeFailureException;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.program.wire.FailureKind;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Following;
 import dev.faultline.trace.Leadership;
 import dev.faultline.trace.LogLine;
-import dev.faultline.trace.NamedFact;
+import dev.faultline.trace.ScenarioDefinedFact;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,7 +22,7 @@ final class LogLineFactExtractor {
 
   record BecameFollower() implements Following {}
 
-  record Logged(String name) implements NamedFact {
+  record Logged(String name) implements ScenarioDefinedFact {
     @Override
     public String inWords() {
       return "reported " + name;
@@ -74,7 +74,7 @@ final class LogLineFactExtractor {
           ? Long.parseLong(text.substring(2), 16)
           : Long.parseLong(text);
     } catch (NumberFormatException e) {
-      throw new NodeFailure(
+      throw new NodeFailureException(
           FailureKind.UNSUPPORTED.checkName(),
           "logged a line in which the first group of facts.leader is '"
               + text

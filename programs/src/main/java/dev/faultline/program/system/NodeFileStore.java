@@ -6,8 +6,8 @@ import dev.faultline.disk.SimulatedDisk;
 import dev.faultline.node.Context;
 import dev.faultline.program.storage.FileVolume;
 import dev.faultline.program.wire.FileChange;
-import dev.faultline.program.wire.ProcessInput;
-import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.program.wire.ProcessInputEvent;
+import dev.faultline.program.wire.ProcessOutputAction;
 import dev.faultline.program.wire.ProcessSpec;
 import java.util.List;
 import java.util.function.Consumer;
@@ -35,14 +35,14 @@ final class NodeFileStore {
     volume.write(change);
   }
 
-  void sync(ProcessOutput.Sync request, Consumer<ProcessInput.Synced> done) {
+  void sync(ProcessOutputAction.Sync request, Consumer<ProcessInputEvent.Synced> done) {
     FileVolume.Sync sync = volume.beginSync(request.inode());
     disk.sync(
         sync::succeed,
-        () -> done.accept(new ProcessInput.Synced(request.id(), true)),
+        () -> done.accept(new ProcessInputEvent.Synced(request.id(), true)),
         () -> {
           sync.fail();
-          done.accept(new ProcessInput.Synced(request.id(), false));
+          done.accept(new ProcessInputEvent.Synced(request.id(), false));
         });
   }
 

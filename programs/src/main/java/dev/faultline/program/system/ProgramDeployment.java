@@ -8,7 +8,7 @@ import dev.faultline.program.config.ConfigWarnings;
 import dev.faultline.program.config.LaunchValidator;
 import dev.faultline.program.config.ProcessSpecBuilder;
 import dev.faultline.program.launcher.PatchedJdk;
-import dev.faultline.program.wire.Segment;
+import dev.faultline.program.wire.TcpSegment;
 import dev.faultline.random.Distribution;
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
@@ -33,15 +33,15 @@ import java.util.stream.Stream;
 /** The servers and clients of one configuration. */
 public record ProgramDeployment(
     ProcessSpecBuilder specs, ClassLoader loader, List<Service> services)
-    implements Deployment<Segment>, RunRequirements {
+    implements Deployment<TcpSegment>, RunRequirements {
 
   @Override
-  public ProgramNode node(Context<Segment> context) {
+  public ProgramNode node(Context<TcpSegment> context) {
     return new ProgramNode(context, specs.config(), specs.of(context.self()), loader);
   }
 
   @Override
-  public Client<Segment, ?, ?> client(String service, Context<Segment> context) {
+  public Client<TcpSegment, ?, ?> client(String service, Context<TcpSegment> context) {
     return new ProgramNode(
         context, specs.config(), withOperationsOf(service(service)).of(context.self()), loader);
   }

@@ -4,17 +4,17 @@ import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.ExternalResourceOwner;
-import dev.faultline.node.NodeFailure;
+import dev.faultline.node.NodeFailureException;
 import dev.faultline.node.Shutdown;
 import dev.faultline.node.Termination;
 import dev.faultline.node.Timer;
 import dev.faultline.program.config.ProgramConfig;
-import dev.faultline.program.launcher.RemoteProcess;
+import dev.faultline.program.launcher.GuestProcessProxy;
 import dev.faultline.program.wire.FailureKind;
-import dev.faultline.program.wire.ProcessInput;
-import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.program.wire.ProcessInputEvent;
+import dev.faultline.program.wire.ProcessOutputAction;
 import dev.faultline.program.wire.ProcessSpec;
-import dev.faultline.program.wire.Segment;
+import dev.faultline.program.wire.TcpSegment;
 import dev.faultline.program.wire.WireDecoder;
 import dev.faultline.program.wire.WireEncoder;
 import dev.faultline.program.wire.WorkerResponse;
@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
  * A server or client that passes each of its events to a process, and carries out what that did.
  */
 final class ProgramNode
-    implements Client<Segment, Object, Object>, ConnectionListener<Segment>, ExternalResourceOwner {
+    implements Client<TcpSegment, Object, Object>,
+        ConnectionListener<TcpSegment>,
+        ExternalResourceOwner {
 
   /** How often a process that has exited because of a disk fault checks whether it can restart. */
   private static final Duration DISK_POLL = Duration.ofMillis(100);
@@ -41,7 +43,7 @@ final class ProgramNode
 
   record View(String main, boolean running) {}
 
-  private final Context<Segment> context;
+  private final Context<TcpSegment> context;
   private final ProgramConfig config;
   private final ProcessSpec spec;
   private final ClassLoader loader;
@@ -52,20 +54,20 @@ final class ProgramNode
   private long wakeAt;
   private boolean isGivingUp;
   private OptionalLong diskErrorAt = OptionalLong.empty();
-  private @Nullable RemoteProcess process;
+  private @Nullable GuestProcessProxy process;
   private @Nullable Shutdown shutdown;
   private long operation;
   private Consumer<Outcome<Object>> done = outcome -> {};
 
   ProgramNode(
-      Context<Segment> context, ProgramConfig config, ProcessSpec spec, ClassLoader loader) {
+      Context<TcpSegment> context, ProgramConfig config, ProcessSpec spec, ClassLoader loader) {
     this.context = context;
     this.config = config;
     this.spec = spec;
     this.loader = loader;
     this.files = new NodeFileStore(context);
     this.log = new LogLineFactExtractor(context, config, spec.isClient());
-    this.wake = context.timer("timeout", () -> handle(new ProcessInput.Wake()));
+    this.wake = context.timer("timeout", () -> handle(new ProcessInputEvent.Wake()));
     this.restart = context.timer("restart", this::start);
   }
 
@@ -78,30 +80,30 @@ final class ProgramNode
     context.report(new LogMark("started " + spec.entryPoint()));
     diskErrorAt = OptionalLong.empty();
     isGivingUp = false;
-    process = new RemoteProcess();
+    process = new GuestProcessProxy();
     if (!spec.isClient()) {
       context.report(new LogLineFactExtractor.ProcessStarted());
     }
-    handle(new ProcessInput.Start(spec, files.open(spec)));
+    handle(new ProcessInputEvent.Start(spec, files.open(spec)));
   }
 
   @Override
-  public void receive(NodeId from, Segment segment) {
+  public void receive(NodeId from, TcpSegment segment) {
     if (process != null) {
-      handle(new ProcessInput.Receive(from.name(), segment));
-    } else if (!(segment instanceof Segment.Rst)) {
-      context.send(from, new Segment.Rst(~segment.socket()));
+      handle(new ProcessInputEvent.Receive(from.name(), segment));
+    } else if (!(segment instanceof TcpSegment.Rst)) {
+      context.send(from, new TcpSegment.Rst(~segment.socket()));
     }
   }
 
   @Override
-  public void refused(NodeId peer, Segment segment) {
-    receive(peer, new Segment.Rst(~segment.socket()));
+  public void refused(NodeId peer, TcpSegment segment) {
+    receive(peer, new TcpSegment.Rst(~segment.socket()));
   }
 
   @Override
   public void disconnected(NodeId peer) {
-    handle(new ProcessInput.Disconnect(peer.name()));
+    handle(new ProcessInputEvent.Disconnect(peer.name()));
   }
 
   @Override
@@ -112,7 +114,7 @@ final class ProgramNode
   @Override
   public void invoke(Object request, long timeoutNanos, Consumer<Outcome<Object>> callback) {
     done = callback;
-    handle(new ProcessInput.Invoke(++operation, WireEncoder.toText(request), timeoutNanos));
+    handle(new ProcessInputEvent.Invoke(++operation, WireEncoder.toText(request), timeoutNanos));
   }
 
   @Override
@@ -121,10 +123,10 @@ final class ProgramNode
     if (process == null) {
       request.exit();
     }
-    handle(new ProcessInput.Stop());
+    handle(new ProcessInputEvent.Stop());
   }
 
-  private void handle(ProcessInput input) {
+  private void handle(ProcessInputEvent input) {
     if (process == null) {
       return;
     }
@@ -138,35 +140,36 @@ final class ProgramNode
     response.outputs().forEach(this::apply);
   }
 
-  private void apply(ProcessOutput output) {
+  private void apply(ProcessOutputAction output) {
     switch (output) {
-      case ProcessOutput.Send send -> context.send(NodeId.of(send.peer()), send.segment());
-      case ProcessOutput.Change change -> files.write(change.change());
-      case ProcessOutput.Sync sync -> sync(sync);
-      case ProcessOutput.DiskError error -> diskErrorAt = OptionalLong.of(context.nanoTime());
-      case ProcessOutput.Log line -> log.report(line.line());
-      case ProcessOutput.Complete completion -> complete(completion);
-      case ProcessOutput.MainThrew thrown ->
+      case ProcessOutputAction.Send send -> context.send(NodeId.of(send.peer()), send.segment());
+      case ProcessOutputAction.Change change -> files.write(change.change());
+      case ProcessOutputAction.Sync sync -> sync(sync);
+      case ProcessOutputAction.DiskError error -> diskErrorAt = OptionalLong.of(context.nanoTime());
+      case ProcessOutputAction.Log line -> log.report(line.line());
+      case ProcessOutputAction.Complete completion -> complete(completion);
+      case ProcessOutputAction.MainThrew thrown ->
           requireSupervised(FailureKind.EXCEPTION, thrown.reason(), thrown.stack());
-      case ProcessOutput.Exiting exiting -> noteGivingUp();
-      case ProcessOutput.Exit exit -> exited(exit);
-      case ProcessOutput.Fail failure -> {
+      case ProcessOutputAction.Exiting exiting -> noteGivingUp();
+      case ProcessOutputAction.Exit exit -> exited(exit);
+      case ProcessOutputAction.Fail failure -> {
         release();
-        throw new NodeFailure(failure.kind().checkName(), failure.reason(), failure.stack());
+        throw new NodeFailureException(
+            failure.kind().checkName(), failure.reason(), failure.stack());
       }
-      case ProcessOutput.Leak leak -> {}
+      case ProcessOutputAction.Leak leak -> {}
     }
   }
 
   @SuppressWarnings("unchecked") // The service checks the result.
-  private void complete(ProcessOutput.Complete completion) {
+  private void complete(ProcessOutputAction.Complete completion) {
     if (completion.id() == operation) {
       done.accept((Outcome<Object>) WireDecoder.fromText(completion.outcome(), loader));
     }
   }
 
-  private void sync(ProcessOutput.Sync request) {
-    RemoteProcess caller = process;
+  private void sync(ProcessOutputAction.Sync request) {
+    GuestProcessProxy caller = process;
     files.sync(
         request,
         result -> {
@@ -182,7 +185,7 @@ final class ProgramNode
             && context.nanoTime() - diskErrorAt.getAsLong() <= DISK_ERROR_GRACE.toNanos();
   }
 
-  private void exited(ProcessOutput.Exit exit) {
+  private void exited(ProcessOutputAction.Exit exit) {
     context.report(new LogMark(exit.reason()));
     release();
     wake.cancel();
@@ -202,7 +205,7 @@ final class ProgramNode
     noteGivingUp();
     if (config.restartAfter().isEmpty() && shutdown == null && !isGivingUp) {
       release();
-      throw new NodeFailure(kind.checkName(), reason, stack);
+      throw new NodeFailureException(kind.checkName(), reason, stack);
     }
   }
 

@@ -5,7 +5,7 @@ import dev.faultline.program.config.ProcessSpecBuilder;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
-import dev.faultline.simulation.ClassPathAware;
+import dev.faultline.simulation.ClassPathAwareProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The protocol {@code program}. */
-public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPathAware {
+public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPathAwareProtocol {
 
   private final ClassLoader loader;
   private final List<Service> services;

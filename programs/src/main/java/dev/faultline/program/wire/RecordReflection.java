@@ -34,23 +34,23 @@ record RecordReflection(
                       (long) v[2],
                       (long) v[3],
                       (boolean) v[4],
-                      (ProcessInput) v[5])),
+                      (ProcessInputEvent) v[5])),
           direct(
               WorkerResponse.class,
               it -> new Object[] {it.outputs(), it.wakeAt()},
-              v -> new WorkerResponse((List<ProcessOutput>) v[0], (long) v[1])),
+              v -> new WorkerResponse((List<ProcessOutputAction>) v[0], (long) v[1])),
           direct(
-              ProcessInput.Receive.class,
+              ProcessInputEvent.Receive.class,
               it -> new Object[] {it.peer(), it.segment()},
-              v -> new ProcessInput.Receive((String) v[0], (Segment) v[1])),
+              v -> new ProcessInputEvent.Receive((String) v[0], (TcpSegment) v[1])),
           direct(
-              ProcessOutput.Send.class,
+              ProcessOutputAction.Send.class,
               it -> new Object[] {it.peer(), it.segment()},
-              v -> new ProcessOutput.Send((String) v[0], (Segment) v[1])),
+              v -> new ProcessOutputAction.Send((String) v[0], (TcpSegment) v[1])),
           direct(
-              Segment.Data.class,
+              TcpSegment.Data.class,
               it -> new Object[] {it.socket(), it.payload()},
-              v -> new Segment.Data((int) v[0], (String) v[1])));
+              v -> new TcpSegment.Data((int) v[0], (String) v[1])));
 
   private static final ClassValue<RecordReflection> SHAPES =
       new ClassValue<>() {

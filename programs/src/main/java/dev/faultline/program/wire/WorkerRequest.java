@@ -11,4 +11,4 @@ public record WorkerRequest(
     long epochNanos,
     long seed,
     boolean isDiskFull,
-    ProcessInput input) {}
+    ProcessInputEvent input) {}

@@ -7,6 +7,6 @@ import java.util.List;
  *
  * @param wakeAt the monotonic time of its next timeout, or {@link #NEVER}
  */
-public record WorkerResponse(List<ProcessOutput> outputs, long wakeAt) {
+public record WorkerResponse(List<ProcessOutputAction> outputs, long wakeAt) {
   public static final long NEVER = Long.MAX_VALUE;
 }

@@ -7,8 +7,8 @@ import dev.faultline.program.kernel.ProcessTimers;
 import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.kernel.WaitQueue;
 import dev.faultline.program.runtime.ProcessLifecycle;
-import dev.faultline.program.wire.ProcessInput;
-import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.program.wire.ProcessInputEvent;
+import dev.faultline.program.wire.ProcessOutputAction;
 import dev.faultline.program.wire.WireDecoder;
 import dev.faultline.program.wire.WireEncoder;
 import java.lang.reflect.InvocationTargetException;
@@ -32,7 +32,7 @@ final class ClientDriver {
     this.loader = loader;
   }
 
-  void invoke(ProcessInput.Invoke request) {
+  void invoke(ProcessInputEvent.Invoke request) {
     // A new operation can begin at the instant at which the previous one times out.
     if (idle.isEmpty() && callers > 0) {
       kernel.timers().after(1, () -> dispatch(request));
@@ -41,24 +41,24 @@ final class ClientDriver {
     }
   }
 
-  private void dispatch(ProcessInput.Invoke request) {
+  private void dispatch(ProcessInputEvent.Invoke request) {
     (idle.isEmpty() ? new Caller() : idle.pop()).submit(request);
   }
 
   private final class Caller {
     private final WaitQueue requests = new WaitQueue(kernel);
     private final Thread thread = lifecycle.spawn("client-" + ++callers, this::serve);
-    private ProcessInput.@Nullable Invoke current;
+    private ProcessInputEvent.@Nullable Invoke current;
     private @Nullable ClientAdapter<Object, Object> adapter;
 
-    void submit(ProcessInput.Invoke request) {
+    void submit(ProcessInputEvent.Invoke request) {
       current = request;
       requests.wakeAll();
     }
 
     private void serve() throws ReflectiveOperationException {
       while (requests.await(() -> current != null, WaitQueue.FOREVER)) {
-        ProcessInput.Invoke request = Objects.requireNonNull(current);
+        ProcessInputEvent.Invoke request = Objects.requireNonNull(current);
         // An interrupt may block, so it needs a thread.
         ProcessTimers.Timeout timeout =
             kernel
@@ -68,14 +68,14 @@ final class ClientDriver {
                     () -> lifecycle.spawn("timeout", () -> interrupt(request)));
         Outcome<Object> outcome = perform(WireDecoder.fromText(request.operation(), loader));
         timeout.cancel(false);
-        kernel.emit(new ProcessOutput.Complete(request.id(), WireEncoder.toText(outcome)));
+        kernel.emit(new ProcessOutputAction.Complete(request.id(), WireEncoder.toText(outcome)));
         current = null;
         Thread.interrupted();
         idle.push(this);
       }
     }
 
-    private void interrupt(ProcessInput.Invoke request) {
+    private void interrupt(ProcessInputEvent.Invoke request) {
       if (request.equals(current)) {
         thread.interrupt();
       }
@@ -114,6 +114,6 @@ final class ClientDriver {
   }
 
   private void log(String what, Throwable why) {
-    kernel.emit(new ProcessOutput.Log(what + ": " + why));
+    kernel.emit(new ProcessOutputAction.Log(what + ": " + why));
   }
 }

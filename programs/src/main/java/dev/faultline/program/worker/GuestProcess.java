@@ -1,7 +1,7 @@
 package dev.faultline.program.worker;
 
-import dev.faultline.program.bridge.Hooks;
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.InstrumentationHooks;
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.fs.FileAttributeInterceptors;
 import dev.faultline.program.fs.FileChannelInterceptors;
 import dev.faultline.program.fs.FileStreamInterceptors;
@@ -26,7 +26,7 @@ import dev.faultline.program.runtime.MemoryInterceptors;
 import dev.faultline.program.runtime.ProcessLifecycle;
 import dev.faultline.program.runtime.RandomInterceptors;
 import dev.faultline.program.runtime.ThreadInterceptors;
-import dev.faultline.program.wire.ProcessInput;
+import dev.faultline.program.wire.ProcessInputEvent;
 import dev.faultline.program.wire.ProcessSpec;
 import dev.faultline.program.wire.WorkerRequest;
 import dev.faultline.program.wire.WorkerResponse;
@@ -43,9 +43,9 @@ final class GuestProcess {
   private final MemoryInterceptors memory = new MemoryInterceptors();
   private final ProcessLifecycle lifecycle;
   private final ClientDriver client;
-  private final GuestHooks hooks;
+  private final GuestProcessBridge bridge;
 
-  GuestProcess(WorkerRequest start, ProcessInput.Start input, ClassPath classPath) {
+  GuestProcess(WorkerRequest start, ProcessInputEvent.Start input, ClassPath classPath) {
     ProcessSpec spec = input.spec();
     this.kernel = new SimulatedKernel(spec, start.seed());
     kernel.timers().advanceTo(start.nanoTime(), start.epochNanos());
@@ -77,7 +77,7 @@ final class GuestProcess {
             new SocketInterceptors(kernel, network),
             streams,
             new ThreadInterceptors(kernel));
-    this.hooks = new GuestHooks(kernel, handlers, classes);
+    this.bridge = new GuestProcessBridge(kernel, handlers, classes);
   }
 
   WorkerResponse handle(WorkerRequest request) {
@@ -91,24 +91,24 @@ final class GuestProcess {
       network.flush();
       return new WorkerResponse(kernel.takeOutputs(), kernel.scheduler().nextWake());
     } finally {
-      Hooks.exit();
+      InstrumentationHooks.exit();
     }
   }
 
-  private void apply(ProcessInput input) {
+  private void apply(ProcessInputEvent input) {
     switch (input) {
-      case ProcessInput.Start start -> {
+      case ProcessInputEvent.Start start -> {
         if (!start.spec().isClient()) {
           lifecycle.startMain();
         }
       }
-      case ProcessInput.Synced result -> files.synced(result);
-      case ProcessInput.Wake wake -> {}
-      case ProcessInput.Receive receive -> network.receive(receive.peer(), receive.segment());
-      case ProcessInput.Disconnect disconnect -> network.disconnect(disconnect.peer());
-      case ProcessInput.Invoke invoke -> client.invoke(invoke);
-      case ProcessInput.Stop stop -> lifecycle.stop();
-      case ProcessInput.Destroy destroy ->
+      case ProcessInputEvent.Synced result -> files.synced(result);
+      case ProcessInputEvent.Wake wake -> {}
+      case ProcessInputEvent.Receive receive -> network.receive(receive.peer(), receive.segment());
+      case ProcessInputEvent.Disconnect disconnect -> network.disconnect(disconnect.peer());
+      case ProcessInputEvent.Invoke invoke -> client.invoke(invoke);
+      case ProcessInputEvent.Stop stop -> lifecycle.stop();
+      case ProcessInputEvent.Destroy destroy ->
           throw new IllegalArgumentException("a process cannot handle Destroy as an event");
     }
   }
@@ -122,9 +122,9 @@ final class GuestProcess {
         return false;
       }
     } finally {
-      Hooks.exit();
+      InstrumentationHooks.exit();
     }
-    hooks.release();
+    bridge.release();
     memory.freeAll();
     files.release();
     classPath.release(kernel.spec().entryPoint(), loader);
@@ -134,7 +134,7 @@ final class GuestProcess {
   private void
       enter() { // The JDK keeps the probe of a virtual thread, which selects queues and cells, in
     // its carrier.
-    Vm.randomProbe(Thread.currentThread(), 1);
-    Hooks.enter(hooks, classes.initialized());
+    JdkInternals.randomProbe(Thread.currentThread(), 1);
+    InstrumentationHooks.enter(bridge, classes.initialized());
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.program.worker;
 
-import dev.faultline.program.bridge.Guest;
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.CurrentGuestProcess;
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.fs.FileAttributeInterceptors;
 import dev.faultline.program.fs.FileChannelInterceptors;
 import dev.faultline.program.fs.FileStreamInterceptors;
@@ -11,10 +11,10 @@ import dev.faultline.program.fs.NioFileInterceptors;
 import dev.faultline.program.io.FileDescriptorInterceptors;
 import dev.faultline.program.io.PollInterceptors;
 import dev.faultline.program.io.StandardStreams;
-import dev.faultline.program.kernel.HostEscape;
-import dev.faultline.program.kernel.Intercept;
-import dev.faultline.program.kernel.PassthroughSignal;
-import dev.faultline.program.kernel.ProcessLocal;
+import dev.faultline.program.kernel.InterceptsJdkMethod;
+import dev.faultline.program.kernel.PerProcessStatic;
+import dev.faultline.program.kernel.RealMachineAccess;
+import dev.faultline.program.kernel.RunOriginalMethodException;
 import dev.faultline.program.loader.ClassLoaderInterceptors;
 import dev.faultline.program.net.DnsInterceptors;
 import dev.faultline.program.net.SocketInterceptors;
@@ -65,12 +65,12 @@ final class InterceptorRegistry {
           ThreadInterceptors.class);
 
   static final List<Method> CALLS =
-      annotated(Intercept.class).sorted(Comparator.comparing(Method::toString)).toList();
+      annotated(InterceptsJdkMethod.class).sorted(Comparator.comparing(Method::toString)).toList();
 
   static final Map<String, Method> FIELDS =
-      annotated(ProcessLocal.class)
+      annotated(PerProcessStatic.class)
           .flatMap(method ->
-              Stream.of(method.getAnnotation(ProcessLocal.class).value())
+              Stream.of(method.getAnnotation(PerProcessStatic.class).value())
                   .map(field -> Map.entry(field, method)))
           .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
@@ -95,18 +95,18 @@ final class InterceptorRegistry {
   @Nullable Object call(int handler, Object[] arguments) throws Throwable {
     MethodHandle invoker = INVOKERS[handler];
     if (invoker == null) {
-      invoker = HostEscape.call(() -> invoker(CALLS.get(handler)));
+      invoker = RealMachineAccess.call(() -> invoker(CALLS.get(handler)));
       INVOKERS[handler] = invoker;
     }
     try {
       return invoker.invokeExact(receivers[handler], arguments);
-    } catch (PassthroughSignal declined) {
-      return Guest.class;
+    } catch (RunOriginalMethodException declined) {
+      return CurrentGuestProcess.class;
     }
   }
 
   private static MethodHandle invoker(Method method) throws IllegalAccessException {
-    MethodHandle handle = Vm.trustedLookup().unreflect(method);
+    MethodHandle handle = JdkInternals.trustedLookup().unreflect(method);
     return handle
         .asType(handle.type().generic())
         .asSpreader(Object[].class, method.getParameterCount());

@@ -1,7 +1,7 @@
 package dev.faultline.program.worker;
 
-import dev.faultline.program.bridge.Vm;
-import dev.faultline.program.kernel.HostEscape;
+import dev.faultline.program.bridge.JdkInternals;
+import dev.faultline.program.kernel.RealMachineAccess;
 import dev.faultline.program.rewrite.GuestRewriter;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
@@ -49,8 +49,8 @@ final class PerProcessJdkStatics {
     String owner = field.substring(0, field.lastIndexOf('.'));
     if (initializedClasses.add(owner)) {
       MethodHandle initializer =
-          HostEscape.call(() ->
-              Vm.trustedLookup()
+          RealMachineAccess.call(() ->
+              JdkInternals.trustedLookup()
                   .findStatic(
                       Class.forName(owner),
                       GuestRewriter.INITIALIZER,

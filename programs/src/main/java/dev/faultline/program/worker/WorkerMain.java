@@ -1,9 +1,9 @@
 package dev.faultline.program.worker;
 
-import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.loader.ClassPath;
-import dev.faultline.program.wire.ProcessInput;
-import dev.faultline.program.wire.ProcessOutput;
+import dev.faultline.program.wire.ProcessInputEvent;
+import dev.faultline.program.wire.ProcessOutputAction;
 import dev.faultline.program.wire.WireDecoder;
 import dev.faultline.program.wire.WireEncoder;
 import dev.faultline.program.wire.WorkerRequest;
@@ -56,8 +56,8 @@ public final class WorkerMain {
   }
 
   private WorkerResponse handle(WorkerRequest request) {
-    if (request.input() instanceof ProcessInput.Start start) {
-      if (processes.isEmpty() && Vm.directBufferBytes().get() > MAX_DEAD_BUFFER_BYTES) {
+    if (request.input() instanceof ProcessInputEvent.Start start) {
+      if (processes.isEmpty() && JdkInternals.directBufferBytes().get() > MAX_DEAD_BUFFER_BYTES) {
         System.gc();
       }
       processes.put(
@@ -68,10 +68,11 @@ public final class WorkerMain {
               classPaths.computeIfAbsent(start.spec().classPath(), ClassPath::new)));
     }
     GuestProcess process = Objects.requireNonNull(processes.get(request.process()));
-    if (request.input() instanceof ProcessInput.Destroy) {
+    if (request.input() instanceof ProcessInputEvent.Destroy) {
       processes.remove(request.process());
       return new WorkerResponse(
-          process.destroy() ? List.of() : List.of(new ProcessOutput.Leak()), WorkerResponse.NEVER);
+          process.destroy() ? List.of() : List.of(new ProcessOutputAction.Leak()),
+          WorkerResponse.NEVER);
     }
     return process.handle(request);
   }

@@ -3,10 +3,10 @@ package dev.faultline.program.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.node.SimulatorFailure;
+import dev.faultline.node.SimulatorFailureException;
 import dev.faultline.program.ClientAdapter;
 import dev.faultline.program.ProgramRun;
-import dev.faultline.program.wire.ProcessInput;
+import dev.faultline.program.wire.ProcessInputEvent;
 import dev.faultline.program.wire.WorkerRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -68,10 +68,10 @@ class WorkerJvmConnectionTest {
   void aBugOfTheWorkerIsNotBlamedOnTheGuest() {
     WorkerPool.Lease lease = WorkerPool.SHARED.acquire();
     WorkerRequest forUnknownProcess =
-        new WorkerRequest(-1, 0, 0, 0, false, new ProcessInput.Wake());
+        new WorkerRequest(-1, 0, 0, 0, false, new ProcessInputEvent.Wake());
     try {
       assertThatThrownBy(() -> lease.worker.call(forUnknownProcess, Duration.ofMinutes(1)))
-          .isInstanceOf(SimulatorFailure.class)
+          .isInstanceOf(SimulatorFailureException.class)
           .hasMessageContaining("WorkerMain");
     } finally {
       WorkerPool.SHARED.release(lease);

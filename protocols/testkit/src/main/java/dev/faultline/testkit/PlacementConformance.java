@@ -20,7 +20,7 @@ import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.ServerTraits;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.AcceptedConfigKeys;
-import dev.faultline.values.CommonKey;
+import dev.faultline.values.CommonConfigKey;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +76,8 @@ final class PlacementConformance {
       Protocol<?> protocol, Deployment<?> system, List<NodeId> nodes) {
     ServerTraits traits = ServerTraits.of(system);
     if (traits.initialPlacement(Topology.FLAT).isEmpty()) {
-      return AcceptedConfigKeys.of(protocol.defaults().getClass()).accepts(CommonKey.REPLICAS.key())
+      return AcceptedConfigKeys.of(protocol.defaults().getClass())
+              .accepts(CommonConfigKey.REPLICAS.key())
           ? List.of(
               "it has a replication factor, so ServerTraits.initialPlacement must say where replicas go")
           : List.of();

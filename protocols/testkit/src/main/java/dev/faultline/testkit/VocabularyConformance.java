@@ -8,7 +8,7 @@ import dev.faultline.simulation.Tier;
 import dev.faultline.simulation.TierNames;
 import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.AcceptedConfigKeys.Spelling;
-import dev.faultline.values.CommonKey;
+import dev.faultline.values.CommonConfigKey;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.RecordShape;
@@ -81,8 +81,8 @@ public final class VocabularyConformance {
   private void commonKeys(Class<?> config) {
     AcceptedConfigKeys declared = AcceptedConfigKeys.of(config);
     for (String key : declared.components().keySet()) {
-      CommonKey.meantBy(key)
-          .map(CommonKey::key)
+      CommonConfigKey.meantBy(key)
+          .map(CommonConfigKey::key)
           .filter(common -> !declared.accepts(common))
           .ifPresent(common ->
               violations.add(

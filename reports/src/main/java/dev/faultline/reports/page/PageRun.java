@@ -1,7 +1,7 @@
 package dev.faultline.reports.page;
 
 import dev.faultline.reports.ChartThresholds;
-import dev.faultline.reports.problems.UngatedProblems;
+import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.Story;
 import dev.faultline.values.NodeId;
@@ -34,7 +34,7 @@ public record PageRun(
     ChartThresholds limits,
     NodeNames names,
     Map<NodeId, String> tiers,
-    UngatedProblems problems) {
+    UncheckedProblems problems) {
   /** Creates a run without threshold lines, display names of nodes, and server tiers. */
   public PageRun(
       String label,
@@ -57,7 +57,7 @@ public record PageRun(
         ChartThresholds.NONE,
         NodeNames.NONE,
         Map.of(),
-        UngatedProblems.NONE);
+        UncheckedProblems.NONE);
   }
 
   /** Returns a copy with another label. */

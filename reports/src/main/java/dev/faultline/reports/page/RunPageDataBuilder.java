@@ -18,8 +18,8 @@ import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.anomaly.HistoryReportView;
-import dev.faultline.reports.problems.UngatedProblem;
-import dev.faultline.reports.problems.UngatedProblems;
+import dev.faultline.reports.problems.UncheckedProblem;
+import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.CrashDataLossDescriber;
 import dev.faultline.reports.story.FaultStartEventFinder;
@@ -118,12 +118,12 @@ final class RunPageDataBuilder {
         details);
   }
 
-  private static ReportPageData.Problems problems(UngatedProblems found) {
+  private static ReportPageData.Problems problems(UncheckedProblems found) {
     return new ReportPageData.Problems(
         found.headline(),
         found.all().stream()
             .filter(each -> each.cause().isPresent())
-            .map(UngatedProblem::sentence)
+            .map(UncheckedProblem::sentence)
             .toList(),
         found.instruction(),
         String.join("\n", found.yaml()));
@@ -131,7 +131,7 @@ final class RunPageDataBuilder {
 
   private Map<String, Record> familyData(int share) {
     Map<String, Record> data = new TreeMap<>();
-    PluginLoader.providers(FamilyPageData.class)
+    PluginLoader.providers(ReportPagePlugin.class)
         .forEach(family -> data.putAll(family.of(run, share)));
     return data;
   }

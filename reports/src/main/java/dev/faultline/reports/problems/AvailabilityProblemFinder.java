@@ -5,7 +5,7 @@ import static dev.faultline.figures.ProblemThresholds.NOTABLE_SHARE;
 
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.ProblemThresholds;
-import dev.faultline.figures.SuggestedGateLimit;
+import dev.faultline.figures.SuggestedThreshold;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds losses of operations that go beyond a brief failover. */
-record AvailabilityProblemFinder(RunResult result, GateCoverage gates) {
+record AvailabilityProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
   private static final double MOST = 0.5;
 
   /** Fewer losses say nothing about a rate, unless they are most operations. */
@@ -28,13 +28,13 @@ record AvailabilityProblemFinder(RunResult result, GateCoverage gates) {
 
   private static final String TIME_TO_RECOVER = "timeToRecover";
 
-  Stream<UngatedProblem> all() {
-    if (result.endedInWarmUp() || gates.has(GateCoverage.AVAILABILITY)) {
+  Stream<UncheckedProblem> all() {
+    if (result.endedInWarmUp() || gates.has(ThresholdCheckCoverage.AVAILABILITY)) {
       return Stream.empty();
     }
-    Optional<UngatedProblem> losses = losses();
+    Optional<UncheckedProblem> losses = losses();
     List<FaultImpact> impacts = gates.has(TIME_TO_RECOVER) ? List.of() : result.impacts();
-    Optional<UngatedProblem> recovery =
+    Optional<UncheckedProblem> recovery =
         neverRecovered(impacts).or(() -> losses.isEmpty() ? longOutage(impacts) : Optional.empty());
     return Stream.concat(losses.stream(), recovery.stream());
   }
@@ -47,7 +47,7 @@ record AvailabilityProblemFinder(RunResult result, GateCoverage gates) {
     return result.measured() - result.readings().period().from();
   }
 
-  private Optional<UngatedProblem> losses() {
+  private Optional<UncheckedProblem> losses() {
     Availability availability = result.availability();
     long lost = availability.due() - availability.succeeded();
     double share = 1 - availability.share();
@@ -57,8 +57,8 @@ record AvailabilityProblemFinder(RunResult result, GateCoverage gates) {
       return Optional.empty();
     }
     return Optional.of(
-        new UngatedProblem(
-            GateCoverage.AVAILABILITY,
+        new UncheckedProblem(
+            ThresholdCheckCoverage.AVAILABILITY,
             "availability was " + NumberFormats.percent(availability.share(), Rounding.DOWN),
             Optional.of(
                 NumberFormats.count(lost)
@@ -68,7 +68,7 @@ record AvailabilityProblemFinder(RunResult result, GateCoverage gates) {
             Optional.of("{ availability: { atLeast: 99% } }")));
   }
 
-  private Optional<UngatedProblem> neverRecovered(List<FaultImpact> impacts) {
+  private Optional<UncheckedProblem> neverRecovered(List<FaultImpact> impacts) {
     return impacts.stream()
         .filter(impact -> impact.recover().kind() == TimeTo.Kind.NEVER)
         .filter(impact -> impact.recover().nanos() > BRIEF_NANOS)
@@ -85,7 +85,7 @@ record AvailabilityProblemFinder(RunResult result, GateCoverage gates) {
   }
 
   /** Finds an outage that the availability hides, because clients waited or sent little. */
-  private Optional<UngatedProblem> longOutage(List<FaultImpact> impacts) {
+  private Optional<UncheckedProblem> longOutage(List<FaultImpact> impacts) {
     return impacts.stream()
         .filter(impact -> isLong(Math.min(impact.outageNanos(), impact.recover().nanos())))
         .max(Comparator.comparingLong(FaultImpact::outageNanos))
@@ -109,10 +109,10 @@ record AvailabilityProblemFinder(RunResult result, GateCoverage gates) {
         + Durations.words(Duration.ofNanos(impact.fault().from()));
   }
 
-  private static UngatedProblem slowRecovery(FaultImpact impact, String summary, String cause) {
+  private static UncheckedProblem slowRecovery(FaultImpact impact, String summary, String cause) {
     String limit =
-        SuggestedGateLimit.below((double) impact.recover().nanos(), MetricUnit.NANOSECONDS);
-    return new UngatedProblem(
+        SuggestedThreshold.below((double) impact.recover().nanos(), MetricUnit.NANOSECONDS);
+    return new UncheckedProblem(
         TIME_TO_RECOVER,
         summary,
         Optional.of(cause),

@@ -24,7 +24,7 @@ public class ExplanationBuilder {
 
   /** Explains the first violation, or summarizes a run without one. */
   public static Story of(Account account) {
-    return PluginLoader.providers(FamilyExplainer.class).stream()
+    return PluginLoader.providers(RunExplainerPlugin.class).stream()
         .flatMap(family -> family.explain(account).stream())
         .findFirst()
         .orElseGet(() -> general(account));
@@ -34,7 +34,7 @@ public class ExplanationBuilder {
     Optional<Violation> violation = account.violation();
     if (violation.isEmpty()) {
       String incomplete =
-          PluginLoader.providers(FamilyExplainer.class).stream()
+          PluginLoader.providers(RunExplainerPlugin.class).stream()
               .flatMap(family -> family.incomplete(account.result()).stream())
               .findFirst()
               .map(clause -> ", but " + clause)

@@ -1,7 +1,7 @@
 package dev.faultline.reports.story;
 
 import dev.faultline.recording.Happening.Step;
-import dev.faultline.trace.KernelSignalNames;
+import dev.faultline.trace.KernelHandlerNames;
 import dev.faultline.values.RecordShape;
 import java.util.Optional;
 
@@ -33,9 +33,9 @@ public class NodeEventDescriber {
             ? " to " + RecordShape.of(news.getClass()).read(news, 0)
             : "";
     return switch (step.type()) {
-      case KernelSignalNames.STOP -> Optional.of("gets the signal to stop");
-      case KernelSignalNames.REFUSED -> Optional.of("has its connection" + peer + " refused");
-      case KernelSignalNames.DISCONNECTED -> Optional.of("loses its connection" + peer);
+      case KernelHandlerNames.STOP -> Optional.of("gets the signal to stop");
+      case KernelHandlerNames.REFUSED -> Optional.of("has its connection" + peer + " refused");
+      case KernelHandlerNames.DISCONNECTED -> Optional.of("loses its connection" + peer);
       default -> Optional.empty();
     };
   }

@@ -71,10 +71,10 @@ final class OverloadExplainer {
         result.readings().servers().stream().max(Comparator.comparingDouble(ServerLoad::meanQueue));
     describeFaults(busiest.map(server -> NodeId.of(server.name())));
     busiest.ifPresent(this::describeQueue);
-    List<FamilyExplainer> families = PluginLoader.providers(FamilyExplainer.class);
+    List<RunExplainerPlugin> plugins = PluginLoader.providers(RunExplainerPlugin.class);
     long until =
         violation.check().equals(StallExplainer.LIVENESS) ? violation.time() : result.measured();
-    families.stream()
+    plugins.stream()
         .flatMap(family -> family.causes(result, until).stream())
         .forEach(cause -> builder.add(cause.time(), 0, cause.text(), Priority.CAUSE));
     return switch (violation.check()) {
@@ -82,7 +82,7 @@ final class OverloadExplainer {
         describeFailures();
         describeRecovery();
         yield story(
-            families.stream()
+            plugins.stream()
                 .flatMap(family -> family.whyNotRecovered(result).stream())
                 .findFirst()
                 .orElse(OVERLOAD_REASON));

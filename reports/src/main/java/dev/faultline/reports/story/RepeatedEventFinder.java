@@ -3,10 +3,10 @@ package dev.faultline.reports.story;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.story.Story.Gap;
+import dev.faultline.trace.ByteStreamSegment;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Level;
-import dev.faultline.trace.NamedFact;
-import dev.faultline.trace.StreamSegment;
+import dev.faultline.trace.ScenarioDefinedFact;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
@@ -59,7 +59,9 @@ record RepeatedEventFinder(Recording recording, Gap gap) {
         continue;
       }
       String meaning =
-          fact.fact() instanceof NamedFact named ? named.name() : fact.fact().getClass().getName();
+          fact.fact() instanceof ScenarioDefinedFact named
+              ? named.name()
+              : fact.fact().getClass().getName();
       Kind kind = new Kind(fact.node(), meaning);
       Count count = count(counts, kind, fact.time(), fact.event());
       if (count.within == 1 && count.first == fact.event()) {
@@ -79,7 +81,7 @@ record RepeatedEventFinder(Recording recording, Gap gap) {
           && !clients.contains(sender)
           && !clients.contains(step.node())) {
         String what =
-            step.content() instanceof StreamSegment segment ? segment.inWords() : step.type();
+            step.content() instanceof ByteStreamSegment segment ? segment.inWords() : step.type();
         Kind kind = new Kind(sender, "sent " + what + " to " + step.node());
         count(counts, kind, step.time(), step.event()).words = kind.of();
       }

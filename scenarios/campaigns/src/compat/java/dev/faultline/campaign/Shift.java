@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * @deprecated Use {@link WatchedFuture}.
+ * @deprecated Use {@link WatchdogFuture}.
  */
 @Deprecated
 public final class Shift<T> {
-  private final WatchedFuture<T> future;
+  private final WatchdogFuture<T> future;
 
   public sealed interface End<T> {
     record Done<T>(T result) implements End<T> {}
@@ -20,16 +20,16 @@ public final class Shift<T> {
     record Stuck<T>(Hang hang) implements End<T> {}
   }
 
-  Shift(WatchedFuture<T> future) {
+  Shift(WatchdogFuture<T> future) {
     this.future = future;
   }
 
   public End<T> await(Duration hangTimeout, BooleanSupplier abandoned) {
     return switch (future.await(hangTimeout, abandoned)) {
-      case WatchedFuture.End.Done<T> done -> new End.Done<>(done.result());
-      case WatchedFuture.End.Skipped<T> skipped -> new End.Skipped<>();
-      case WatchedFuture.End.Threw<T> threw -> new End.Threw<>(threw.thrown());
-      case WatchedFuture.End.Stuck<T> stuck -> new End.Stuck<>(stuck.hang());
+      case WatchdogFuture.End.Done<T> done -> new End.Done<>(done.result());
+      case WatchdogFuture.End.Skipped<T> skipped -> new End.Skipped<>();
+      case WatchdogFuture.End.Threw<T> threw -> new End.Threw<>(threw.thrown());
+      case WatchdogFuture.End.Stuck<T> stuck -> new End.Stuck<>(stuck.hang());
     };
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.execution;
 
 /**
- * @deprecated Use {@link MemoryReserve}.
+ * @deprecated Use {@link OutOfMemoryReserve}.
  */
 @Deprecated
-public final class Reserve extends MemoryReserve {}
+public final class Reserve extends OutOfMemoryReserve {}

@@ -5,7 +5,7 @@ import dev.faultline.simulation.Simulation;
 import java.util.Optional;
 
 /**
- * @deprecated Use {@link SimulationListener}.
+ * @deprecated Use {@link SimulationStartListener}.
  */
 @Deprecated
 public interface Vigil {

@@ -4,8 +4,8 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.campaign.search.Strategy.Trial;
-import dev.faultline.execution.MemoryReserve;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.OutOfMemoryReserve;
+import dev.faultline.execution.SimulationStartListener;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -34,7 +34,7 @@ public final class Campaign {
   private final CampaignThreadPool pool;
   private final int generationSize;
   private final Predicate<SeedRun> isLast;
-  private final MemoryReserve memoryReserve = new MemoryReserve();
+  private final OutOfMemoryReserve memoryReserve = new OutOfMemoryReserve();
   private final long began = System.nanoTime();
 
   private final FailureGrouper groups = new FailureGrouper();
@@ -48,7 +48,7 @@ public final class Campaign {
   private @Nullable CampaignEnd end;
 
   /** A seed that was submitted to the worker pool, and whose result has not been counted yet. */
-  private record Pending(long seed, WatchedFuture<Completed> future) {}
+  private record Pending(long seed, WatchdogFuture<Completed> future) {}
 
   private record Completed(Trial trial, SeedRun run) {}
 
@@ -169,32 +169,32 @@ public final class Campaign {
     };
   }
 
-  private Completed run(SimulationListener listener, Trial trial) {
+  private Completed run(SimulationStartListener listener, Trial trial) {
     SeedRun run = runner.withAddedListener(listener).run(trial.scenario(), trial.observer());
-    if (MemoryReserve.isNeededAfter(run.result())) {
+    if (OutOfMemoryReserve.isNeededAfter(run.result())) {
       pool.dismiss();
     }
     return new Completed(trial, run);
   }
 
-  private void awaitAndCount(long seed, WatchedFuture<Completed> future) {
+  private void awaitAndCount(long seed, WatchdogFuture<Completed> future) {
     switch (future.await(settings.patience(), this::isInterrupted)) {
-      case WatchedFuture.End.Done<Completed>(Completed(Trial trial, SeedRun run)) -> {
-        outOfMemory = MemoryReserve.isNeededAfter(run.result());
+      case WatchdogFuture.End.Done<Completed>(Completed(Trial trial, SeedRun run)) -> {
+        outOfMemory = OutOfMemoryReserve.isNeededAfter(run.result());
         if (!outOfMemory) {
           count(seed, trial, run);
         }
       }
-      case WatchedFuture.End.Skipped<Completed> skipped -> {
+      case WatchdogFuture.End.Skipped<Completed> skipped -> {
         boolean interrupted = watcher.interrupts() || Thread.currentThread().isInterrupted();
         end = interrupted ? new CampaignEnd.Interrupted() : new CampaignEnd.TimeUp();
         // A later seed may have used the memory up before this one began.
         outOfMemory = !interrupted && !settings.isUp(began);
       }
-      case WatchedFuture.End.Stuck<Completed>(Hang hang) -> end = new CampaignEnd.Stuck(hang);
-      case WatchedFuture.End.Threw<Completed>(GenerationException failure) ->
+      case WatchdogFuture.End.Stuck<Completed>(Hang hang) -> end = new CampaignEnd.Stuck(hang);
+      case WatchdogFuture.End.Threw<Completed>(GenerationException failure) ->
           throw failure.original;
-      case WatchedFuture.End.Threw<Completed>(Throwable thrown) -> {
+      case WatchdogFuture.End.Threw<Completed>(Throwable thrown) -> {
         outOfMemory = thrown instanceof OutOfMemoryError;
         end = new CampaignEnd.Broke(seed, thrown);
       }
@@ -211,11 +211,11 @@ public final class Campaign {
     @Nullable Pending first = null;
     @Nullable Completed exhausted = null;
     for (Pending next : pending) {
-      WatchedFuture.End<Completed> last =
+      WatchdogFuture.End<Completed> last =
           next.future().await(settings.patience(), watcher::interrupts);
       if (exhausted == null
-          && last instanceof WatchedFuture.End.Done<Completed>(Completed completed)
-          && MemoryReserve.isNeededAfter(completed.run().result())) {
+          && last instanceof WatchdogFuture.End.Done<Completed>(Completed completed)
+          && OutOfMemoryReserve.isNeededAfter(completed.run().result())) {
         first = next;
         exhausted = completed;
       }

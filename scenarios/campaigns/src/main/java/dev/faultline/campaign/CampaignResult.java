@@ -1,6 +1,6 @@
 package dev.faultline.campaign;
 
-import dev.faultline.execution.MemoryReserve;
+import dev.faultline.execution.OutOfMemoryReserve;
 import java.util.List;
 
 /**
@@ -50,7 +50,7 @@ public record CampaignResult(
   public boolean hasInternalError() {
     return end instanceof CampaignEnd.Broke
         && groups.stream()
-            .noneMatch(group -> MemoryReserve.isNeededAfter(group.smallest().result()));
+            .noneMatch(group -> OutOfMemoryReserve.isNeededAfter(group.smallest().result()));
   }
 
   /** Returns a copy with another wall-clock time. */

@@ -1,6 +1,6 @@
 package dev.faultline.campaign;
 
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -35,15 +35,16 @@ public final class CampaignThreadPool implements AutoCloseable {
 
   /**
    * Submits a task. The task must report each simulation that it runs to the {@link
-   * SimulationListener} that it is passed, so that hangs can be detected.
+   * SimulationStartListener} that it is passed, so that hangs can be detected.
    */
-  public <T> WatchedFuture<T> submit(Function<SimulationListener, T> work) {
+  public <T> WatchdogFuture<T> submit(Function<SimulationStartListener, T> work) {
     return submit(work, () -> false);
   }
 
   /** Submits a task that is skipped if {@code cancelled} returns true when its turn comes. */
-  <T> WatchedFuture<T> submit(Function<SimulationListener, T> work, BooleanSupplier cancelled) {
-    return new WatchedFuture<>(work, () -> dismissed || cancelled.getAsBoolean(), threads);
+  <T> WatchdogFuture<T> submit(
+      Function<SimulationStartListener, T> work, BooleanSupplier cancelled) {
+    return new WatchdogFuture<>(work, () -> dismissed || cancelled.getAsBoolean(), threads);
   }
 
   /** Adds a thread to replace one that was abandoned with a hung task. */

@@ -1,7 +1,7 @@
 package dev.faultline.campaign;
 
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class CancellableTasks {
   }
 
   /** Runs one task, and returns empty if it was cancelled. */
-  public <T> Optional<T> one(Function<SimulationListener, T> work) {
+  public <T> Optional<T> one(Function<SimulationStartListener, T> work) {
     return all(List.of(work), Progress.NONE).getFirst();
   }
 
@@ -49,7 +49,8 @@ public final class CancellableTasks {
    * @return their results in order; empty for tasks that were cancelled
    * @throws HangException when a run never ends
    */
-  public <T> List<Optional<T>> all(List<Function<SimulationListener, T>> work, Progress progress) {
+  public <T> List<Optional<T>> all(
+      List<Function<SimulationStartListener, T>> work, Progress progress) {
     return all(work, progress, CancellableTasks::result);
   }
 
@@ -57,25 +58,25 @@ public final class CancellableTasks {
    * Runs the tasks, and returns how each ended, in order. A hung task keeps a processor busy, so
    * the remaining tasks are skipped once as many have hung as there are jobs.
    */
-  public <T> List<WatchedFuture.End<T>> ends(
-      List<Function<SimulationListener, T>> work, Progress progress) {
+  public <T> List<WatchdogFuture.End<T>> ends(
+      List<Function<SimulationStartListener, T>> work, Progress progress) {
     return all(work, progress, end -> end);
   }
 
   /** Runs the tasks and converts each outcome. If {@code outcome} throws, all are cancelled. */
   private <T, R> List<R> all(
-      List<Function<SimulationListener, T>> work,
+      List<Function<SimulationStartListener, T>> work,
       Progress progress,
-      Function<WatchedFuture.End<T>, R> outcome) {
+      Function<WatchdogFuture.End<T>, R> outcome) {
     List<R> outcomes = new ArrayList<>();
     BooleanSupplier abandoned = graceIsOver();
     int stuck = 0;
     try (CampaignThreadPool pool = new CampaignThreadPool(jobs)) {
-      List<WatchedFuture<T>> futures =
+      List<WatchdogFuture<T>> futures =
           work.stream().map(task -> pool.submit(task, cancelled)).toList();
-      for (WatchedFuture<T> future : futures) {
-        WatchedFuture.End<T> end = future.await(hangTimeout, abandoned);
-        if (end instanceof WatchedFuture.End.Stuck<T>) {
+      for (WatchdogFuture<T> future : futures) {
+        WatchdogFuture.End<T> end = future.await(hangTimeout, abandoned);
+        if (end instanceof WatchdogFuture.End.Stuck<T>) {
           if (++stuck >= jobs) {
             pool.dismiss();
           }
@@ -102,8 +103,8 @@ public final class CancellableTasks {
     };
   }
 
-  private static <T> Optional<T> result(WatchedFuture.End<T> end) {
-    return end instanceof WatchedFuture.End.Skipped<T>
+  private static <T> Optional<T> result(WatchdogFuture.End<T> end) {
+    return end instanceof WatchdogFuture.End.Skipped<T>
         ? Optional.empty()
         : Optional.of(WatchdogTaskRunner.result(end));
   }

@@ -5,7 +5,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.execution.SimulationFactory;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.scenario.Protocols;
@@ -41,13 +41,14 @@ public final class HungRunRecorder {
       recording.keepOnlyEndOf(hang.event(), scenario.system().nodes().size());
     }
     try {
-      new SimulationFactory(scenario, protocols, SimulationListener.NONE)
+      new SimulationFactory(scenario, protocols, SimulationStartListener.NONE)
           .start(Options.DEFAULT.taping(recording))
           .runUntilEvent(hang.event());
     } catch (Reached reached) {
       // The event is recorded, and its handler has not started.
     }
-    SimulationFactory setup = new SimulationFactory(scenario, protocols, SimulationListener.NONE);
+    SimulationFactory setup =
+        new SimulationFactory(scenario, protocols, SimulationStartListener.NONE);
     Simulation before = setup.start(Options.DEFAULT);
     before.runUntilEvent(hang.event() - 1);
     CompletedRun run =

@@ -1,6 +1,6 @@
 package dev.faultline.campaign;
 
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import java.time.Duration;
 import java.util.function.Function;
 
@@ -15,7 +15,7 @@ public final class WatchdogTaskRunner {
    * @param work must notify the given listener of each of its runs
    * @throws HangException when one of them never ends
    */
-  public static <T> T call(Duration hangTimeout, Function<SimulationListener, T> work) {
+  public static <T> T call(Duration hangTimeout, Function<SimulationStartListener, T> work) {
     try (CampaignThreadPool pool = new CampaignThreadPool(1)) {
       return result(pool.submit(work).await(hangTimeout, () -> false));
     }
@@ -26,12 +26,12 @@ public final class WatchdogTaskRunner {
    *
    * @throws HangException when one of its runs never ends
    */
-  public static <T> T result(WatchedFuture.End<T> end) {
+  public static <T> T result(WatchdogFuture.End<T> end) {
     return switch (end) {
-      case WatchedFuture.End.Done<T>(T result) -> result;
-      case WatchedFuture.End.Stuck<T>(Hang hang) -> throw new HangException(hang);
-      case WatchedFuture.End.Threw<T>(Throwable thrown) -> throw unchecked(thrown);
-      case WatchedFuture.End.Skipped<T> skipped -> throw new IllegalStateException("interrupted");
+      case WatchdogFuture.End.Done<T>(T result) -> result;
+      case WatchdogFuture.End.Stuck<T>(Hang hang) -> throw new HangException(hang);
+      case WatchdogFuture.End.Threw<T>(Throwable thrown) -> throw unchecked(thrown);
+      case WatchdogFuture.End.Skipped<T> skipped -> throw new IllegalStateException("interrupted");
     };
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.comparison;
 
-import dev.faultline.scenario.ProtocolOverrideAdapter;
+import dev.faultline.scenario.ProtocolSwitchOverrides;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
@@ -96,8 +96,8 @@ public final class ComparedScenarios {
     List<String> own = settingsOf(variant);
     List<String> added = new ArrayList<>(own);
     try {
-      ProtocolOverrideAdapter change =
-          ProtocolOverrideAdapter.of(file, settings, original, own, protocols);
+      ProtocolSwitchOverrides change =
+          ProtocolSwitchOverrides.of(file, settings, original, own, protocols);
       added.addAll(0, change.overrides());
       Scenario loaded =
           loader.load(file, Stream.concat(settings.stream(), added.stream()).toList());

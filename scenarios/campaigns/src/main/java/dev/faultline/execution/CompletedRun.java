@@ -4,8 +4,8 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
-import dev.faultline.reports.problems.UngatedProblemFinder;
-import dev.faultline.reports.problems.UngatedProblems;
+import dev.faultline.reports.problems.UncheckedProblemFinder;
+import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
@@ -72,10 +72,10 @@ public record CompletedRun(
   }
 
   /** Finds what went wrong in the run although no check of the scenario covers it. */
-  public UngatedProblems uncheckedProblems() {
+  public UncheckedProblems uncheckedProblems() {
     List<Validation> gates = scenario.thresholds();
-    return new UngatedProblems(
-        UngatedProblemFinder.find(result, gates, names),
+    return new UncheckedProblems(
+        UncheckedProblemFinder.find(result, gates, names),
         gates.isEmpty()
             ? Optional.of(scenario.checks().stream().map(CompletedRun::name).toList())
             : Optional.empty());

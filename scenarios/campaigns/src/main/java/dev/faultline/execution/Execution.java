@@ -31,7 +31,7 @@ public final class Execution {
   private final Scenario scenario;
   private final Protocols protocols;
   private final boolean keepGoing;
-  private final SimulationListener listener;
+  private final SimulationStartListener listener;
 
   /** A listener for every trace entry of a run, with the run's fingerprint so far. */
   public interface Witness {
@@ -50,11 +50,11 @@ public final class Execution {
    * @param keepGoing whether the run continues after a violation
    */
   public Execution(Scenario scenario, Protocols protocols, boolean keepGoing) {
-    this(scenario, protocols, keepGoing, SimulationListener.NONE);
+    this(scenario, protocols, keepGoing, SimulationStartListener.NONE);
   }
 
   private Execution(
-      Scenario scenario, Protocols protocols, boolean keepGoing, SimulationListener listener) {
+      Scenario scenario, Protocols protocols, boolean keepGoing, SimulationStartListener listener) {
     this.scenario = scenario;
     this.protocols = protocols;
     this.keepGoing = keepGoing;
@@ -62,7 +62,7 @@ public final class Execution {
   }
 
   /** Returns a copy that reports each run to this listener, so that hangs can be detected. */
-  public Execution withListener(SimulationListener other) {
+  public Execution withListener(SimulationStartListener other) {
     return new Execution(scenario, protocols, keepGoing, other);
   }
 
@@ -181,7 +181,7 @@ public final class Execution {
       RunRequest request, BooleanSupplier abandon, Progress progress) {
     long began = System.nanoTime();
     SimulationFactory setup = new SimulationFactory(scenario, protocols, listener);
-    return MemoryReserve.during(() -> simulate(setup, request, abandon, progress, began));
+    return OutOfMemoryReserve.during(() -> simulate(setup, request, abandon, progress, began));
   }
 
   private Optional<PreparedResult> simulate(
@@ -220,8 +220,8 @@ public final class Execution {
             continues,
             System.nanoTime() - began,
             prepared.deployment().names(),
-            GuaranteeMismatchFinder.of(scenario, prepared.deployment(), protocols)
-                .flatMap(GuaranteeMismatchFinder::shortfall),
+            ConsistencyGuaranteeWarnings.of(scenario, prepared.deployment(), protocols)
+                .flatMap(ConsistencyGuaranteeWarnings::shortfall),
             WorkloadTimeoutWarning.of(scenario, prepared.deployment(), protocols, result),
             prepared.invariants().stream().map(Invariant::name).collect(Collectors.toSet()));
     return Optional.of(new PreparedResult(run, prepared));

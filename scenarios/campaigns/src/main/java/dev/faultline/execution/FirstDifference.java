@@ -70,7 +70,7 @@ public record FirstDifference(long event, long time, String first, String second
 
     Stepper(Scenario scenario, boolean keepGoing, Protocols protocols) {
       this.simulation =
-          new SimulationFactory(scenario, protocols, SimulationListener.NONE)
+          new SimulationFactory(scenario, protocols, SimulationStartListener.NONE)
               .start(Options.DEFAULT.tracing(steps::add).keepGoing(keepGoing));
       this.end = scenario.duration().toNanos();
     }

@@ -27,7 +27,7 @@ public record RecordingRerunResult(
       Execution execution,
       Optional<? extends Consumer<TraceEntry>> fallback,
       Progress progress) {
-    if (MemoryReserve.isNeededAfter(first.result())) {
+    if (OutOfMemoryReserve.isNeededAfter(first.result())) {
       return unrecorded(Optional.empty());
     }
     Optional<RunRecording> recorded = recordIfItFits(first, execution, progress);
@@ -50,7 +50,7 @@ public record RecordingRerunResult(
       CompletedRun first, Execution execution, Progress progress) {
     try {
       return Optional.of(execution.record(Optional.of(first.result()), new Recording(), progress))
-          .filter(again -> !MemoryReserve.isNeededAfter(again.run().result()));
+          .filter(again -> !OutOfMemoryReserve.isNeededAfter(again.run().result()));
     } catch (OutOfMemoryError full) {
       return Optional.empty();
     }
@@ -59,7 +59,7 @@ public record RecordingRerunResult(
   private static RecordingRerunResult trace(
       CompletedRun first, Execution execution, Consumer<TraceEntry> trace, Progress progress) {
     CompletedRun again = execution.run(RunRequest.tracedTo(trace), progress);
-    if (MemoryReserve.isNeededAfter(again.result())) {
+    if (OutOfMemoryReserve.isNeededAfter(again.result())) {
       return unrecorded(Optional.empty());
     }
     Optional<ReplayDivergence> divergence = ReplayDivergence.between(first, again);

@@ -58,8 +58,8 @@ public final class ScenarioWarnings {
             ? List.of()
             : RestartTimingPrecheck.warnings(run.settings(), budgets.apply(run.settings().nodes()));
     List<String> consistency =
-        GuaranteeMismatchFinder.of(scenario, run.deployment(), protocols)
-            .map(GuaranteeMismatchFinder::warnings)
+        ConsistencyGuaranteeWarnings.of(scenario, run.deployment(), protocols)
+            .map(ConsistencyGuaranteeWarnings::warnings)
             .orElse(List.of());
     return Stream.of(
             settings.stream(),

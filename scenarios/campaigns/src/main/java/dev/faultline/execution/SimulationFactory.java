@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public final class SimulationFactory {
   private final Scenario scenario;
-  private final SimulationListener listener;
+  private final SimulationStartListener listener;
   private final PreparedRun prepared;
 
   /**
@@ -25,7 +25,8 @@ public final class SimulationFactory {
    * @param listener the listener for hang detection; it is notified before the preparation, and
    *     again when the simulation exists
    */
-  public SimulationFactory(Scenario scenario, Protocols protocols, SimulationListener listener) {
+  public SimulationFactory(
+      Scenario scenario, Protocols protocols, SimulationStartListener listener) {
     this.scenario = scenario;
     this.listener = listener;
     listener.onProgress(scenario, Optional.empty());

@@ -1,6 +1,6 @@
 package dev.faultline.execution;
 
-import dev.faultline.trace.KernelSignalNames;
+import dev.faultline.trace.KernelHandlerNames;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.NodeId;
 
@@ -41,7 +41,7 @@ public class TraceStepFormatter {
               + contents(handled.type(), handled.content())
               + handled.peer().map(node -> " from " + node).orElse("");
       case TIMER ->
-          KernelSignalNames.include(handled.type())
+          KernelHandlerNames.include(handled.type())
               ? handled.node() + " handles '" + handled.type() + "'"
               : "timer '" + handled.type() + "' of " + handled.node() + " fires";
       case SYNC -> "a sync of " + handled.node() + " is complete";

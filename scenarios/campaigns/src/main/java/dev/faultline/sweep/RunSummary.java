@@ -7,7 +7,7 @@ import dev.faultline.figures.Measurements;
 import dev.faultline.history.Latencies;
 import dev.faultline.metrics.Availability;
 import dev.faultline.reports.WorstSloGateMeasurement;
-import dev.faultline.reports.problems.UngatedProblem;
+import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.work.ServerLoad;
 import java.util.Collections;
@@ -64,7 +64,7 @@ public record RunSummary(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Object> log,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Object> staleness,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<StoredMeasurements> figures,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UngatedProblem> problems) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UncheckedProblem> problems) {
 
   /** The percentiles at which the latency distribution is stored. */
   public static final List<Double> PERCENTILES =
@@ -233,7 +233,7 @@ public record RunSummary(
         Map.of(),
         StoredMeasurements.of(result),
         run.uncheckedProblems().all().stream()
-            .filter(problem -> !problem.kind().equals(UngatedProblem.IDLE_FAULTS))
+            .filter(problem -> !problem.kind().equals(UncheckedProblem.IDLE_FAULTS))
             .toList());
   }
 

@@ -3,13 +3,13 @@ package dev.faultline.sweep;
 import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ProgressMonitor;
+import dev.faultline.campaign.WatchdogFuture;
 import dev.faultline.campaign.WatchdogTaskRunner;
-import dev.faultline.campaign.WatchedFuture;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
-import dev.faultline.execution.MemoryReserve;
+import dev.faultline.execution.OutOfMemoryReserve;
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Protocols;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,7 +43,7 @@ public final class SweepRunner {
   public record Unended(Sweep.Run run, Hang hang) {}
 
   /** A run that threw an error, such as out of memory. */
-  public record Failed(Sweep.Run run, WatchedFuture.End.Threw<?> error) {}
+  public record Failed(Sweep.Run run, WatchdogFuture.End.Threw<?> error) {}
 
   /** Receives the progress of a sweep, and can cancel it. */
   public interface Listener {
@@ -145,12 +145,12 @@ public final class SweepRunner {
 
   private void runBatch(
       Sweep sweep, List<Sweep.Run> batch, CancellableTasks tasks, Progress progress) {
-    List<WatchedFuture.End<RunSummary>> ends =
+    List<WatchdogFuture.End<RunSummary>> ends =
         tasks.ends(batch.stream().map(run -> task(sweep, run)).toList(), progress);
     for (int i = 0; i < ends.size(); i++) {
-      if (ends.get(i) instanceof WatchedFuture.End.Stuck<RunSummary>(Hang hang)) {
+      if (ends.get(i) instanceof WatchdogFuture.End.Stuck<RunSummary>(Hang hang)) {
         unended.add(new Unended(batch.get(i), hang));
-      } else if (ends.get(i) instanceof WatchedFuture.End.Threw<RunSummary> error
+      } else if (ends.get(i) instanceof WatchdogFuture.End.Threw<RunSummary> error
           && !(error.thrown() instanceof CancellationException)) {
         errors.add(new Failed(batch.get(i), error));
       }
@@ -161,7 +161,7 @@ public final class SweepRunner {
    * Returns the task that executes and stores one run of the sweep. The run continues after a
    * violation, so that all runs are measured over the same period.
    */
-  private Function<SimulationListener, RunSummary> task(Sweep sweep, Sweep.Run run) {
+  private Function<SimulationStartListener, RunSummary> task(Sweep sweep, Sweep.Run run) {
     return simulationListener -> {
       Execution execution =
           new Execution(run.point().scenario().withSeed(run.seed()), protocols, true);
@@ -177,7 +177,7 @@ public final class SweepRunner {
   }
 
   private RunSummary keep(Sweep sweep, Sweep.Run run, CompletedRun completed) {
-    if (MemoryReserve.isNeededAfter(completed.result())) {
+    if (OutOfMemoryReserve.isNeededAfter(completed.result())) {
       // This depends on the heap and the other jobs, so the result must not be stored.
       throw new OutOfMemoryError();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -22,7 +22,7 @@ class CancellableTasksTest {
 
   @Test
   void theFirstThatGoesWrongEndsAll() {
-    Function<SimulationListener, String> wrong =
+    Function<SimulationStartListener, String> wrong =
         listener -> {
           throw new ArithmeticException("one");
         };
@@ -39,7 +39,7 @@ class CancellableTasksTest {
     Scenario scenario =
         new ScenarioLoader(Protocols.installed())
             .parse("system: { protocol: raft }", "raft", List.of());
-    Function<SimulationListener, String> endless =
+    Function<SimulationStartListener, String> endless =
         listener -> {
           listener.onProgress(scenario, Optional.empty());
           while (!over.get()) {
@@ -48,11 +48,11 @@ class CancellableTasksTest {
           return "one";
         };
 
-    List<WatchedFuture.End<String>> ends =
+    List<WatchdogFuture.End<String>> ends =
         pieces.ends(List.of(endless, listener -> "two", listener -> "three"), Progress.NONE);
     over.set(true);
 
-    assertThat(ends.getFirst()).isInstanceOf(WatchedFuture.End.Stuck.class);
-    assertThat(ends.subList(1, 3)).hasOnlyElementsOfType(WatchedFuture.End.Skipped.class);
+    assertThat(ends.getFirst()).isInstanceOf(WatchdogFuture.End.Stuck.class);
+    assertThat(ends.subList(1, 3)).hasOnlyElementsOfType(WatchdogFuture.End.Skipped.class);
   }
 }

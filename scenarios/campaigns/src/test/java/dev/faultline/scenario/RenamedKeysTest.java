@@ -169,7 +169,7 @@ class RenamedKeysTest {
     Path file = Files.writeString(folder.resolve("saga.yaml"), text);
     List<String> variant = List.of("system.protocol=saga-by-events");
     assertThat(
-            ProtocolOverrideAdapter.of(file, List.of(), read(text), variant, PROTOCOLS).dropped())
+            ProtocolSwitchOverrides.of(file, List.of(), read(text), variant, PROTOCOLS).dropped())
         .containsExactly("system.config.timeout");
     assertThatThrownBy(() -> read(text, "system.protocol=raft"))
         .hasMessageContaining("cannot run the scenario's own initialBalance");

@@ -1,9 +1,9 @@
 package dev.faultline.cli;
 
 /**
- * @deprecated Use {@link ExitReporter}.
+ * @deprecated Use {@link UnexpectedExitReporter}.
  */
 @Deprecated
-public final class LastWords extends ExitReporter {
+public final class LastWords extends UnexpectedExitReporter {
   private LastWords() {}
 }

@@ -27,8 +27,8 @@ import dev.faultline.cli.command.run.VerificationRerunCommand;
 import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 import dev.faultline.cli.shard.RemoteExecutionCluster;
 import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.CommandPlugin;
 import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FamilyCommand;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.SecretVariables;
@@ -142,8 +142,8 @@ public final class Faultline {
         new TraceCommand(environment),
         new DebugCommand(environment),
         new NewCommand(environment));
-    for (FamilyCommand family : PluginLoader.providers(FamilyCommand.class)) {
-      commands.add(family.create(environment));
+    for (CommandPlugin plugin : PluginLoader.providers(CommandPlugin.class)) {
+      commands.add(plugin.create(environment));
     }
     Collections.addAll(
         commands,

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.MetricCollectorLookup;
 import dev.faultline.simulation.Upgradable;
-import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordExtensions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -237,7 +237,7 @@ class OwnFiguresTest {
 
     assertThat(
             MetricCollectorLookup.of(
-                Upgradable.of(system, system), Extensions.NONE, 0, 1, List.of()))
+                Upgradable.of(system, system), RecordExtensions.NONE, 0, 1, List.of()))
         .isNotEmpty();
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.junit;
 
-import dev.faultline.campaign.shrink.FamilyShrinker;
+import dev.faultline.campaign.shrink.ShrinkRestrictionsPlugin;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
@@ -98,7 +98,9 @@ public final class FaultlineArbitraries {
    */
   private Arbitrary<Optional<WorkloadSettings>> clients() {
     boolean isSized =
-        FamilyShrinker.of(base, subject.protocols()).filter(FamilyShrinker::keepsLoad).isPresent();
+        ShrinkRestrictionsPlugin.of(base, subject.protocols())
+            .filter(ShrinkRestrictionsPlugin::keepsLoad)
+            .isPresent();
     return base.workload().isPresent() && base.operations().isEmpty() && !isSized
         ? workloads().map(Optional::of)
         : Arbitraries.just(base.workload());

@@ -1,8 +1,8 @@
 package dev.faultline.junit;
 
+import dev.faultline.campaign.FailureReplayVerifier;
 import dev.faultline.campaign.Hang;
-import dev.faultline.campaign.ReplayCheck;
-import dev.faultline.campaign.fuzz.BudgetExcess;
+import dev.faultline.campaign.fuzz.FaultBudgetExcess;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.terminal.Ink;
@@ -24,13 +24,13 @@ final class TestFailureMessageBuilder {
 
   private final Protocols protocols;
   private final TestFailureFileWriter files;
-  private final ReplayCheck check;
+  private final FailureReplayVerifier verifier;
 
   TestFailureMessageBuilder(
       Protocols protocols, TestFailureFileWriter files, Duration hangTimeout) {
     this.protocols = protocols;
     this.files = files;
-    this.check = new ReplayCheck(protocols, hangTimeout);
+    this.verifier = new FailureReplayVerifier(protocols, hangTimeout);
   }
 
   /** Returns a headline, the output of {@code faultline run}, and the commands to reproduce it. */
@@ -51,7 +51,7 @@ final class TestFailureMessageBuilder {
       Path folder = files.writeUnended(hang, protocols);
       page(folder, rows);
       rows.whole("files", folder.toString());
-      check
+      verifier
           .loadProblem(folder.resolve(RunFolder.SCENARIO))
           .ifPresentOrElse(
               problem -> noReplay(problem, rows), () -> rows.whole("replay", files.run(folder)));
@@ -68,7 +68,7 @@ final class TestFailureMessageBuilder {
     Rows rows = new Rows(INK);
     failed
         .violation()
-        .flatMap(violation -> BudgetExcess.of(failed.scenario(), protocols))
+        .flatMap(violation -> FaultBudgetExcess.of(failed.scenario(), protocols))
         .ifPresent(excess -> rows.row("budget", excess.describe()));
     return rows.toString();
   }
@@ -86,7 +86,7 @@ final class TestFailureMessageBuilder {
       Path folder = files.write(run, execution, words -> rows.row("differs", words));
       page(folder, rows);
       rows.whole("files", folder.toString());
-      check
+      verifier
           .problem(folder.resolve(RunFolder.SCENARIO), run.result())
           .ifPresentOrElse(
               problem -> noReplay(problem, rows),

@@ -17,7 +17,7 @@ import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.ExitReporter;
+import dev.faultline.cli.UnexpectedExitReporter;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.Protocols;
@@ -107,7 +107,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
         new CampaignSettings(left, Optional.empty(), 1, OptionalLong.empty(), timeout);
     failedRun = null;
     CampaignResult result =
-        ExitReporter.during(
+        UnexpectedExitReporter.during(
             () -> Campaign.runUntil(settings, strategy, runner, this::count), this::exitMessage);
     // After a hang or with the heap exhausted, nothing more can be run.
     finished = !result.endedNormally();

@@ -50,7 +50,7 @@ final class CallStack {
 
   private static boolean isOurs(StackFrame frame) {
     return frame.getClassName().startsWith(OURS)
-        || frame.getMethodName().startsWith(BridgeMethods.PREFIX);
+        || frame.getMethodName().startsWith(SyntheticBridgeMethods.PREFIX);
   }
 
   private static boolean isOfJdk(StackFrame frame) {

@@ -15,12 +15,12 @@ import org.objectweb.asm.Opcodes;
  */
 final class ClassInstrumenter extends ClassVisitor {
   private final String parent;
-  private final BridgeMethods bridges;
+  private final SyntheticBridgeMethods bridges;
 
   private ClassInstrumenter(ClassReader source, ClassVisitor next) {
     super(Opcodes.ASM9, next);
     this.parent = source.getSuperName();
-    this.bridges = new BridgeMethods(source);
+    this.bridges = new SyntheticBridgeMethods(source);
   }
 
   /**
@@ -53,11 +53,11 @@ final class ClassInstrumenter extends ClassVisitor {
       int item = source.getItem(i);
       if (item > 0 && isMethod(source.readByte(item - 1))) {
         int name = source.getItem(source.readUnsignedShort(item + 2));
-        if (JdkCallRewrite.of(
+        if (JdkCallKind.of(
                 source.readClass(item, buffer),
                 source.readUTF8(name, buffer),
                 source.readUTF8(name + 2, buffer))
-            != JdkCallRewrite.NONE) {
+            != JdkCallKind.NONE) {
           return true;
         }
       }

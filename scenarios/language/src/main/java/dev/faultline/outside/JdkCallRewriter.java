@@ -7,7 +7,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Applies the matching {@link JdkCallRewrite} to each JDK call in a method. */
+/** Applies the matching {@link JdkCallKind} to each JDK call in a method. */
 final class JdkCallRewriter extends MethodVisitor {
   static final String RANDOM = "java/util/Random";
   static final String WATCHED_RANDOM = Type.getInternalName(InstrumentedRandom.class);
@@ -23,10 +23,10 @@ final class JdkCallRewriter extends MethodVisitor {
   private static final String OUTSIDE = Type.getInternalName(NondeterminismHooks.class);
 
   private final String parent;
-  private final BridgeMethods bridges;
+  private final SyntheticBridgeMethods bridges;
 
   /** Creates a rewriter for a method of a class whose superclass is {@code parent}. */
-  JdkCallRewriter(MethodVisitor next, String parent, BridgeMethods bridges) {
+  JdkCallRewriter(MethodVisitor next, String parent, SyntheticBridgeMethods bridges) {
     super(Opcodes.ASM9, next);
     this.parent = parent;
     this.bridges = bridges;
@@ -51,7 +51,7 @@ final class JdkCallRewriter extends MethodVisitor {
   @Override
   public void visitMethodInsn(
       int opcode, String owner, String name, String descriptor, boolean ofInterface) {
-    JdkCallRewrite action = JdkCallRewrite.of(owner, name, descriptor);
+    JdkCallKind action = JdkCallKind.of(owner, name, descriptor);
     switch (action) {
       case CLOCK, RANDOMNESS, SLEEP, THREAD -> insertHook(mv, action, owner, name);
       case RECEIVER, DEADLINE -> {
@@ -69,9 +69,9 @@ final class JdkCallRewriter extends MethodVisitor {
       }
       case NONE, RESULT, REPLACED -> {}
     }
-    String called = action == JdkCallRewrite.REPLACED ? replacement(owner) : owner;
+    String called = action == JdkCallKind.REPLACED ? replacement(owner) : owner;
     super.visitMethodInsn(opcode, called, name, descriptor, ofInterface);
-    if (action == JdkCallRewrite.RESULT) {
+    if (action == JdkCallKind.RESULT) {
       wrapResult(Type.getReturnType(descriptor));
     }
   }
@@ -84,7 +84,7 @@ final class JdkCallRewriter extends MethodVisitor {
    * Inserts the call of an {@link NondeterminismHooks} hook; the receiver is on the stack if it is
    * needed.
    */
-  static void insertHook(MethodVisitor code, JdkCallRewrite action, String owner, String name) {
+  static void insertHook(MethodVisitor code, JdkCallKind action, String owner, String name) {
     String receiver = action.needsReceiver() ? "Ljava/lang/Object;" : "";
     String descriptor = "(" + receiver + "Ljava/lang/String;)V";
     code.visitLdcInsn(nameOf(owner, name));
@@ -116,7 +116,7 @@ final class JdkCallRewriter extends MethodVisitor {
     String known = isStream ? "Ljava/util/stream/BaseStream;" : result.getDescriptor();
     String descriptor = "(" + known + ")" + known;
     super.visitMethodInsn(
-        Opcodes.INVOKESTATIC, OUTSIDE, JdkCallRewrite.RESULT.hook(), descriptor, false);
+        Opcodes.INVOKESTATIC, OUTSIDE, JdkCallKind.RESULT.hook(), descriptor, false);
     if (isStream) {
       super.visitTypeInsn(Opcodes.CHECKCAST, result.getInternalName());
     }
@@ -143,11 +143,11 @@ final class JdkCallRewriter extends MethodVisitor {
   }
 
   private static boolean needsRewriting(Handle call) {
-    JdkCallRewrite action = JdkCallRewrite.of(call.getOwner(), call.getName(), call.getDesc());
+    JdkCallKind action = JdkCallKind.of(call.getOwner(), call.getName(), call.getDesc());
     return switch (call.getTag()) {
       case Opcodes.H_INVOKESPECIAL -> false;
-      case Opcodes.H_INVOKESTATIC -> action != JdkCallRewrite.NONE && !action.needsReceiver();
-      default -> action != JdkCallRewrite.NONE;
+      case Opcodes.H_INVOKESTATIC -> action != JdkCallKind.NONE && !action.needsReceiver();
+      default -> action != JdkCallKind.NONE;
     };
   }
 }

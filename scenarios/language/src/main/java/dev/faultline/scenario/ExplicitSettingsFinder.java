@@ -32,7 +32,7 @@ record ExplicitSettingsFinder(RenamedScenarioKeys renamed) {
       return in(config);
     }
     Map<String, String> chosen =
-        values(ConfigAbbreviator.differences((Mapping) codec.write(read), read, defaults));
+        values(ConfigDefaultsStripper.differences((Mapping) codec.write(read), read, defaults));
     chosen.entrySet().removeAll(values(usual).entrySet());
     return List.copyOf(chosen.keySet());
   }

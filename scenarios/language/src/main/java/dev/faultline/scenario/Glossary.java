@@ -77,7 +77,8 @@ public final class Glossary {
 
   /** Returns the settings of a protocol under {@code system.config}. */
   public static <C extends Record> List<Setting> configuration(Protocol<C> protocol) {
-    return configuration("", NetworkDefaults.defaults(protocol, Optional.empty()), new TreeMap<>());
+    return configuration(
+        "", RttScaledDefaults.defaults(protocol, Optional.empty()), new TreeMap<>());
   }
 
   /**
@@ -135,7 +136,7 @@ public final class Glossary {
   /** Returns why each of the {@linkplain #rules invariants} of a protocol matters, by name. */
   public static <C extends Record> SequencedMap<String, String> invariants(Protocol<C> protocol) {
     List<NodeId> servers = new ServerTiersCodec(protocol.tiers()).sized(DEFAULT_SERVERS);
-    C usual = NetworkDefaults.defaults(protocol, Optional.empty());
+    C usual = RttScaledDefaults.defaults(protocol, Optional.empty());
     SequencedMap<String, String> reasons = new LinkedHashMap<>();
     invariants(protocol, usual, servers).forEach(each -> reasons.put(each.name(), each.reason()));
     Stream.concat(variants(usual, servers).stream(), drawn(usual, servers))
@@ -153,7 +154,7 @@ public final class Glossary {
   public static <C extends Record> SequencedMap<String, List<ConsistencyModel>> guarantees(
       Protocol<C> protocol, Service service) {
     List<NodeId> servers = new ServerTiersCodec(protocol.tiers()).sized(DEFAULT_SERVERS);
-    C usual = NetworkDefaults.defaults(protocol, Optional.empty());
+    C usual = RttScaledDefaults.defaults(protocol, Optional.empty());
     List<ConsistencyModel> byDefault =
         guaranteesIfPossible(protocol, usual, servers, service).orElse(List.of());
     SequencedMap<String, List<ConsistencyModel>> guarantees = new LinkedHashMap<>();

@@ -15,7 +15,7 @@ import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.TierNames;
 import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.AcceptedConfigKeys.Spelling;
-import dev.faultline.values.CommonKey;
+import dev.faultline.values.CommonConfigKey;
 import dev.faultline.values.PropertySection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,7 +50,7 @@ final class KeyAliasResolver {
    */
   static Value resolve(Value root, Protocols protocols) {
     Optional<Protocol<?>> protocol =
-        ProtocolOverrideAdapter.protocol(root.tree(), protocols).map(protocols::guarded);
+        ProtocolSwitchOverrides.protocol(root.tree(), protocols).map(protocols::guarded);
     if (protocol.isEmpty()) {
       return root;
     }
@@ -73,7 +73,7 @@ final class KeyAliasResolver {
 
   /** Refuses a number that would be ignored, or whose unit would depend on the protocol. */
   private void checkNumber(Tree rest, List<String> alias, Entry stated) {
-    if (CommonKey.needsUnit(alias.getLast())) {
+    if (CommonConfigKey.needsUnit(alias.getLast())) {
       Codecs.DURATION.read(new Value(stated.value(), dotted(alias)));
     }
     if (inMaps.contains(alias)

@@ -1,9 +1,9 @@
 package dev.faultline.scenario;
 
 import dev.faultline.check.Validation;
+import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.EffectExtension;
-import dev.faultline.scenario.fault.FaultExtensionCodec;
+import dev.faultline.scenario.fault.CustomFaultEffectCodec;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
@@ -12,7 +12,7 @@ import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.values.About;
-import dev.faultline.values.Extensions;
+import dev.faultline.values.RecordExtensions;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -46,8 +46,8 @@ public final class LanguageExtensions {
 
   private static LanguageExtensions ofFamilies() {
     LanguageExtensions all = new LanguageExtensions(List.of(), List.of(), List.of());
-    for (FamilyLanguage family : PluginLoader.providers(FamilyLanguage.class)) {
-      all = family.extend(all);
+    for (ScenarioLanguagePlugin plugin : PluginLoader.providers(ScenarioLanguagePlugin.class)) {
+      all = plugin.extend(all);
     }
     return all;
   }
@@ -59,10 +59,10 @@ public final class LanguageExtensions {
     return new LanguageExtensions(append(sections, section), faults, gates);
   }
 
-  /** Returns a copy with a fault; the key must be its {@link EffectExtension#kind}. */
-  public <E extends Record & EffectExtension> LanguageExtensions withFault(
+  /** Returns a copy with a fault; the key must be its {@link CustomFaultEffect#kind}. */
+  public <E extends Record & CustomFaultEffect> LanguageExtensions withFault(
       String key, Class<E> type) {
-    Entry<Effect> fault = new Entry<>(key, type, codecs -> FaultExtensionCodec.of(type, codecs));
+    Entry<Effect> fault = new Entry<>(key, type, codecs -> CustomFaultEffectCodec.of(type, codecs));
     return new LanguageExtensions(sections, append(faults, fault), gates);
   }
 
@@ -87,8 +87,8 @@ public final class LanguageExtensions {
     return sections.stream().map(Entry::key).toList();
   }
 
-  Extensions readSections(Keys scenario, Codecs codecs) {
-    return new Extensions(
+  RecordExtensions readSections(Keys scenario, Codecs codecs) {
+    return new RecordExtensions(
         sections.stream()
             .flatMap(
                 section -> scenario.read(section.key(), section.codec().apply(codecs)).stream())
@@ -96,7 +96,7 @@ public final class LanguageExtensions {
   }
 
   /** Writes the sections; throws rather than leave out one that has no key. */
-  List<Tree.Entry> writeSections(Extensions values, Codecs codecs) {
+  List<Tree.Entry> writeSections(RecordExtensions values, Codecs codecs) {
     return values.values().stream()
         .map(value ->
             sections.stream()
@@ -117,7 +117,7 @@ public final class LanguageExtensions {
   }
 
   OneOfCodec<Effect> addFaultsTo(OneOfCodec<Effect> effects, Codecs codecs) {
-    return addTo(effects, faults, EffectExtension::unwrap, codecs);
+    return addTo(effects, faults, CustomFaultEffect::unwrap, codecs);
   }
 
   /** Adds the description of each gate, by its key. */

@@ -4,9 +4,9 @@ import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricAlias;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.figures.MetricUnit;
-import dev.faultline.metrics.GateAlias;
 import dev.faultline.metrics.MetricLimit;
 import dev.faultline.metrics.MetricThreshold;
+import dev.faultline.metrics.MetricThresholdAlias;
 import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.form.WordListFormatter;
@@ -43,16 +43,19 @@ record MetricThresholdValidator(
             system, scenario.extensions(), service, scenario.duration().toNanos())
         .stream()
         .filter(metric ->
-            metric.alias().map(MetricAlias::namespace).equals(gate.alias().map(GateAlias::key)))
+            metric
+                .alias()
+                .map(MetricAlias::namespace)
+                .equals(gate.alias().map(MetricThresholdAlias::key)))
         .toList();
   }
 
-  private void validateAlias(MetricThreshold gate, GateAlias alias, Value check) {
+  private void validateAlias(MetricThreshold gate, MetricThresholdAlias alias, Value check) {
     List<Metric> metrics = metricsOf(gate);
     if (metrics.isEmpty()) {
       throw check.error(scenario.system().protocol() + " " + alias.absence());
     }
-    List<GateAlias.SubjectKey> keys = alias.limitWithKey(gate.key()).subject();
+    List<MetricThresholdAlias.SubjectKey> keys = alias.limitWithKey(gate.key()).subject();
     if (scenario.isStored() || keys.isEmpty()) {
       return; // Shrinking may have removed the subject, which leaves the gate undecided.
     }
@@ -119,7 +122,7 @@ record MetricThresholdValidator(
             system, scenario.extensions(), Optional.empty(), scenario.duration().toNanos());
     List<String> gates = new ArrayList<>();
     List<String> examples = new ArrayList<>();
-    for (GateAlias alias : GateAlias.installed()) {
+    for (MetricThresholdAlias alias : MetricThresholdAlias.installed()) {
       List<Metric> own = declared.stream().filter(metric -> isLimitedBy(alias, metric)).toList();
       if (!own.isEmpty()) {
         gates.add(alias.key());
@@ -145,7 +148,7 @@ record MetricThresholdValidator(
     }
   }
 
-  private static boolean isLimitedBy(GateAlias alias, Metric metric) {
+  private static boolean isLimitedBy(MetricThresholdAlias alias, Metric metric) {
     return metric.alias().map(MetricAlias::namespace).equals(Optional.of(alias.key()))
         && alias.limits().stream().anyMatch(limit -> limit.key().equals(metric.key()));
   }

@@ -8,7 +8,7 @@ import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.KubernetesManifestDetector;
 import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.scenario.tree.Tree;
-import dev.faultline.values.CommonKey;
+import dev.faultline.values.CommonConfigKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ final class MisplacedKeyDetector {
     sections.put("", Stream.concat(top.names().stream(), language.sectionKeys().stream()).toList());
     sections.put("system.", SystemCodec.KNOWN);
     protocol
-        .map(name -> NetworkDefaults.defaults(protocols.guarded(name), Optional.empty()))
+        .map(name -> RttScaledDefaults.defaults(protocols.guarded(name), Optional.empty()))
         .ifPresent(own -> add(CONFIG, codecs.record(own.getClass()), 0));
     sections.put("workload.", codecs.record(WorkloadSection.class).names());
     sections.put("network.", codecs.record(NetworkSection.class).names());
@@ -70,7 +70,7 @@ final class MisplacedKeyDetector {
     }
     MisplacedKeyDetector keys =
         new MisplacedKeyDetector(
-            ProtocolOverrideAdapter.protocol(root.tree(), protocols), protocols, codecs);
+            ProtocolSwitchOverrides.protocol(root.tree(), protocols), protocols, codecs);
     keys.check("", "", root.tree());
     for (List<String> path : PropertySectionFinder.ROOTS) {
       root.get(path.getFirst())
@@ -137,7 +137,9 @@ final class MisplacedKeyDetector {
 
   /** Returns the common key that a word stands for, if a section has it. */
   private Optional<String> commonKey(String section, String word) {
-    return CommonKey.meantBy(word).map(CommonKey::key).filter(common -> has(section, common));
+    return CommonConfigKey.meantBy(word)
+        .map(CommonConfigKey::key)
+        .filter(common -> has(section, common));
   }
 
   private boolean hasHint(String section, String key) {

@@ -13,7 +13,7 @@ import dev.faultline.network.TcpSettings;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.RequiredFeatures;
+import dev.faultline.simulation.RequiredSimulatorFeatures;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
@@ -418,7 +418,7 @@ public record NetworkSection(
   /** Returns this network, with TCP if the system needs it. */
   @API(status = API.Status.INTERNAL)
   public NetworkSection asRequiredBy(Deployment<?> system) {
-    return tcp.isEmpty() && RequiredFeatures.of(system).tcp()
+    return tcp.isEmpty() && RequiredSimulatorFeatures.of(system).tcp()
         ? over(Optional.of(TcpSettings.DEFAULT))
         : this;
   }

@@ -3,7 +3,7 @@ package dev.faultline.scenario;
 import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.AcceptedConfigKeys;
-import dev.faultline.values.CommonKey;
+import dev.faultline.values.CommonConfigKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,8 @@ final class OtherProtocolKeyHints {
     Stream<String> itself =
         Stream.of(entry.key())
             .filter(key ->
-                !(entry.value() instanceof Tree.Mapping) || CommonKey.meantBy(key).isPresent());
+                !(entry.value() instanceof Tree.Mapping)
+                    || CommonConfigKey.meantBy(key).isPresent());
     return Stream.concat(itself, inner)
         .flatMap(word ->
             synonyms(word)
@@ -46,10 +47,11 @@ final class OtherProtocolKeyHints {
 
   /** Returns the protocols that have a key for which this one has no equivalent. */
   Optional<String> owners(String key) {
-    Optional<CommonKey> common =
-        CommonKey.meantBy(key)
-            .or(() -> synonyms(key).flatMap(word -> CommonKey.meantBy(word).stream()).findFirst());
-    if (common.equals(Optional.of(CommonKey.REPLICAS))) {
+    Optional<CommonConfigKey> common =
+        CommonConfigKey.meantBy(key)
+            .or(() ->
+                synonyms(key).flatMap(word -> CommonConfigKey.meantBy(word).stream()).findFirst());
+    if (common.equals(Optional.of(CommonConfigKey.REPLICAS))) {
       return Optional.of(
           protocol + " has no replication factor; system.nodes sets the number of servers");
     }
@@ -81,7 +83,8 @@ final class OtherProtocolKeyHints {
                 keys -> keys.aliases().stream().map(spelling -> namesOf(spelling.setting(), keys)))
             .filter(names -> names.contains(word))
             .flatMap(List::stream);
-    return Stream.concat(CommonKey.meantBy(word).map(CommonKey::key).stream(), declared);
+    return Stream.concat(
+        CommonConfigKey.meantBy(word).map(CommonConfigKey::key).stream(), declared);
   }
 
   private static List<String> namesOf(String setting, AcceptedConfigKeys keys) {

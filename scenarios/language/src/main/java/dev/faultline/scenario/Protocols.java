@@ -4,7 +4,7 @@ import dev.faultline.outside.NondeterminismDetector;
 import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
-import dev.faultline.simulation.ClassPathAware;
+import dev.faultline.simulation.ClassPathAwareProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.GuardedProtocol;
@@ -52,7 +52,7 @@ public final class Protocols {
   private static SequencedMap<String, Service> services(Collection<Protocol<?>> protocols) {
     Stream<Service> provided =
         protocols.stream()
-            .map(ClassPathAware::loaderOf)
+            .map(ClassPathAwareProtocol::loaderOf)
             .filter(loader -> loader != ServiceRegistry.class.getClassLoader())
             .distinct()
             .flatMap(loader -> ServiceRegistry.visibleTo(loader).stream());
@@ -145,7 +145,7 @@ public final class Protocols {
 
   /** Loads a protocol's plug-ins, which a built-in protocol's own class loader cannot see. */
   private static Protocol<?> extended(Protocol<?> protocol, ClassLoader loader) {
-    if (protocol instanceof ClassPathAware aware) {
+    if (protocol instanceof ClassPathAwareProtocol aware) {
       return aware.withClassPathOf(loader);
     }
     try {
@@ -288,7 +288,8 @@ public final class Protocols {
   }
 
   /**
-   * Returns a copy that accepts only {@link ClassPathAware} protocols, with this error for others.
+   * Returns a copy that accepts only {@link ClassPathAwareProtocol} protocols, with this error for
+   * others.
    */
   @API(status = API.Status.INTERNAL)
   public Protocols onlyClassPathAware(String message) {
@@ -300,7 +301,7 @@ public final class Protocols {
     if (classPathError.isPresent()
         && SpellingSuggester.nearest(name, names())
             .flatMap(this::find)
-            .filter(ClassPathAware.class::isInstance)
+            .filter(ClassPathAwareProtocol.class::isInstance)
             .isEmpty()) {
       throw new ScenarioException(classPathError.get());
     }

@@ -11,7 +11,7 @@ import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.About;
-import dev.faultline.values.Extensions;
+import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -69,7 +69,7 @@ public record Scenario(
         Optional<FuzzSection> fuzz,
     @About("The bug that the scenario reproduces.") Optional<Found> found) {
   public Scenario {
-    operations = Extensions.copyOf(operations);
+    operations = RecordExtensions.copyOf(operations);
     faults = List.copyOf(faults);
     checks = List.copyOf(checks);
     // Campaigns and shrinking remove nodes, which failure domains may still list.
@@ -182,18 +182,19 @@ public record Scenario(
    * #operations}, and reach the settings of a run with that list.
    */
   @API(status = API.Status.INTERNAL)
-  public Extensions extensions() {
-    return Extensions.in(operations);
+  public RecordExtensions extensions() {
+    return RecordExtensions.in(operations);
   }
 
   @Override
   public final boolean equals(@Nullable Object other) {
-    return other instanceof Scenario that && Extensions.areEqual(this, that, Scenario::operations);
+    return other instanceof Scenario that
+        && RecordExtensions.areEqual(this, that, Scenario::operations);
   }
 
   @Override
   public final int hashCode() {
-    return Extensions.hash(this);
+    return RecordExtensions.hash(this);
   }
 
   /** Returns whether Faultline wrote this scenario, as a recording or a stored failure. */

@@ -6,7 +6,7 @@ import dev.faultline.random.Chance;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunSettings.Bounds;
-import dev.faultline.values.Extensions;
+import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -42,7 +42,7 @@ public final class ScenarioDraft {
   public Optional<Found> found;
 
   @API(status = API.Status.INTERNAL)
-  public Extensions extensions;
+  public RecordExtensions extensions;
 
   ScenarioDraft(Scenario from) {
     name = from.name();

@@ -8,7 +8,7 @@ import dev.faultline.random.Chance;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
-import dev.faultline.scenario.form.FamilyNames;
+import dev.faultline.scenario.form.ExtraNodeNames;
 import dev.faultline.scenario.form.GeographyCodecs;
 import dev.faultline.scenario.form.LazyCodec;
 import dev.faultline.scenario.form.RecordCodec;
@@ -22,8 +22,8 @@ import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.simulation.TierNames;
 import dev.faultline.values.Drift;
-import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -128,11 +128,11 @@ record ScenarioGrammar(
         protocols.language());
   }
 
-  private static FamilyNames familyNames(Deployment<?> system) {
-    return PluginLoader.providers(FamilyLanguage.class).stream()
+  private static ExtraNodeNames familyNames(Deployment<?> system) {
+    return PluginLoader.providers(ScenarioLanguagePlugin.class).stream()
         .flatMap(family -> family.names(system).stream())
         .findFirst()
-        .orElse(FamilyNames.NONE);
+        .orElse(ExtraNodeNames.NONE);
   }
 
   /** Returns the grammar that covers all protocols, for the JSON Schema. */
@@ -166,7 +166,7 @@ record ScenarioGrammar(
    * @param violationNames the codec for the name of a check whose violation can be expected
    * @param sections the scenario's extensions, which the caller reads and writes
    */
-  RecordCodec<Scenario> scenario(Codec<String> violationNames, Extensions sections) {
+  RecordCodec<Scenario> scenario(Codec<String> violationNames, RecordExtensions sections) {
     FaultCodec fault =
         new FaultCodec(capabilities, time, vocabulary.withTriggersOf(sections), language, codecs);
     return codecs

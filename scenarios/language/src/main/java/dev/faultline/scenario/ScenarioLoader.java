@@ -126,7 +126,7 @@ public final class ScenarioLoader {
   /** Applies an override, which may use any name of a key. */
   static Tree override(String override, Tree tree, Protocols protocols) {
     Optional<Protocol<?>> protocol =
-        ProtocolOverrideAdapter.protocol(tree, protocols).map(protocols::guarded);
+        ProtocolSwitchOverrides.protocol(tree, protocols).map(protocols::guarded);
     boolean setsTier = protocol.isPresent() && override.startsWith("system.nodes.");
     Tree base = setsTier ? KeyAliasResolver.withNodesByTier(tree, protocol.get()) : tree;
     Tree changed = override(override, base, protocol);
@@ -177,16 +177,16 @@ public final class ScenarioLoader {
     Tree tree = original;
     Optional<String> replaced = Optional.empty();
     for (String override : overrides) {
-      Optional<String> before = ProtocolOverrideAdapter.protocol(tree, protocols);
+      Optional<String> before = ProtocolSwitchOverrides.protocol(tree, protocols);
       Tree unchanged = tree;
       tree = override(override, tree, protocols);
       SuspectedTypo.in(override, unchanged).ifPresent(typos::add);
-      if (!before.equals(ProtocolOverrideAdapter.protocol(tree, protocols))) {
+      if (!before.equals(ProtocolSwitchOverrides.protocol(tree, protocols))) {
         replaced = before;
       }
     }
     if (replaced.isPresent()) {
-      ProtocolOverrideAdapter.rejectLeftoverSettings(replaced.get(), tree, protocols);
+      ProtocolSwitchOverrides.rejectLeftoverSettings(replaced.get(), tree, protocols);
     }
     return tree;
   }

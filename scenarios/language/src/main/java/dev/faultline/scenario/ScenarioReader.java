@@ -18,7 +18,7 @@ import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.Durations;
-import dev.faultline.values.Extensions;
+import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
@@ -44,8 +44,8 @@ record ScenarioReader(Protocols protocols, Path folder) {
   /** Reads a scenario, which is called {@code name} unless it states a name. */
   Scenario read(Value root, String name) {
     Scenario scenario = decode(root, name);
-    for (FamilyLanguage family : PluginLoader.providers(FamilyLanguage.class)) {
-      family.validateEnvironment(scenario, root, protocols);
+    for (ScenarioLanguagePlugin plugin : PluginLoader.providers(ScenarioLanguagePlugin.class)) {
+      plugin.validateEnvironment(scenario, root, protocols);
     }
     return scenario;
   }
@@ -105,7 +105,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
     List<Check> checks =
         keys.read("checks", grammar.checks()).orElseGet(() -> grammar.available().usual(recovery));
     Deployment<?> deployment = protocols.deploy(system);
-    Extensions sections = grammar.language().readSections(keys, grammar.codecs());
+    RecordExtensions sections = grammar.language().readSections(keys, grammar.codecs());
     RecordCodec<Scenario> scenario =
         grammar
             .scenario(
@@ -130,8 +130,8 @@ record ScenarioReader(Protocols protocols, Path folder) {
     List<Value> writtenChecks =
         keys.get("checks").map(list -> list.items(grammar.checks())).orElse(List.of());
     SloGateValidator.refuse(read, writtenChecks, protocols.service(read));
-    for (FamilyLanguage family : PluginLoader.providers(FamilyLanguage.class)) {
-      family.validate(read, root, deployment);
+    for (ScenarioLanguagePlugin plugin : PluginLoader.providers(ScenarioLanguagePlugin.class)) {
+      plugin.validate(read, root, deployment);
     }
 
     new MetricThresholdValidator(read, deployment, protocols.service(read)).refuse(writtenChecks);
@@ -194,7 +194,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
    * too short.
    */
   private Scenario scaledToNetwork(Scenario read, Keys keys, Codecs codecs) {
-    SystemCodec codec = new SystemCodec(protocols, codecs, NetworkDefaults.of(read));
+    SystemCodec codec = new SystemCodec(protocols, codecs, RttScaledDefaults.of(read));
     try {
       SystemSection system = keys.require("system", codec);
       return read.edited(draft -> draft.system = system);

@@ -39,7 +39,7 @@ public final class ScenarioWriter {
 
   /** Prints a scenario without default values and without generated fault ids. */
   public String printBriefly(Scenario scenario) {
-    ScenarioAbbreviator abbreviation = new ScenarioAbbreviator(scenario, protocols);
+    ScenarioDefaultsStripper abbreviation = new ScenarioDefaultsStripper(scenario, protocols);
     boolean usualIds = withUsualIds(scenario).faults().equals(scenario.faults());
     return YamlPrinter.print(
         protocols
@@ -60,7 +60,7 @@ public final class ScenarioWriter {
 
   /** Returns a scenario with the same protocol and service, and defaults for everything else. */
   public Scenario defaults(Scenario scenario) {
-    return new ScenarioAbbreviator(scenario, protocols).defaults();
+    return new ScenarioDefaultsStripper(scenario, protocols).defaults();
   }
 
   /**

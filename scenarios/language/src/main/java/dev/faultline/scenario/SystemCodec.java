@@ -68,7 +68,7 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
     int spares = keys.read("spares", Codecs.count(0, MAX_SPARES)).orElse(0);
     Tier first = protocol.tiers().getFirst();
     int nodes = first.among(members).size();
-    C defaults = NetworkDefaults.defaults(protocol, roundTrip);
+    C defaults = RttScaledDefaults.defaults(protocol, roundTrip);
     RecordCodec<C> codec = config(defaults, members);
     Optional<Tree> written = keys.get("config").map(Value::tree);
     ExplicitSettingsFinder settings = new ExplicitSettingsFinder(codec.renamed());
@@ -152,7 +152,7 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
   }
 
   <C extends Record> RecordCodec<C> config(Protocol<C> protocol, List<NodeId> servers) {
-    return config(NetworkDefaults.defaults(protocol, Optional.empty()), servers);
+    return config(RttScaledDefaults.defaults(protocol, Optional.empty()), servers);
   }
 
   private <C extends Record> RecordCodec<C> config(C defaults, List<NodeId> servers) {

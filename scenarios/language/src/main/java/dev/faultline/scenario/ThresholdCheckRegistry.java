@@ -2,7 +2,6 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.Validation;
 import dev.faultline.metrics.AvailabilityThreshold;
-import dev.faultline.metrics.GateAlias;
 import dev.faultline.metrics.ImpactThreshold.ExecutedTwice;
 import dev.faultline.metrics.ImpactThreshold.RequestsLost;
 import dev.faultline.metrics.ImpactThreshold.TimeToDetect;
@@ -12,6 +11,7 @@ import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.LevelThreshold;
 import dev.faultline.metrics.MessagesPerOperation;
 import dev.faultline.metrics.MetricThreshold;
+import dev.faultline.metrics.MetricThresholdAlias;
 import dev.faultline.metrics.OperationOutcomeThreshold;
 import dev.faultline.metrics.WindowedThreshold;
 import dev.faultline.scenario.form.Codecs;
@@ -66,14 +66,14 @@ final class ThresholdCheckRegistry {
                 "writesLost",
                 WritesLost.class,
                 ThresholdCodecs.NUMBER.as(WritesLost::new, WritesLost::threshold));
-    for (GateAlias alias : GateAlias.installed()) {
+    for (MetricThresholdAlias alias : MetricThresholdAlias.installed()) {
       gates =
           gates.or(
               alias.key(),
               alias.about(),
               check ->
                   check instanceof MetricThreshold gate && gate.alias().equals(Optional.of(alias)),
-              new GateAliasCodec(alias).as(gate -> gate, MetricThreshold.class::cast));
+              new MetricThresholdAliasCodec(alias).as(gate -> gate, MetricThreshold.class::cast));
     }
     return gates.or(
         MetricThresholdCodec.KEY,

@@ -18,7 +18,7 @@ import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.LayeredDeployment;
 import dev.faultline.trace.SilentFact;
 import dev.faultline.values.ClassValues;
-import dev.faultline.values.Extensions;
+import dev.faultline.values.RecordExtensions;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
   }
 
   /** Returns a copy that also has the triggers which these sections define. */
-  Vocabulary withTriggersOf(Extensions sections) {
+  Vocabulary withTriggersOf(RecordExtensions sections) {
     Stream<String> defined =
         sections.all(TriggerDefinitions.class).stream()
             .flatMap(section -> section.triggers().keySet().stream());

@@ -1,6 +1,6 @@
 package dev.faultline.spark;
 
-import dev.faultline.spark.shared.Tasks;
+import dev.faultline.spark.shared.RemoteTaskRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,9 +24,9 @@ public final class SparkMain {
   /** Runs a command and ends the process with its exit code. */
   public static void main(String[] arguments) {
     try {
-      Installation.requireJdk(Runtime.version(), "the driver");
+      UnpackedInstallation.requireJdk(Runtime.version(), "the driver");
       requireSpark();
-      run(new SparkTasks(SparkSettings.read()), arguments);
+      run(new SparkTaskRunner(SparkSettings.read()), arguments);
     } catch (IllegalArgumentException e) {
       exit(e.getMessage(), BAD_INPUT);
     } catch (IOException e) {
@@ -42,11 +42,11 @@ public final class SparkMain {
     }
   }
 
-  private static void run(Tasks tasks, String[] arguments)
+  private static void run(RemoteTaskRunner tasks, String[] arguments)
       throws IOException, ReflectiveOperationException {
     Path folder = Files.createTempDirectory("faultline-spark-");
     Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder), "cleanup"));
-    Installation faultline = Installation.unpack(folder);
+    UnpackedInstallation faultline = UnpackedInstallation.unpack(folder);
     // The determinism canary starts a second JVM with this class path.
     System.setProperty("java.class.path", faultline.classPath());
     System.setProperty("faultline.library", faultline.library().toString());
@@ -54,7 +54,7 @@ public final class SparkMain {
     Thread.currentThread().setContextClassLoader(loader);
     loader
         .loadClass(DRIVER)
-        .getMethod("run", Tasks.class, Path.class, String[].class)
+        .getMethod("run", RemoteTaskRunner.class, Path.class, String[].class)
         .invoke(null, tasks, folder, arguments);
   }
 

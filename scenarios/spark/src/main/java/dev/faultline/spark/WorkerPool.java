@@ -1,7 +1,7 @@
 package dev.faultline.spark;
 
-import dev.faultline.spark.shared.Archives;
-import dev.faultline.spark.shared.Tasks;
+import dev.faultline.spark.shared.RemoteTaskRunner;
+import dev.faultline.spark.shared.ZipArchives;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class WorkerPool {
   /** Unpacks an archive into the data folder, unless that has been done. */
   synchronized void unpack(Path archive) throws IOException {
     if (!unpacked.contains(archive)) {
-      Archives.unpack(archive, "", data);
+      ZipArchives.unpack(archive, "", data);
       unpacked.add(archive);
     }
   }
@@ -56,7 +56,8 @@ final class WorkerPool {
    *
    * @throws IOException if no worker JVM can be started, or the request was cancelled
    */
-  Tasks.Reply run(Tasks.Request request, BooleanSupplier cancelled) throws IOException {
+  RemoteTaskRunner.Reply run(RemoteTaskRunner.Request request, BooleanSupplier cancelled)
+      throws IOException {
     if (!request.needsOwnJvm()) {
       return sendToShared(request).await(cancelled);
     }
@@ -66,7 +67,8 @@ final class WorkerPool {
     return call.await(cancelled);
   }
 
-  private synchronized WorkerProcess.Call sendToShared(Tasks.Request request) throws IOException {
+  private synchronized WorkerProcess.Call sendToShared(RemoteTaskRunner.Request request)
+      throws IOException {
     if (shared == null || shared.isRetired()) {
       shared = start();
     }

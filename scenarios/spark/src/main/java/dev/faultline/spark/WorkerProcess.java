@@ -1,7 +1,7 @@
 package dev.faultline.spark;
 
-import dev.faultline.spark.shared.Tasks;
-import dev.faultline.spark.shared.WorkerLines;
+import dev.faultline.spark.shared.RemoteTaskRunner;
+import dev.faultline.spark.shared.WorkerLineProtocol;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -18,7 +18,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
-/** An executor's side of one worker JVM; see {@link WorkerLines}. Any thread may call it. */
+/** An executor's side of one worker JVM; see {@link WorkerLineProtocol}. Any thread may call it. */
 final class WorkerProcess {
   private static final long POLL_MILLIS = 100;
 
@@ -28,7 +28,8 @@ final class WorkerProcess {
   private final Process process;
   private final BufferedReader output;
   private final PrintStream input;
-  private final Map<Long, CompletableFuture<Tasks.Reply>> open = new ConcurrentHashMap<>();
+  private final Map<Long, CompletableFuture<RemoteTaskRunner.Reply>> open =
+      new ConcurrentHashMap<>();
   private final AtomicLong ids = new AtomicLong();
   private volatile boolean retired;
   private volatile boolean ended;
@@ -36,7 +37,7 @@ final class WorkerProcess {
   /** A request that was sent. */
   interface Call {
     /** Waits for the reply, or cancels the request and throws. */
-    Tasks.Reply await(BooleanSupplier cancelled) throws IOException;
+    RemoteTaskRunner.Reply await(BooleanSupplier cancelled) throws IOException;
   }
 
   private WorkerProcess(Process process) {
@@ -60,7 +61,7 @@ final class WorkerProcess {
 
   private void awaitReady() throws IOException {
     for (String line = output.readLine();
-        !WorkerLines.READY.equals(line);
+        !WorkerLineProtocol.READY.equals(line);
         line = output.readLine()) {
       if (line == null) {
         throw new IOException(
@@ -74,14 +75,15 @@ final class WorkerProcess {
 
   Call send(String request) {
     long id = ids.incrementAndGet();
-    CompletableFuture<Tasks.Reply> reply = new CompletableFuture<>();
+    CompletableFuture<RemoteTaskRunner.Reply> reply = new CompletableFuture<>();
     open.put(id, reply);
     input.println(id + " " + request);
     return cancelled -> await(id, reply, cancelled);
   }
 
-  private Tasks.Reply await(
-      long id, CompletableFuture<Tasks.Reply> reply, BooleanSupplier cancelled) throws IOException {
+  private RemoteTaskRunner.Reply await(
+      long id, CompletableFuture<RemoteTaskRunner.Reply> reply, BooleanSupplier cancelled)
+      throws IOException {
     try {
       while (!cancelled.getAsBoolean()) {
         try {
@@ -108,11 +110,13 @@ final class WorkerProcess {
     throw new InterruptedIOException("the task was cancelled");
   }
 
-  private Tasks.Reply lost() {
+  private RemoteTaskRunner.Reply lost() {
     int code = process.onExit().join().exitValue();
     return KILLED.contains(code)
-        ? new Tasks.Reply(Tasks.Status.EXECUTOR_LOST, "its JVM was killed (exit code " + code + ")")
-        : new Tasks.Reply(Tasks.Status.JVM_LOST, "its JVM ended with exit code " + code);
+        ? new RemoteTaskRunner.Reply(
+            RemoteTaskRunner.Status.EXECUTOR_LOST, "its JVM was killed (exit code " + code + ")")
+        : new RemoteTaskRunner.Reply(
+            RemoteTaskRunner.Status.JVM_LOST, "its JVM ended with exit code " + code);
   }
 
   private void readAnswers() {
@@ -130,13 +134,15 @@ final class WorkerProcess {
   }
 
   private void receive(String line) {
-    if (line.equals(WorkerLines.UNUSABLE)) {
+    if (line.equals(WorkerLineProtocol.UNUSABLE)) {
       retire();
-    } else if (line.startsWith(WorkerLines.ANSWER) && line.endsWith(WorkerLines.END)) {
-      String[] words = line.substring(0, line.length() - WorkerLines.END.length()).split(" ", 3);
-      CompletableFuture<Tasks.Reply> reply = open.get(Long.parseLong(words[1]));
+    } else if (line.startsWith(WorkerLineProtocol.ANSWER)
+        && line.endsWith(WorkerLineProtocol.END)) {
+      String[] words =
+          line.substring(0, line.length() - WorkerLineProtocol.END.length()).split(" ", 3);
+      CompletableFuture<RemoteTaskRunner.Reply> reply = open.get(Long.parseLong(words[1]));
       if (reply != null) {
-        reply.complete(new Tasks.Reply(Tasks.Status.ANSWERED, words[2]));
+        reply.complete(new RemoteTaskRunner.Reply(RemoteTaskRunner.Status.ANSWERED, words[2]));
       }
     } else {
       log(line);

@@ -10,7 +10,7 @@ import dev.faultline.cli.terminal.Ink;
 import dev.faultline.spark.FragileProtocol.Mode;
 import dev.faultline.spark.Project.Output;
 import dev.faultline.spark.runtime.Driver;
-import dev.faultline.spark.shared.Tasks;
+import dev.faultline.spark.shared.RemoteTaskRunner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -299,7 +299,7 @@ class ClusterCommandsTest {
   }
 
   /** One executor with two slots. */
-  private final class ThreadTasks implements Tasks {
+  private final class ThreadTasks implements RemoteTaskRunner {
     private final ExecutorService threads = Executors.newFixedThreadPool(2);
     private final AtomicInteger cancellations = new AtomicInteger();
     private final WorkerPool workers;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.spark.Project.Output;
-import dev.faultline.spark.shared.Archives;
+import dev.faultline.spark.shared.ZipArchives;
 import java.io.DataInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -54,7 +54,7 @@ class SparkSubmitTest {
   static void startCluster() throws IOException {
     spark = new LocalSpark(machines);
     spark.startWorker();
-    Archives.unpack(LocalSpark.JAR, "faultline/", machines.resolve("faultline"));
+    ZipArchives.unpack(LocalSpark.JAR, "faultline/", machines.resolve("faultline"));
   }
 
   @AfterAll
@@ -194,7 +194,7 @@ class SparkSubmitTest {
   @Test
   void aJdkThatIsTooOldGetsOneLine() throws Exception {
     assertThatThrownBy(
-            () -> Installation.requireJdk(Runtime.Version.parse("17.0.15"), "an executor"))
+            () -> UnpackedInstallation.requireJdk(Runtime.Version.parse("17.0.15"), "an executor"))
         .hasMessageStartingWith("needs a JDK 21 or newer; an executor has 17.");
     try (DataInputStream code =
         new DataInputStream(SparkMain.class.getResourceAsStream("SparkMain.class"))) {

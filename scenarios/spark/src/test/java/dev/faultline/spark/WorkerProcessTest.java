@@ -3,8 +3,8 @@ package dev.faultline.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.spark.shared.Tasks;
-import dev.faultline.spark.shared.WorkerLines;
+import dev.faultline.spark.shared.RemoteTaskRunner;
+import dev.faultline.spark.shared.WorkerLineProtocol;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -20,12 +20,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WorkerProcessTest {
   private static WorkerProcess start(String script) throws IOException {
-    return WorkerProcess.start(List.of("sh", "-c", "echo " + WorkerLines.READY + "; " + script));
+    return WorkerProcess.start(
+        List.of("sh", "-c", "echo " + WorkerLineProtocol.READY + "; " + script));
   }
 
   @ParameterizedTest
   @CsvSource({"exit 9, JVM_LOST", "kill -KILL $$, EXECUTOR_LOST", "kill -TERM $$, EXECUTOR_LOST"})
-  void aKillIsNotAttributedToTheWorker(String end, Tasks.Status status) throws IOException {
+  void aKillIsNotAttributedToTheWorker(String end, RemoteTaskRunner.Status status)
+      throws IOException {
     WorkerProcess worker = start("read request; " + end);
 
     assertThat(worker.send("work").await(() -> false).status()).isEqualTo(status);

@@ -95,7 +95,7 @@ final class HistoryPartitionChecker {
     }
   }
 
-  /** Runs a {@link BestFirstSearch} if the quick check was inconclusive. */
+  /** Runs a {@link BestFirstLinearizationSearch} if the quick check was inconclusive. */
   void checkBestFirst(LinearizationSearchBudget budget) {
     if (verdict == Verdict.UNDECIDED) {
       verdict =
@@ -109,7 +109,8 @@ final class HistoryPartitionChecker {
 
   private End searchBestFirst(LinearizationSearchBudget budget) {
     LinearizationSearchBudget slice = budget.slice(budget.left() / 2);
-    BestFirstSearch search = new BestFirstSearch(part.number(true, budget.maxWords()), slice);
+    BestFirstLinearizationSearch search =
+        new BestFirstLinearizationSearch(part.number(true, budget.maxWords()), slice);
     End end = search.run();
     budget.join(slice);
     if (end == End.EXHAUSTED) {

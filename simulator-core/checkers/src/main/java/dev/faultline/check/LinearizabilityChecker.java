@@ -54,7 +54,7 @@ public final class LinearizabilityChecker implements HistoryChecker {
     List<Operation> ordered = new ArrayList<>(history);
     ordered.sort(Linearizability.BY_INVOCATION);
     HistoryReport report =
-        specification instanceof CustomLinearizabilityModel<?, ?, ?> specialized
+        specification instanceof ModelWithOwnLinearizer<?, ?, ?> specialized
             ? specialized.check(ordered, this::search)
             : search(specification, ordered);
     return VacuousHistory.isVacuous(history) ? report.withWarning(VacuousHistory.WARNING) : report;

@@ -10,18 +10,21 @@ import org.jspecify.annotations.Nullable;
 
 /** A base class for invariants that takes the name, reason and observed facts as arguments. */
 public abstract class NamedInvariant implements Invariant {
-  private final InvariantGroup group;
+  private final InvariantGroupSettings group;
   private final String name;
   private final String reason;
   private final List<Class<? extends Fact>> observed;
 
   protected NamedInvariant(String name, String reason, List<Class<? extends Fact>> observed) {
-    this(InvariantGroup.NONE, name, reason, observed);
+    this(InvariantGroupSettings.NONE, name, reason, observed);
   }
 
   /** Creates an invariant of a group; the name is without the group's prefix. */
   protected NamedInvariant(
-      InvariantGroup group, String name, String reason, List<Class<? extends Fact>> observed) {
+      InvariantGroupSettings group,
+      String name,
+      String reason,
+      List<Class<? extends Fact>> observed) {
     this.group = group;
     this.name = group.prefix() + name;
     this.reason = reason;

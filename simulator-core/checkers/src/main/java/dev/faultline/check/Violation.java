@@ -1,7 +1,7 @@
 package dev.faultline.check;
 
 import dev.faultline.history.Operation;
-import dev.faultline.values.Extensions;
+import dev.faultline.values.RecordExtensions;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -53,7 +53,7 @@ public record Violation(
   public Violation {
     // A copy with another message must not keep the parts of the former one.
     boolean hasParts = parts(evidence).filter(parts -> parts.text().equals(message)).isPresent();
-    evidence = hasParts ? Extensions.copyOf(evidence) : List.copyOf(evidence);
+    evidence = hasParts ? RecordExtensions.copyOf(evidence) : List.copyOf(evidence);
     operations = List.copyOf(operations);
   }
 
@@ -157,7 +157,8 @@ public record Violation(
 
   /** Returns a copy with another message, which may have details and a signature. */
   public Violation withMessage(ViolationMessage other) {
-    Extensions stored = other.isPlain() ? Extensions.NONE : Extensions.NONE.with(new Parts(other));
+    RecordExtensions stored =
+        other.isPlain() ? RecordExtensions.NONE : RecordExtensions.NONE.with(new Parts(other));
     return new Violation(
         check,
         other.text(),
@@ -172,7 +173,7 @@ public record Violation(
   }
 
   private static Optional<ViolationMessage> parts(List<Sighting> evidence) {
-    return Extensions.in(evidence).get(Parts.class).map(Parts::message);
+    return RecordExtensions.in(evidence).get(Parts.class).map(Parts::message);
   }
 
   /**
@@ -219,11 +220,12 @@ public record Violation(
 
   @Override
   public final boolean equals(@Nullable Object other) {
-    return other instanceof Violation that && Extensions.areEqual(this, that, Violation::evidence);
+    return other instanceof Violation that
+        && RecordExtensions.areEqual(this, that, Violation::evidence);
   }
 
   @Override
   public final int hashCode() {
-    return Extensions.hash(this);
+    return RecordExtensions.hash(this);
   }
 }

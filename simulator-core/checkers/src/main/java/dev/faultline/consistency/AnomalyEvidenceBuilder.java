@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class AnomalyEvidenceBuilder {
   private final LinearizabilityFindingBuilder builder;
 
-  AnomalyEvidenceBuilder(ModelAdapter specification) {
+  AnomalyEvidenceBuilder(UntypedModelAdapter specification) {
     builder = new LinearizabilityFindingBuilder(specification.model());
   }
 

@@ -6,10 +6,10 @@ import java.util.List;
 /**
  * The ways in which a value can have been written. There is at most one if values are unique.
  *
- * @param all ordered by {@link SourceWrites#invoked}
+ * @param all ordered by {@link WritesObservedByRead#invoked}
  * @param complete false if there were too many to list
  */
-record CandidateWrites(List<SourceWrites> all, boolean complete) {
+record CandidateWrites(List<WritesObservedByRead> all, boolean complete) {
   static final CandidateWrites NONE = new CandidateWrites(List.of(), true);
 
   boolean isImpossible() {
@@ -21,7 +21,7 @@ record CandidateWrites(List<SourceWrites> all, boolean complete) {
   }
 
   /** Returns those whose updates had all been invoked by a time. */
-  List<SourceWrites> invokedBy(long time) {
+  List<WritesObservedByRead> invokedBy(long time) {
     return all.subList(0, BinarySearch.countWhile(all, sources -> sources.invoked() <= time));
   }
 }

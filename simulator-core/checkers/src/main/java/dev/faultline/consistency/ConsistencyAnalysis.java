@@ -39,7 +39,8 @@ final class ConsistencyAnalysis {
       new EnumMap<>(ConsistencyModel.class);
   private final Set<ConsistencyModel> violatedByAssumption = EnumSet.noneOf(ConsistencyModel.class);
 
-  ConsistencyAnalysis(ModelAdapter specification, List<Operation> operations, long maxSteps) {
+  ConsistencyAnalysis(
+      UntypedModelAdapter specification, List<Operation> operations, long maxSteps) {
     this.operations = operations;
     this.maxSteps = maxSteps;
     history = new ReadWriteHistory(specification, operations);

@@ -31,12 +31,12 @@ public final class ConsistencyChecker implements HistoryChecker {
   private static final long BASE_STEPS = 5_000_000;
   private static final long STEPS_PER_OPERATION = 300;
 
-  private final ModelAdapter specification;
+  private final UntypedModelAdapter specification;
   private final OptionalLong maxSteps;
   private final EventualConvergenceCheck.Deadline deadline;
 
   private ConsistencyChecker(
-      ModelAdapter specification,
+      UntypedModelAdapter specification,
       OptionalLong maxSteps,
       EventualConvergenceCheck.Deadline deadline) {
     this.specification = specification;
@@ -47,7 +47,9 @@ public final class ConsistencyChecker implements HistoryChecker {
   /** Returns a checker whose searches may take 5 million steps, and 300 more per operation. */
   public static ConsistencyChecker of(Model<?, ?, ?> dataType) {
     return new ConsistencyChecker(
-        ModelAdapter.of(dataType), OptionalLong.empty(), EventualConvergenceCheck.Deadline.NONE);
+        UntypedModelAdapter.of(dataType),
+        OptionalLong.empty(),
+        EventualConvergenceCheck.Deadline.NONE);
   }
 
   /** Returns a copy whose searches give up after this many steps each. */

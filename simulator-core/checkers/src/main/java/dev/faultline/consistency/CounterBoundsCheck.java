@@ -17,7 +17,7 @@ import java.util.Optional;
  * steps of one, the bounds are exact for read-your-writes, and for monotonic reads if it only
  * grows.
  */
-record CounterBoundsCheck(ModelAdapter specification, CounterHistory counter) {
+record CounterBoundsCheck(UntypedModelAdapter specification, CounterHistory counter) {
   ConsistencyVerdict check(ConsistencyModel model) {
     Optional<Finding> finding =
         switch (model) {

@@ -188,7 +188,7 @@ final class EventualConvergenceCheck {
   }
 
   private Optional<Finding> lostWrite(ReadAccess read) {
-    List<SourceWrites> candidates = read.candidates().all();
+    List<WritesObservedByRead> candidates = read.candidates().all();
     if (!read.candidates().complete()
         || candidates.stream().anyMatch(sources -> lost(read.key(), sources).isEmpty())) {
       return Optional.empty();
@@ -208,7 +208,7 @@ final class EventualConvergenceCheck {
   }
 
   /** Returns the acknowledged updates that a value neither contains nor can have replaced. */
-  private static List<WriteAccess> lost(KeyHistory key, SourceWrites sources) {
+  private static List<WriteAccess> lost(KeyHistory key, WritesObservedByRead sources) {
     if (sources.base() != null) {
       return List.of();
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * its own, so that every remaining element identifies its addition.
  */
 final class ExternalReadsAndWrites {
-  private final ModelAdapter specification;
+  private final UntypedModelAdapter specification;
   private final Map<Object, Set<Object>> repeatedElements = new HashMap<>();
 
   /** The key of the register that tells whether a set has an element. */
@@ -29,7 +29,7 @@ final class ExternalReadsAndWrites {
     }
   }
 
-  ExternalReadsAndWrites(ModelAdapter specification, List<HistoryEvent> events) {
+  ExternalReadsAndWrites(UntypedModelAdapter specification, List<HistoryEvent> events) {
     this.specification = specification;
     Set<Access> added = new HashSet<>();
     for (HistoryEvent event : events) {

@@ -19,7 +19,7 @@ final class HistoryBySession {
   private final List<Operation> failed = new ArrayList<>();
   private final @Nullable HistoryEvent[] next;
 
-  HistoryBySession(ModelAdapter specification, List<Operation> history) {
+  HistoryBySession(UntypedModelAdapter specification, List<Operation> history) {
     List<Operation> ordered = new ArrayList<>(specification.atomicParts(history));
     ordered.sort(Comparator.comparingLong(Operation::invoked).thenComparingLong(Operation::id));
     next = new HistoryEvent[ordered.size()];

@@ -14,18 +14,18 @@ import java.util.Optional;
 final class InterleavingFailureExplainer {
   private static final int MAX_SHOWN = 3;
 
-  private final ModelAdapter specification;
+  private final UntypedModelAdapter specification;
   private final Map<Object, Object> states = new HashMap<>();
   private final Map<Object, HistoryEvent> lastWrites = new HashMap<>();
   private final Map<Integer, HistoryEvent> lastOfSession = new HashMap<>();
   private final BitSet executed = new BitSet();
 
-  private InterleavingFailureExplainer(ModelAdapter specification) {
+  private InterleavingFailureExplainer(UntypedModelAdapter specification) {
     this.specification = specification;
   }
 
   static Finding explain(
-      ModelAdapter specification, HistoryBySession sessions, List<HistoryEvent> prefix) {
+      UntypedModelAdapter specification, HistoryBySession sessions, List<HistoryEvent> prefix) {
     InterleavingFailureExplainer order = new InterleavingFailureExplainer(specification);
     prefix.forEach(order::execute);
     // The search abandons an order early, so continue it to the operations that are impossible.

@@ -63,7 +63,7 @@ final class InterleavingSearch {
 
   private record Move(Call call, State before) {}
 
-  private final ModelAdapter specification;
+  private final UntypedModelAdapter specification;
   private final HistoryBySession sessions;
   private final ConsistencySearchBudget budget;
   private final List<Call> calls = new ArrayList<>();
@@ -82,7 +82,9 @@ final class InterleavingSearch {
   private int fewestResultsLeft = Integer.MAX_VALUE;
 
   InterleavingSearch(
-      ModelAdapter specification, HistoryBySession sessions, ConsistencySearchBudget budget) {
+      UntypedModelAdapter specification,
+      HistoryBySession sessions,
+      ConsistencySearchBudget budget) {
     this.specification = specification;
     this.sessions = sessions;
     this.budget = budget;

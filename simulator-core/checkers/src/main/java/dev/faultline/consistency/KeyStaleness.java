@@ -20,7 +20,7 @@ final class KeyStaleness {
   private final Map<Integer, Long> firstSeen = new HashMap<>();
 
   /** For each repeated value, the freshest of each prefix of its candidates. */
-  private final Map<Access, List<SourceWrites>> freshestByValue = new HashMap<>();
+  private final Map<Access, List<WritesObservedByRead>> freshestByValue = new HashMap<>();
 
   /** An update, and the earliest invocation among it and those that completed later. */
   private record Acknowledged(WriteAccess update, long completed, long earliestInvocation) {}
@@ -47,14 +47,14 @@ final class KeyStaleness {
 
   /** Returns the least lag that explains a read; empty if it cannot be traced to earlier writes. */
   Optional<ReadStaleness> lagOf(ReadAccess read) {
-    List<SourceWrites> candidates = read.candidates().invokedBy(read.event().completed());
+    List<WritesObservedByRead> candidates = read.candidates().invokedBy(read.event().completed());
     if (candidates.isEmpty() || !read.candidates().complete()) {
       return Optional.empty();
     }
-    SourceWrites newest = candidates.getLast();
+    WritesObservedByRead newest = candidates.getLast();
     ReadStaleness least = lag(read.event(), newest);
     if (candidates.size() > 1 && least.isStale()) {
-      List<SourceWrites> freshest =
+      List<WritesObservedByRead> freshest =
           freshestByValue.computeIfAbsent(
               read.access(), value -> freshestOfPrefixes(read.candidates().all()));
       for (int i = candidates.size() - 2;
@@ -67,8 +67,8 @@ final class KeyStaleness {
     return Optional.of(least);
   }
 
-  private List<SourceWrites> freshestOfPrefixes(List<SourceWrites> candidates) {
-    List<SourceWrites> freshest = new ArrayList<>(candidates);
+  private List<WritesObservedByRead> freshestOfPrefixes(List<WritesObservedByRead> candidates) {
+    List<WritesObservedByRead> freshest = new ArrayList<>(candidates);
     for (int i = 1; i < freshest.size(); i++) {
       if (freshness(freshest.get(i - 1)) > freshness(freshest.get(i))) {
         freshest.set(i, freshest.get(i - 1));
@@ -78,12 +78,12 @@ final class KeyStaleness {
   }
 
   /** Returns a time such that a value misses all writes that began after it. */
-  private long freshness(SourceWrites sources) {
+  private long freshness(WritesObservedByRead sources) {
     return sources.additions().isEmpty() ? writtenBy(sources) : Long.MAX_VALUE;
   }
 
   /** Returns the time by which the base of a value had certainly been written. */
-  private long writtenBy(SourceWrites sources) {
+  private long writtenBy(WritesObservedByRead sources) {
     WriteAccess base = sources.base();
     if (base == null) {
       return Long.MIN_VALUE;
@@ -93,7 +93,7 @@ final class KeyStaleness {
         : firstSeen.getOrDefault(base.id(), Long.MAX_VALUE);
   }
 
-  private ReadStaleness lag(HistoryEvent read, SourceWrites sources) {
+  private ReadStaleness lag(HistoryEvent read, WritesObservedByRead sources) {
     long written = writtenBy(sources);
     WriteAccess base = sources.base();
     int[] contained = sources.all().stream().mapToInt(WriteAccess::id).toArray();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A history as reads and writes, each read with the writes that it can have returned. */
 final class ReadWriteHistory {
-  final ModelAdapter specification;
+  final UntypedModelAdapter specification;
   final HistoryBySession sessions;
   final List<KeyHistory> keys = new ArrayList<>();
   final List<CounterHistory> counters = new ArrayList<>();
@@ -34,7 +34,7 @@ final class ReadWriteHistory {
     }
   }
 
-  ReadWriteHistory(ModelAdapter specification, List<Operation> history) {
+  ReadWriteHistory(UntypedModelAdapter specification, List<Operation> history) {
     this.specification = specification;
     sessions = new HistoryBySession(specification, history);
     ExternalReadsAndWrites external = new ExternalReadsAndWrites(specification, events());

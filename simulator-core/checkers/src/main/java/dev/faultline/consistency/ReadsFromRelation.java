@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadsFromRelation {
   final ReadWriteHistory history;
-  private final @Nullable SourceWrites[] chosen;
+  private final @Nullable WritesObservedByRead[] chosen;
   private final BitSet effective = new BitSet();
 
   private ReadsFromRelation(
-      ReadWriteHistory history, Function<ReadAccess, @Nullable SourceWrites> choice) {
+      ReadWriteHistory history, Function<ReadAccess, @Nullable WritesObservedByRead> choice) {
     this.history = history;
-    chosen = new SourceWrites[history.reads.size()];
+    chosen = new WritesObservedByRead[history.reads.size()];
     Deque<HistoryEvent> pending = new ArrayDeque<>();
     history.events().stream()
         .filter(HistoryEvent::isOk)
@@ -51,8 +51,9 @@ final class ReadsFromRelation {
     return new ReadsFromRelation(history, ReadsFromRelation::mostRecent);
   }
 
-  private static @Nullable SourceWrites mostRecent(ReadAccess read) {
-    for (SourceWrites sources : read.candidates().invokedBy(read.event().completed()).reversed()) {
+  private static @Nullable WritesObservedByRead mostRecent(ReadAccess read) {
+    for (WritesObservedByRead sources :
+        read.candidates().invokedBy(read.event().completed()).reversed()) {
       if (sources.all().stream()
           .noneMatch(update ->
               update.event().index() == read.event().index()
@@ -63,16 +64,16 @@ final class ReadsFromRelation {
     return read.candidates().all().isEmpty() ? null : read.candidates().all().getFirst();
   }
 
-  ReadsFromRelation with(ReadAccess query, SourceWrites sources) {
+  ReadsFromRelation with(ReadAccess query, WritesObservedByRead sources) {
     return new ReadsFromRelation(history, read -> read.id() == query.id() ? sources : of(read));
   }
 
-  @Nullable SourceWrites of(ReadAccess read) {
+  @Nullable WritesObservedByRead of(ReadAccess read) {
     return chosen[read.id()];
   }
 
   List<WriteAccess> observedBy(ReadAccess read) {
-    SourceWrites sources = of(read);
+    WritesObservedByRead sources = of(read);
     return sources == null ? List.of() : sources.all();
   }
 

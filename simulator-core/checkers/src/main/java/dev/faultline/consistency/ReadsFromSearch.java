@@ -29,7 +29,7 @@ final class ReadsFromSearch {
 
   /** A read whose remaining candidates are yet to be tried. */
   private record Branch(
-      ReadsFromRelation before, ReadAccess read, Iterator<SourceWrites> remaining) {}
+      ReadsFromRelation before, ReadAccess read, Iterator<WritesObservedByRead> remaining) {}
 
   ReadsFromSearch(ConsistencyModel model, ReplicaAssumptions assumptions, long maxSteps) {
     this.model = model;
@@ -104,9 +104,9 @@ final class ReadsFromSearch {
     }
   }
 
-  private static Iterator<SourceWrites> byPlausibility(ReadAccess read) {
-    List<SourceWrites> all = read.candidates().all();
-    List<SourceWrites> past = read.candidates().invokedBy(read.event().completed());
+  private static Iterator<WritesObservedByRead> byPlausibility(ReadAccess read) {
+    List<WritesObservedByRead> all = read.candidates().all();
+    List<WritesObservedByRead> past = read.candidates().invokedBy(read.event().completed());
     return Stream.concat(past.reversed().stream(), all.subList(past.size(), all.size()).stream())
         .iterator();
   }

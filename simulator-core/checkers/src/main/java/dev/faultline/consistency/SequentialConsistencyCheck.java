@@ -89,7 +89,7 @@ final class SequentialConsistencyCheck {
     return ConsistencyVerdict.bounded(() ->
             search
                 .run()
-                .map(proof -> refute(ScheduleDeadlockExplainer.events(proof)))
+                .map(proof -> refute(SequentialOrderFailureExplainer.events(proof)))
                 .orElseGet(() -> verify(schedule)))
         .orElse(() -> search.oldestUnscheduled().map(this::refuteAround).orElse(inconclusive()));
   }
@@ -126,8 +126,8 @@ final class SequentialConsistencyCheck {
         .orElse(inconclusive());
   }
 
-  private ConsistencyVerdict violation(SchedulingDependency.Nogood proof) {
-    return ConsistencyVerdict.violation(ScheduleDeadlockExplainer.explain(certain, proof));
+  private ConsistencyVerdict violation(SequentialOrderConstraint.Nogood proof) {
+    return ConsistencyVerdict.violation(SequentialOrderFailureExplainer.explain(certain, proof));
   }
 
   private ConsistencyVerdict searchSchedules() {

@@ -37,14 +37,14 @@ final class SequentialOrderHeuristics {
   }
 
   /** Makes a write wait for the unscheduled task that completed first. */
-  @Nullable SchedulingDependency realTimeWait(Task task, Task oldest) {
+  @Nullable SequentialOrderConstraint realTimeWait(Task task, Task oldest) {
     return realTime && !task.writes.isEmpty() && oldest.event.completed() < task.event.invoked()
-        ? new SchedulingDependency.Hint(List.of(oldest), List.of())
+        ? new SequentialOrderConstraint.Hint(List.of(oldest), List.of())
         : null;
   }
 
   /** Makes a compare-and-set that did not match wait for another write, while it would match. */
-  @Nullable SchedulingDependency mismatchWait(Task task) {
+  @Nullable SequentialOrderConstraint mismatchWait(Task task) {
     ReadAccess mismatch = mismatches.get(task.event.index());
     if (mismatch == null || !matches(mismatch)) {
       return null;
@@ -58,7 +58,7 @@ final class SequentialOrderHeuristics {
         key.writers.subList(Math.max(0, invoked - WINDOW), end).stream()
             .filter(writer -> !writer.isScheduled() && canTakeEffect(writer))
             .toList();
-    return new SchedulingDependency.Hint(writers, choicesBehind(key.current, task));
+    return new SequentialOrderConstraint.Hint(writers, choicesBehind(key.current, task));
   }
 
   private boolean canTakeEffect(Task writer) {
@@ -73,9 +73,9 @@ final class SequentialOrderHeuristics {
   }
 
   /** Returns the choices that made a version the one that a task finds. */
-  private List<SchedulingDependency.Before> choicesBehind(
+  private List<SequentialOrderConstraint.Before> choicesBehind(
       SequentialOrderPrefix.Version current, Task task) {
-    List<SchedulingDependency.Before> choices = new ArrayList<>();
+    List<SequentialOrderConstraint.Before> choices = new ArrayList<>();
     Task writer = current.writer;
     if (writer != null) {
       addUnlessForced(writer, task, choices);
@@ -88,13 +88,14 @@ final class SequentialOrderHeuristics {
     return choices;
   }
 
-  private void addUnlessForced(Task first, Task second, List<SchedulingDependency.Before> choices) {
+  private void addUnlessForced(
+      Task first, Task second, List<SequentialOrderConstraint.Before> choices) {
     boolean forced =
         (realTime && !second.writes.isEmpty())
             ? first.event.precedesInRealTime(second.event)
             : first.event.precedesInSession(second.event);
     if (!forced) {
-      choices.add(new SchedulingDependency.Before(first, second));
+      choices.add(new SequentialOrderConstraint.Before(first, second));
     }
   }
 }

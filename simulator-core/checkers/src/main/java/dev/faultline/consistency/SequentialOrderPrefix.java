@@ -109,7 +109,7 @@ final class SequentialOrderPrefix {
     }
     for (Task task : tasks) {
       for (ReadAccess read : readsFrom.history.readsOf(task.event)) {
-        SourceWrites sources = readsFrom.of(read);
+        WritesObservedByRead sources = readsFrom.of(read);
         if (sources != null && read.key().isSet()) {
           addSetRead(task, read, sources);
         } else if (sources != null) {
@@ -123,7 +123,7 @@ final class SequentialOrderPrefix {
     return keys.computeIfAbsent(history, Key::new);
   }
 
-  private void addSetRead(Task task, ReadAccess read, SourceWrites sources) {
+  private void addSetRead(Task task, ReadAccess read, WritesObservedByRead sources) {
     elementsRead.put(read.id(), sources.offsets());
     addUse(task, key(read.key()).initial, read);
     BitSet writers = new BitSet();
@@ -136,7 +136,7 @@ final class SequentialOrderPrefix {
     }
   }
 
-  private void addRegisterRead(Task task, ReadAccess read, SourceWrites sources) {
+  private void addRegisterRead(Task task, ReadAccess read, WritesObservedByRead sources) {
     Version previous =
         sources.base() == null ? key(read.key()).initial : versions.get(sources.base().id());
     for (WriteAccess append : sources.additions()) {
@@ -158,14 +158,14 @@ final class SequentialOrderPrefix {
   }
 
   /** Returns what a task must wait for to keep its session's order and all results, if anything. */
-  @Nullable SchedulingDependency waitOf(Task task) {
+  @Nullable SequentialOrderConstraint waitOf(Task task) {
     if (!task.session.element().equals(task)) {
-      return new SchedulingDependency.Session(task, task.session.element());
+      return new SequentialOrderConstraint.Session(task, task.session.element());
     }
     for (Use use : task.uses) {
       Task writer = use.version().writer;
       if (writer != null && !writer.isScheduled()) {
-        return new SchedulingDependency.Source(use, writer);
+        return new SequentialOrderConstraint.Source(use, writer);
       }
     }
     for (Version version : task.writes) {
@@ -176,14 +176,14 @@ final class SequentialOrderPrefix {
                       && !requireNonNull(elementsRead.get(use.evidence().id())).get(version.offset))
               : version.key.current.pendingUse(use -> !use.task().equals(task));
       if (reader != null) {
-        return new SchedulingDependency.Reader(task, reader);
+        return new SequentialOrderConstraint.Reader(task, reader);
       }
     }
     return null;
   }
 
   /** Returns whether a register's current value consists of these updates. */
-  boolean holds(KeyHistory register, SourceWrites sources) {
+  boolean holds(KeyHistory register, WritesObservedByRead sources) {
     Version version = key(register).current;
     for (WriteAccess append : sources.additions().reversed()) {
       if (version.offset != register.offset(append)) {

@@ -24,7 +24,7 @@ final class SequentialOrderSearch {
   private final SequentialOrderPrefix schedule;
   private final @Nullable SequentialOrderHeuristics hints;
   private final ConsistencySearchBudget budget;
-  private final Map<Task, List<SchedulingDependency.Nogood>> nogoods = new HashMap<>();
+  private final Map<Task, List<SequentialOrderConstraint.Nogood>> nogoods = new HashMap<>();
 
   /** The tasks that must be scheduled, by completion; those before {@link #oldest} are. */
   private final List<Task> agenda;
@@ -33,7 +33,7 @@ final class SequentialOrderSearch {
 
   // The blocked tasks in depth-first order, their waits, and their indexes in these lists.
   private final List<Task> blocked = new ArrayList<>();
-  private final List<SchedulingDependency> waits = new ArrayList<>();
+  private final List<SequentialOrderConstraint> waits = new ArrayList<>();
   private final Map<Task, Integer> depths = new HashMap<>();
 
   SequentialOrderSearch(
@@ -51,14 +51,14 @@ final class SequentialOrderSearch {
   }
 
   /** Completes the schedule, or returns the proof that this is impossible. */
-  Optional<SchedulingDependency.Nogood> run() {
+  Optional<SequentialOrderConstraint.Nogood> run() {
     while (oldest < agenda.size()) {
       if (agenda.get(oldest).isScheduled()) {
         oldest++;
       } else if (blocked.isEmpty()) {
         attempt(agenda.get(oldest));
       } else {
-        SchedulingDependency.Nogood deadlock = followWaits();
+        SequentialOrderConstraint.Nogood deadlock = followWaits();
         if (deadlock != null) {
           if (deadlock.choices.isEmpty()) {
             return Optional.of(deadlock);
@@ -76,7 +76,8 @@ final class SequentialOrderSearch {
 
   private void attempt(Task task) {
     budget.spend(1);
-    SchedulingDependency wait = hints == null ? null : hints.realTimeWait(task, agenda.get(oldest));
+    SequentialOrderConstraint wait =
+        hints == null ? null : hints.realTimeWait(task, agenda.get(oldest));
     wait = wait != null ? wait : schedule.waitOf(task);
     wait = wait != null ? wait : learnedWait(task);
     wait = wait != null || hints == null ? wait : hints.mismatchWait(task);
@@ -90,7 +91,7 @@ final class SequentialOrderSearch {
   }
 
   /** Attempts one more task, unless the last blocked tasks wait only for each other. */
-  private SchedulingDependency.@Nullable Nogood followWaits() {
+  private SequentialOrderConstraint.@Nullable Nogood followWaits() {
     int lowest = blocked.size() - 1;
     for (int depth = lowest; depth >= lowest; depth--) {
       for (Task target : waits.get(depth).targets()) {
@@ -103,7 +104,7 @@ final class SequentialOrderSearch {
         lowest = Math.min(lowest, targetDepth);
       }
     }
-    return new SchedulingDependency.Nogood(waits.subList(lowest, waits.size()));
+    return new SequentialOrderConstraint.Nogood(waits.subList(lowest, waits.size()));
   }
 
   /** Forgets the waits from a depth on, and returns the task at that depth. */
@@ -116,10 +117,10 @@ final class SequentialOrderSearch {
     return task;
   }
 
-  private void learn(SchedulingDependency.Nogood nogood) {
+  private void learn(SequentialOrderConstraint.Nogood nogood) {
     budget.allocate((long) ENTRY_BYTES * (nogood.choices.size() + nogood.deadlock.size()));
     List<Task> firsts =
-        nogood.choices.stream().map(SchedulingDependency.Before::first).distinct().toList();
+        nogood.choices.stream().map(SequentialOrderConstraint.Before::first).distinct().toList();
     firsts.forEach(task -> nogoods.computeIfAbsent(task, absent -> new ArrayList<>()).add(nogood));
     unblockFrom(0);
     Task last = Collections.max(firsts, Comparator.comparingInt(task -> task.position));
@@ -132,23 +133,24 @@ final class SequentialOrderSearch {
     }
   }
 
-  private @Nullable SchedulingDependency learnedWait(Task task) {
-    for (SchedulingDependency.Nogood nogood : nogoods.getOrDefault(task, List.of()).reversed()) {
+  private @Nullable SequentialOrderConstraint learnedWait(Task task) {
+    for (SequentialOrderConstraint.Nogood nogood :
+        nogoods.getOrDefault(task, List.of()).reversed()) {
       if (wouldComplete(task, nogood)) {
-        return new SchedulingDependency.Learned(
+        return new SequentialOrderConstraint.Learned(
             nogood.choices.stream()
                 .filter(choice -> !choice.holds())
-                .map(SchedulingDependency.Before::second)
+                .map(SequentialOrderConstraint.Before::second)
                 .toList(),
-            nogood.choices.stream().filter(SchedulingDependency.Before::holds).toList(),
+            nogood.choices.stream().filter(SequentialOrderConstraint.Before::holds).toList(),
             nogood);
       }
     }
     return null;
   }
 
-  private boolean wouldComplete(Task task, SchedulingDependency.Nogood nogood) {
-    for (SchedulingDependency.Before choice : nogood.choices) {
+  private boolean wouldComplete(Task task, SequentialOrderConstraint.Nogood nogood) {
+    for (SequentialOrderConstraint.Before choice : nogood.choices) {
       budget.spend(1);
       if (choice.first().equals(task) ? choice.second().isScheduled() : !choice.holds()) {
         return false;

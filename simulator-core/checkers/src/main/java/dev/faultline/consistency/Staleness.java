@@ -26,8 +26,8 @@ public record Staleness(
 
   /** Measures a history; the result is empty unless the model is a {@link ReadWriteModel}. */
   public static Optional<Staleness> measure(Model<?, ?, ?> model, List<Operation> history) {
-    return Optional.of(ModelAdapter.of(model))
-        .filter(ModelAdapter::hasAccesses)
+    return Optional.of(UntypedModelAdapter.of(model))
+        .filter(UntypedModelAdapter::hasAccesses)
         .map(specification ->
             new ReadStalenessCalculator(new ReadWriteHistory(specification, history)).measure());
   }

@@ -7,7 +7,7 @@ import static dev.faultline.check.ConsistencyModel.WRITES_FOLLOW_READS;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.graph.Digraph;
-import dev.faultline.graph.StrongComponents;
+import dev.faultline.graph.StronglyConnectedComponents;
 import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -108,7 +108,7 @@ final class WriteOrderGraph {
     registers.forEach(this::addAppends);
     if (model != CAUSAL && graph.edges() > firstAppend) {
       // Appends that contradict the other edges are no evidence against this guarantee.
-      StrongComponents components = new StrongComponents(graph);
+      StronglyConnectedComponents components = new StronglyConnectedComponents(graph);
       IntStream.range(firstAppend, graph.edges())
           .filter(edge -> isOnCycle(edge, components))
           .forEach(ignored::set);
@@ -152,7 +152,7 @@ final class WriteOrderGraph {
     int[] lastPredecessor = new int[key.updates.size()];
     Arrays.fill(lastPredecessor, -1);
     for (ReadAccess read : key.reads) {
-      SourceWrites sources = readsFrom.of(read);
+      WritesObservedByRead sources = readsFrom.of(read);
       if (sources == null) {
         continue;
       }
@@ -177,11 +177,11 @@ final class WriteOrderGraph {
   }
 
   /** Returns the components of the graph as it was when it had this many edges. */
-  StrongComponents components(int edges) {
-    return new StrongComponents(graph, edge -> edge < edges && isValid(edge));
+  StronglyConnectedComponents components(int edges) {
+    return new StronglyConnectedComponents(graph, edge -> edge < edges && isValid(edge));
   }
 
-  boolean isOnCycle(int edge, StrongComponents components) {
+  boolean isOnCycle(int edge, StronglyConnectedComponents components) {
     return components.of(graph.source(edge)) == components.of(graph.target(edge));
   }
 

@@ -11,7 +11,7 @@ import dev.faultline.check.Finding.Relation;
 import dev.faultline.consistency.WriteVisibilityTracker.Scope;
 import dev.faultline.graph.IntList;
 import dev.faultline.graph.ShortestPaths;
-import dev.faultline.graph.StrongComponents;
+import dev.faultline.graph.StronglyConnectedComponents;
 import dev.faultline.values.BinarySearch;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +59,7 @@ final class WriteOrderViolationExplainer {
 
   /** Explains a shortest cycle through the first edge that closed one. */
   Finding firstCycle() {
-    StrongComponents components = order.components(order.graph.edges());
+    StronglyConnectedComponents components = order.components(order.graph.edges());
     List<Integer> cyclic =
         IntStream.range(0, order.graph.edges())
             .filter(edge -> order.isOnCycle(edge, components))

@@ -7,7 +7,7 @@ import static dev.faultline.check.ConsistencyModel.WRITES_FOLLOW_READS;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Finding;
 import dev.faultline.consistency.WriteVisibilityTracker.Scope;
-import dev.faultline.graph.StrongComponents;
+import dev.faultline.graph.StronglyConnectedComponents;
 import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -51,7 +51,7 @@ final class WriteVisibilityCheck {
       return Optional.of(invalid::orElseThrow);
     }
     WriteOrderGraph causal = new WriteOrderGraph(readsFrom, CAUSAL);
-    StrongComponents components = new StrongComponents(causal.graph);
+    StronglyConnectedComponents components = new StronglyConnectedComponents(causal.graph);
     if (components.hasCycle()) {
       return Optional.of(new WriteOrderViolationExplainer(causal, scope)::firstCycle);
     }
@@ -80,7 +80,7 @@ final class WriteVisibilityCheck {
 
   /** Adds the constraints of a read, or returns a required update that nothing can have hidden. */
   private @Nullable WriteAccess constrain(ReadAccess read, WriteVisibilityTracker.View view) {
-    SourceWrites sources = readsFrom.of(read);
+    WritesObservedByRead sources = readsFrom.of(read);
     if (sources == null) {
       return null;
     }
@@ -122,7 +122,7 @@ final class WriteVisibilityCheck {
   }
 
   /** Closes a cycle if the value has a write before one that it depends on. */
-  private void addReorderedAppend(ReadAccess read, SourceWrites sources) {
+  private void addReorderedAppend(ReadAccess read, WritesObservedByRead sources) {
     KeyHistory key = read.key();
     BitSet later = new BitSet();
     for (WriteAccess update : sources.all().reversed()) {

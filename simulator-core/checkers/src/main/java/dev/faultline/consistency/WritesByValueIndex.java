@@ -77,28 +77,30 @@ final class WritesByValueIndex {
       }
     }
     found.sort(Comparator.comparingInt(update -> update.event().index()));
-    return new CandidateWrites(List.of(new SourceWrites(null, found)), true);
+    return new CandidateWrites(List.of(new WritesObservedByRead(null, found)), true);
   }
 
   private CandidateWrites traceValue(@Nullable Object value) {
     return cache.computeIfAbsent(
         Optional.ofNullable(value),
         absent -> {
-          List<SourceWrites> found = new ArrayList<>(1);
+          List<WritesObservedByRead> found = new ArrayList<>(1);
           addBases(value, List::of, found);
           boolean complete = !(value instanceof String text) || split(text, found);
-          found.sort(Comparator.comparingLong(SourceWrites::invoked));
+          found.sort(Comparator.comparingLong(WritesObservedByRead::invoked));
           return new CandidateWrites(found, complete);
         });
   }
 
   private void addBases(
-      @Nullable Object value, Supplier<List<WriteAccess>> appends, List<SourceWrites> found) {
+      @Nullable Object value,
+      Supplier<List<WriteAccess>> appends,
+      List<WritesObservedByRead> found) {
     if (Objects.equals(value, initial)) {
-      found.add(new SourceWrites(null, appends.get()));
+      found.add(new WritesObservedByRead(null, appends.get()));
     }
     for (WriteAccess write : writes.getOrDefault(Optional.ofNullable(value), List.of())) {
-      found.add(new SourceWrites(write, appends.get()));
+      found.add(new WritesObservedByRead(write, appends.get()));
     }
   }
 
@@ -106,7 +108,7 @@ final class WritesByValueIndex {
   private record Piece(WriteAccess append, int start, int depth) {}
 
   /** Splits appends off the end of a text in every way; returns false if it gave up. */
-  private boolean split(String text, List<SourceWrites> found) {
+  private boolean split(String text, List<WritesObservedByRead> found) {
     Deque<Piece> pending = new ArrayDeque<>();
     Deque<WriteAccess> suffix = new ArrayDeque<>();
     Set<Integer> used = new HashSet<>();

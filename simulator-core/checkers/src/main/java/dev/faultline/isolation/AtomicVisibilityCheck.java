@@ -3,7 +3,7 @@ package dev.faultline.isolation;
 import dev.faultline.graph.Digraph;
 import dev.faultline.graph.IntList;
 import dev.faultline.graph.ShortestPaths;
-import dev.faultline.graph.StrongComponents;
+import dev.faultline.graph.StronglyConnectedComponents;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -64,7 +64,7 @@ final class AtomicVisibilityCheck {
 
   void check() {
     IntStream.range(0, history.size()).filter(history::isOk).forEach(this::constrain);
-    StrongComponents components = new StrongComponents(order);
+    StronglyConnectedComponents components = new StronglyConnectedComponents(order);
     ShortestPaths paths = new ShortestPaths(order);
     BitSet reported = new BitSet();
     for (Constraint constraint : constraints) {

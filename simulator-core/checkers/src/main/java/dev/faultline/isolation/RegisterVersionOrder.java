@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.faultline.graph.Digraph;
 import dev.faultline.graph.ShortestPaths;
-import dev.faultline.graph.StrongComponents;
+import dev.faultline.graph.StronglyConnectedComponents;
 import dev.faultline.isolation.KeyHistory.Access;
 import dev.faultline.isolation.KeyVersion.Evidence;
 import java.util.ArrayDeque;
@@ -156,7 +156,7 @@ final class RegisterVersionOrder {
   private boolean checkAcyclic(List<Pair> pairs, VersionOrderAssumption assumption) {
     Digraph graph = new Digraph(history.versions().size());
     pairs.forEach(pair -> graph.addEdge(pair.earlier.id, pair.later.id, 0));
-    StrongComponents components = new StrongComponents(graph);
+    StronglyConnectedComponents components = new StronglyConnectedComponents(graph);
     ShortestPaths paths = new ShortestPaths(graph);
     BitSet cyclicKeys = new BitSet();
     for (Pair pair : pairs) {

@@ -3,7 +3,7 @@ package dev.faultline.isolation;
 import dev.faultline.graph.Digraph;
 import dev.faultline.graph.IntList;
 import dev.faultline.graph.ShortestPaths;
-import dev.faultline.graph.StrongComponents;
+import dev.faultline.graph.StronglyConnectedComponents;
 import dev.faultline.isolation.AnomalyCollector.Kind;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -23,8 +23,8 @@ final class ShortCycleEnumerator {
   private final IntUnaryOperator transactionOf;
   private final int required;
   private final IntPredicate onPath;
-  private final StrongComponents cyclic;
-  private final StrongComponents order;
+  private final StronglyConnectedComponents cyclic;
+  private final StronglyConnectedComponents order;
   private final ShortestPaths paths;
   private int nextEdge;
 
@@ -45,8 +45,8 @@ final class ShortCycleEnumerator {
           default -> DependencyEdgeLabel.RW;
         };
     onPath = edgesUpTo(single ? DependencyEdgeLabel.WR : required, kind.precedence());
-    cyclic = new StrongComponents(graph, edgesUpTo(required, kind.precedence()));
-    order = single && cyclic.hasCycle() ? new StrongComponents(graph, onPath) : cyclic;
+    cyclic = new StronglyConnectedComponents(graph, edgesUpTo(required, kind.precedence()));
+    order = single && cyclic.hasCycle() ? new StronglyConnectedComponents(graph, onPath) : cyclic;
     paths = new ShortestPaths(graph);
   }
 

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.faultline.graph.Digraph;
 import dev.faultline.graph.IntList;
-import dev.faultline.graph.StrongComponents;
+import dev.faultline.graph.StronglyConnectedComponents;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.Map;
 record StronglyConnectedComponent(Digraph graph, IntList originals) {
   /** Returns the components that have a cycle, in the order of their first transactions. */
   static Collection<StronglyConnectedComponent> of(Digraph whole) {
-    StrongComponents components = new StrongComponents(whole);
+    StronglyConnectedComponents components = new StronglyConnectedComponents(whole);
     Map<Integer, StronglyConnectedComponent> cyclic = new LinkedHashMap<>();
     int[] local = new int[whole.vertices()];
     for (int vertex = 0; vertex < whole.vertices(); vertex++) {

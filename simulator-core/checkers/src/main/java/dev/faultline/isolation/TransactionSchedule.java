@@ -3,7 +3,7 @@ package dev.faultline.isolation;
 import static java.util.Objects.requireNonNull;
 
 import dev.faultline.graph.Digraph;
-import dev.faultline.graph.StrongComponents;
+import dev.faultline.graph.StronglyConnectedComponents;
 import dev.faultline.graph.TopologicalOrder;
 import dev.faultline.history.Operation;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class TransactionSchedule {
   static Optional<TransactionSchedule> of(
       IndexedHistory history, Digraph dependencies, boolean snapshots) {
     Digraph graph = snapshots ? StartCommitDependencyGraph.of(dependencies) : dependencies;
-    return new StrongComponents(graph).hasCycle()
+    return new StronglyConnectedComponents(graph).hasCycle()
         ? Optional.empty()
         : Optional.of(new TransactionSchedule(history, graph, snapshots));
   }

@@ -168,7 +168,7 @@ class ConsistencyCheckerTest {
 
   @Test
   void bothSearchesAgreeOnHistoriesTooLongForBruteForce() {
-    ModelAdapter specification = ModelAdapter.of(new KvModel());
+    UntypedModelAdapter specification = UntypedModelAdapter.of(new KvModel());
     int passes = 0;
     for (int seed = 0; seed < 300; seed++) {
       List<Operation> history = KvHistories.laggingReads(seed, 40, 5, 3, 14, false);

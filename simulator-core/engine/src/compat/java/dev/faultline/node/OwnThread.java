@@ -7,10 +7,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * @deprecated Use {@link ThreadGuard}.
+ * @deprecated Use {@link ThreadConfinementGuard}.
  */
 @Deprecated
-public interface OwnThread extends ThreadGuard {
+public interface OwnThread extends ThreadConfinementGuard {
   OwnThread UNWATCHED =
       new OwnThread() {
         @Override

@@ -5,10 +5,10 @@ import dev.faultline.values.Share;
 /** The implementation of {@link Journal}: the records that the node sees, and the durable ones. */
 final class SimulatedDiskJournal<R> extends NamedDiskRegion<R> implements Journal<R> {
 
-  private final RecordRange<R> visible = new RecordRange<>();
+  private final JournalRecordRange<R> visible = new JournalRecordRange<>();
 
   /** An empty slot here is a hole: a record that never reached the disk. */
-  private final RecordRange<R> durable = new RecordRange<>();
+  private final JournalRecordRange<R> durable = new JournalRecordRange<>();
 
   /**
    * Below this position, the durable records have no holes and are the visible ones. A crash has to

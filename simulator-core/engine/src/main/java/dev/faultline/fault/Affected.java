@@ -22,7 +22,7 @@ public record Affected(List<NodeId> nodes, boolean isolated) {
   static Affected by(Effect effect, List<NodeId> targets) {
     return switch (effect) {
       case Effect.Clog clog -> between(clog.from(), clog.to());
-      case Effect.Noise noise when EffectExtension.of(noise).isEmpty() ->
+      case Effect.Noise noise when CustomFaultEffect.of(noise).isEmpty() ->
           between(noise.from(), noise.to());
       case Effect.MessageFault messages -> between(messages.from(), messages.to());
       case Effect.Partition(Cut.OneWay cut) -> between(cut.from(), cut.to());

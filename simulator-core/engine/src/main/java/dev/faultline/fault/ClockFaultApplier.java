@@ -1,7 +1,7 @@
 package dev.faultline.fault;
 
 import dev.faultline.fault.Effects.Undo;
-import dev.faultline.node.NodeActivity;
+import dev.faultline.node.NodeActivityKind;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -23,11 +23,11 @@ final class ClockFaultApplier {
         drift.partsPerBillion() == 0
             && cluster.machines(nodes).stream().allMatch(it -> it.clock().drift().equals(drift));
     ActiveClockDrifts.Entry entry = drifts.entry(drift);
-    FaultedNodeActivityCounter timers = new FaultedNodeActivityCounter(NodeActivity.TIMER);
+    FaultedNodeActivityCounter timers = new FaultedNodeActivityCounter(NodeActivityKind.TIMER);
     // Never stopped, because the clocks keep the time that they have gained or lost.
     FaultedNodeActivityCounter reads =
         new FaultedNodeActivityCounter(
-            NodeActivity.MONOTONIC_CLOCK_READ, NodeActivity.WALL_CLOCK_READ);
+            NodeActivityKind.MONOTONIC_CLOCK_READ, NodeActivityKind.WALL_CLOCK_READ);
     return effects
         .each(
             nodes,
@@ -44,7 +44,8 @@ final class ClockFaultApplier {
   }
 
   Undo jump(List<NodeId> nodes, long nanos) {
-    FaultedNodeActivityCounter reads = new FaultedNodeActivityCounter(NodeActivity.WALL_CLOCK_READ);
+    FaultedNodeActivityCounter reads =
+        new FaultedNodeActivityCounter(NodeActivityKind.WALL_CLOCK_READ);
     return effects
         .each(
             nodes,

@@ -2,7 +2,7 @@ package dev.faultline.fault;
 
 import dev.faultline.fault.Effects.Undo;
 import dev.faultline.node.Machine;
-import dev.faultline.node.NodeActivity;
+import dev.faultline.node.NodeActivityKind;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.util.List;
@@ -50,7 +50,8 @@ record DiskFaultApplier(Effects effects, Cluster cluster) {
 
   /** Fills disks. A node notices that when it syncs a refused write, which may be much later. */
   Undo fill(List<NodeId> nodes) {
-    FaultedNodeActivityCounter failedSyncs = new FaultedNodeActivityCounter(NodeActivity.NO_SPACE);
+    FaultedNodeActivityCounter failedSyncs =
+        new FaultedNodeActivityCounter(NodeActivityKind.NO_SPACE);
     cluster.machines(nodes).forEach(failedSyncs::add);
     return skippedUnless(
             nodes,
@@ -67,7 +68,8 @@ record DiskFaultApplier(Effects effects, Cluster cluster) {
   /** Damages a random fraction of the durable records on the nodes' disks. */
   Undo rot(List<NodeId> nodes, Share share) {
     // Never stopped, because the damage stays.
-    FaultedNodeActivityCounter reads = new FaultedNodeActivityCounter(NodeActivity.DAMAGED_READ);
+    FaultedNodeActivityCounter reads =
+        new FaultedNodeActivityCounter(NodeActivityKind.DAMAGED_READ);
     List<Machine<?>> machines = cluster.machines(nodes);
     boolean damaged = false;
     for (Machine<?> machine : machines) {

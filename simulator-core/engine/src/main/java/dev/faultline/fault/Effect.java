@@ -8,8 +8,8 @@ import dev.faultline.order.Release;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.Drift;
 import dev.faultline.values.Durations;
-import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -560,42 +560,42 @@ public sealed interface Effect {
       Optional<BurstLoss> burst)
       implements Effect {
     public Noise {
-      from = Extensions.copyOf(from);
+      from = RecordExtensions.copyOf(from);
       to = List.copyOf(to);
     }
 
     @Override
     public String kind() {
-      return EffectExtension.of(this).map(EffectExtension::kind).orElse("network");
+      return CustomFaultEffect.of(this).map(CustomFaultEffect::kind).orElse("network");
     }
 
     @Override
     public String label(String names) {
-      return EffectExtension.of(this)
+      return CustomFaultEffect.of(this)
           .map(extension -> extension.label(names))
           .orElseGet(() -> "network " + FaultLabels.arrow(from, to));
     }
 
     @Override
     public boolean isLasting() {
-      return EffectExtension.of(this).map(EffectExtension::isLasting).orElse(true);
+      return CustomFaultEffect.of(this).map(CustomFaultEffect::isLasting).orElse(true);
     }
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
-      return EffectExtension.of(this)
+      return CustomFaultEffect.of(this)
           .map(extension -> extension.begin(world, nodes, whenOver))
           .orElseGet(() -> world.noise(this));
     }
 
     @Override
     public final boolean equals(@Nullable Object other) {
-      return other instanceof Noise that && Extensions.areEqual(this, that, Noise::from);
+      return other instanceof Noise that && RecordExtensions.areEqual(this, that, Noise::from);
     }
 
     @Override
     public final int hashCode() {
-      return Extensions.hash(this);
+      return RecordExtensions.hash(this);
     }
   }
 

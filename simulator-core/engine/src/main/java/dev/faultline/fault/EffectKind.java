@@ -36,7 +36,7 @@ public enum EffectKind {
   DRAIN,
   ERRORS,
   TRAITOR,
-  /** An {@link EffectExtension} without a constant here, or a fault that expands into others. */
+  /** An {@link CustomFaultEffect} without a constant here, or a fault that expands into others. */
   OTHER;
 
   private static final Map<String, EffectKind> BY_KEY =

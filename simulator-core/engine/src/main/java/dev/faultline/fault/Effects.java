@@ -4,7 +4,7 @@ import dev.faultline.engine.Engine;
 import dev.faultline.network.Network;
 import dev.faultline.network.Noise;
 import dev.faultline.node.Machine;
-import dev.faultline.node.NodeActivity;
+import dev.faultline.node.NodeActivityKind;
 import dev.faultline.node.SimulatedContainer;
 import dev.faultline.order.ClusterOperator;
 import dev.faultline.order.Order;
@@ -38,7 +38,7 @@ final class Effects {
   private final Cluster cluster;
   private final Network network;
   private final Engine engine;
-  private final PartitionFilters filters;
+  private final PartitionLinkFilters filters;
   private final AdminCommandQueue adminCommands;
 
   /** The active faults that keep each node down; it restarts when the last one ends. */
@@ -56,7 +56,7 @@ final class Effects {
     this.adminCommands = new AdminCommandQueue(engine, cluster);
     this.cluster = cluster;
     this.network = network;
-    this.filters = new PartitionFilters(cluster);
+    this.filters = new PartitionLinkFilters(cluster);
     this.clocks = new ClockFaultApplier(this, cluster);
   }
 
@@ -178,7 +178,7 @@ final class Effects {
     List<LongConsumer> resumptions = new ArrayList<>();
     FaultedNodeActivityCounter delayed =
         new FaultedNodeActivityCounter(
-            NodeActivity.QUEUED_HANDLER, NodeActivity.WORK, NodeActivity.TRANSFER);
+            NodeActivityKind.QUEUED_HANDLER, NodeActivityKind.WORK, NodeActivityKind.TRANSFER);
     for (Machine<?> machine : cluster.machines(nodes)) {
       delayed.add(machine);
       SimulatedContainer<?> container = machine.container();
@@ -203,7 +203,8 @@ final class Effects {
     if (!nodes.stream().allMatch(cluster.containers()::covers)) {
       return undo(cause -> {}, () -> "it hit no pod");
     }
-    FaultedNodeActivityCounter failed = new FaultedNodeActivityCounter(NodeActivity.INJECTED_ERROR);
+    FaultedNodeActivityCounter failed =
+        new FaultedNodeActivityCounter(NodeActivityKind.INJECTED_ERROR);
     return each(
             nodes,
             failed,
@@ -228,7 +229,7 @@ final class Effects {
 
   /** Issues a command to the operator; {@code begin} returns the action that reverts it. */
   Undo operate(String kind, Function<ClusterOperator, Runnable> begin) {
-    return new OperatorCommand(engine, cluster.operator(), kind, begin);
+    return new ClusterOperatorCommand(engine, cluster.operator(), kind, begin);
   }
 
   /** Cuts links; {@code nodes} is the resolved target of the cut, or empty if it has none. */

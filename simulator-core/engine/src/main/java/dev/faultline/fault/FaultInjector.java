@@ -14,8 +14,8 @@ import dev.faultline.trace.Leadership;
 import dev.faultline.trace.Membership;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.TypeName;
-import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordExtensions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,10 +41,10 @@ public final class FaultInjector {
   private final List<FaultRecord> active = new ArrayList<>();
   private final List<AwaitingLeader> waitingForLeader = new ArrayList<>();
   private final List<FaultRecord> records = new ArrayList<>();
-  private final UnusedFaultTracker unusedFaults = new UnusedFaultTracker();
+  private final IneffectiveFaultTracker unusedFaults = new IneffectiveFaultTracker();
   private final LeaderTracker leaders = new LeaderTracker();
   private final FaultTimes times = new FaultTimes();
-  private ContainerGroupTraffic traffic = (groups, from) -> Optional.empty();
+  private ContainerGroupReachability reachability = (groups, from) -> Optional.empty();
 
   /** A fault that targets the leader, and is waiting until there is a leader. */
   private record AwaitingLeader(FaultAction action, long until, Runnable whenOver) {}
@@ -105,8 +105,8 @@ public final class FaultInjector {
   }
 
   /** Makes faults on container groups that no request reaches count as having no effect. */
-  public void watchTraffic(ContainerGroupTraffic observed) {
-    traffic = observed;
+  public void watchTraffic(ContainerGroupReachability observed) {
+    reachability = observed;
   }
 
   /**
@@ -285,7 +285,7 @@ public final class FaultInjector {
             action.id(),
             effect.kind(),
             FaultLabels.label(effect, nodes, network.sites()) + extent.note(),
-            Extensions.NONE.with(extent).storedIn(nodes.isEmpty() ? named(effect) : nodes),
+            RecordExtensions.NONE.with(extent).storedIn(nodes.isEmpty() ? named(effect) : nodes),
             now,
             until,
             "",
@@ -452,7 +452,7 @@ public final class FaultInjector {
    */
   public List<NodeId> healCore(int size) {
     endPending();
-    List<NodeId> core = new HealthyQuorumSelector(cluster, network).of(cluster.core(size));
+    List<NodeId> core = new RecoveryQuorumSelector(cluster, network).of(cluster.core(size));
     effects.keepOutside(core);
     List.copyOf(active).forEach(this::finish);
     restartServers();
@@ -522,7 +522,7 @@ public final class FaultInjector {
   public List<IdleFault> idle() {
     return unusedFaults.idle(
         records.stream()
-            .map(each -> new UnusedFaultTracker.Occurrence(each.span.id(), whyIdle(each)))
+            .map(each -> new IneffectiveFaultTracker.Occurrence(each.span.id(), whyIdle(each)))
             .toList());
   }
 
@@ -533,7 +533,7 @@ public final class FaultInjector {
     }
     return Optional.of(cluster.containers().groupsHitBy(fault.recorded.effect()))
         .filter(groups -> !groups.isEmpty())
-        .flatMap(groups -> traffic.whyUnreached(groups, fault.span.from()))
+        .flatMap(groups -> reachability.whyUnreached(groups, fault.span.from()))
         .orElseGet(fault.undo::idle);
   }
 

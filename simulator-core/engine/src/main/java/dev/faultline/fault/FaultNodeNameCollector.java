@@ -14,7 +14,7 @@ final class FaultNodeNameCollector {
   /** Returns every node that the effect names, searching nested records, lists and optionals. */
   static List<NodeId> of(Effect effect) {
     List<NodeId> named = new ArrayList<>();
-    collect(EffectExtension.unwrap(effect), named);
+    collect(CustomFaultEffect.unwrap(effect), named);
     return named;
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.fault;
 
-import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordExtensions;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -30,7 +30,7 @@ public record FaultSpan(
     long spent,
     Affected affected) {
   public FaultSpan {
-    nodes = Extensions.copyOf(nodes);
+    nodes = RecordExtensions.copyOf(nodes);
   }
 
   /** Creates a fault record in which only the nodes that were hit may be suspected of failing. */
@@ -98,6 +98,6 @@ public record FaultSpan(
   /** Returns the data behind the label. It follows from the label, so equality ignores it. */
   @API(status = API.Status.INTERNAL)
   public FaultLabelDetails extent() {
-    return Extensions.in(nodes).get(FaultLabelDetails.class).orElse(FaultLabelDetails.NONE);
+    return RecordExtensions.in(nodes).get(FaultLabelDetails.class).orElse(FaultLabelDetails.NONE);
   }
 }

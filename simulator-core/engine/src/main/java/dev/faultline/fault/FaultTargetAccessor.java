@@ -11,7 +11,7 @@ final class FaultTargetAccessor {
   private FaultTargetAccessor() {}
 
   static Optional<Target> target(Effect effect) {
-    return Optional.ofNullable(in(EffectExtension.unwrap(effect)));
+    return Optional.ofNullable(in(CustomFaultEffect.unwrap(effect)));
   }
 
   private static @Nullable Target in(@Nullable Object value) {
@@ -41,7 +41,7 @@ final class FaultTargetAccessor {
   }
 
   static Effect at(Effect effect, Target target) {
-    return EffectExtension.wrap(replaced(EffectExtension.unwrap(effect), target));
+    return CustomFaultEffect.wrap(replaced(CustomFaultEffect.unwrap(effect), target));
   }
 
   private static Object replaced(Object value, Target target) {

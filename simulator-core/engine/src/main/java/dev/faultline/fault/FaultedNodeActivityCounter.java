@@ -1,23 +1,23 @@
 package dev.faultline.fault;
 
 import dev.faultline.node.Machine;
-import dev.faultline.node.NodeActivity;
+import dev.faultline.node.NodeActivityKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
 /** Counts some kinds of activity on the machines that a fault hits, until it is stopped. */
 final class FaultedNodeActivityCounter {
-  private final List<NodeActivity> kinds;
+  private final List<NodeActivityKind> kinds;
   private final List<Machine<?>> machines = new ArrayList<>();
   private long before;
   private OptionalLong atStop = OptionalLong.empty();
 
-  FaultedNodeActivityCounter(List<NodeActivity> kinds) {
+  FaultedNodeActivityCounter(List<NodeActivityKind> kinds) {
     this.kinds = kinds;
   }
 
-  FaultedNodeActivityCounter(NodeActivity... kinds) {
+  FaultedNodeActivityCounter(NodeActivityKind... kinds) {
     this(List.of(kinds));
   }
 

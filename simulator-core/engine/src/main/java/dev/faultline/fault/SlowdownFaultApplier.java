@@ -2,7 +2,7 @@ package dev.faultline.fault;
 
 import dev.faultline.fault.Effects.Undo;
 import dev.faultline.node.Machine;
-import dev.faultline.node.NodeActivity;
+import dev.faultline.node.NodeActivityKind;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,12 +13,12 @@ import java.util.function.Supplier;
 record SlowdownFaultApplier(Effects effects, Cluster cluster) {
 
   Undo slow(List<NodeId> nodes, double factor, long byNanos) {
-    List<NodeActivity> delayed = new ArrayList<>();
+    List<NodeActivityKind> delayed = new ArrayList<>();
     if (factor > 1) {
-      delayed.addAll(List.of(NodeActivity.WORK, NodeActivity.DISK_WAIT));
+      delayed.addAll(List.of(NodeActivityKind.WORK, NodeActivityKind.DISK_WAIT));
     }
     if (byNanos > 0) {
-      delayed.add(NodeActivity.QUEUED_HANDLER);
+      delayed.add(NodeActivityKind.QUEUED_HANDLER);
     }
     FaultedNodeActivityCounter counter = new FaultedNodeActivityCounter(delayed);
     FaultedNodeActivityCounter lateWaits = lateWaits(nodes);
@@ -37,7 +37,7 @@ record SlowdownFaultApplier(Effects effects, Cluster cluster) {
   /** Returns a counter that is never stopped, because a slow sync can outlast its fault. */
   private FaultedNodeActivityCounter lateWaits(List<NodeId> nodes) {
     FaultedNodeActivityCounter counter =
-        new FaultedNodeActivityCounter(NodeActivity.DISK_WAIT_AFTER_SLOWDOWN);
+        new FaultedNodeActivityCounter(NodeActivityKind.DISK_WAIT_AFTER_SLOWDOWN);
     cluster.machines(nodes).forEach(counter::add);
     return counter;
   }
@@ -57,7 +57,7 @@ record SlowdownFaultApplier(Effects effects, Cluster cluster) {
   }
 
   Undo slowDisk(List<NodeId> nodes, double factor) {
-    FaultedNodeActivityCounter waits = new FaultedNodeActivityCounter(NodeActivity.DISK_WAIT);
+    FaultedNodeActivityCounter waits = new FaultedNodeActivityCounter(NodeActivityKind.DISK_WAIT);
     FaultedNodeActivityCounter lateWaits = lateWaits(nodes);
     Supplier<Undo> slowed =
         () ->
@@ -70,7 +70,7 @@ record SlowdownFaultApplier(Effects effects, Cluster cluster) {
         .disks()
         .skippedUnless(
             nodes,
-            machine -> machine.disk().syncsBegun() + machine.activity(NodeActivity.DISK_WAIT),
+            machine -> machine.disk().syncsBegun() + machine.activity(NodeActivityKind.DISK_WAIT),
             "no disk sync began during the fault",
             slowed)
         .idleIf(() -> factor == 1, () -> "it needs a factor above 1x")

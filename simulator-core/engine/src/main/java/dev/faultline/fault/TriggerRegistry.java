@@ -1,7 +1,7 @@
 package dev.faultline.fault;
 
 import dev.faultline.trace.Fact;
-import dev.faultline.trace.NamedFact;
+import dev.faultline.trace.ScenarioDefinedFact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.PerClassCache;
 import java.util.ArrayList;
@@ -99,7 +99,9 @@ final class TriggerRegistry {
   void on(Fact fact, NodeId node, long now) {
     if (!facts.isEmpty()) {
       notifyListeners(
-          fact instanceof NamedFact named ? facts.get(named.name()) : byClass.get(fact.getClass()),
+          fact instanceof ScenarioDefinedFact named
+              ? facts.get(named.name())
+              : byClass.get(fact.getClass()),
           node,
           now);
     }

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 public record MetricReportSection(
     Position position,
     List<MetricValue> values,
-    List<Table> tables,
+    List<FormattedMetricTable> tables,
     List<Row> rows,
     SequencedMap<String, Object> json,
     Supplier<List<Chart>> charts,
@@ -115,7 +115,7 @@ public record MetricReportSection(
     return new MetricReportSection(place, values, tables, rows, json, charts, terms, details);
   }
 
-  public MetricReportSection withTables(List<Table> shown) {
+  public MetricReportSection withTables(List<FormattedMetricTable> shown) {
     return new MetricReportSection(position, values, shown, rows, json, charts, terms, details);
   }
 

@@ -129,7 +129,7 @@ public final class MetricValue {
   /** Returns the value as a table's cell: {@code 2 s}, {@code >= 2 s} or {@code -}. */
   public String text() {
     if (amount.isEmpty()) {
-      return Table.NONE;
+      return FormattedMetricTable.NONE;
     }
     MathContext down = new MathContext(MetricUnit.DIGITS, RoundingMode.FLOOR);
     return isExact()

@@ -58,7 +58,7 @@ public final class Problem {
 
   /** Suggests a round limit well below the measured count or duration, which must be positive. */
   public Problem withLimitBelow(double amount) {
-    return withLimit(SuggestedGateLimit.below(amount, metric.unit()));
+    return withLimit(SuggestedThreshold.below(amount, metric.unit()));
   }
 
   /**

@@ -23,7 +23,7 @@ final class BulkTransferFlow extends FluidFlow {
   private final Consumer<NodeId> failed;
 
   /** When a stalled transfer fails, or one without any bandwidth limit completes. */
-  private final FlowDeadline deadline;
+  private final FlowTimer deadline;
 
   private @Nullable FlowHost unresponsive;
 
@@ -47,7 +47,7 @@ final class BulkTransferFlow extends FluidFlow {
     this.timeoutNanos = timeoutNanos;
     this.done = done;
     this.failed = failed;
-    this.deadline = new FlowDeadline(flows.engine, this::finish);
+    this.deadline = new FlowTimer(flows.engine, this::finish);
     this.throttle =
         transfer.limit().map(limit -> new SharedBandwidth(flows.engine, limit)).orElse(null);
     this.path = new FlowHost[transfer.path().size()];

@@ -2,13 +2,13 @@ package dev.faultline.flow;
 
 /** Work on a core of its own, measured in nanoseconds at normal speed. */
 final class CpuWorkFlow extends FluidFlow {
-  private final FlowDeadline completion;
+  private final FlowTimer completion;
   private final boolean takesTime;
 
   CpuWorkFlow(FlowScheduler flows, FlowHost owner, long nanos, Runnable done) {
     super(flows, owner, nanos);
     this.takesTime = nanos > 0;
-    this.completion = new FlowDeadline(flows.engine, event -> complete(event, done));
+    this.completion = new FlowTimer(flows.engine, event -> complete(event, done));
   }
 
   @Override

@@ -2,7 +2,7 @@ package dev.faultline.flow;
 
 import dev.faultline.engine.Engine;
 import dev.faultline.network.Bandwidth;
-import dev.faultline.network.BandwidthLimit;
+import dev.faultline.network.BandwidthLimitedLink;
 import dev.faultline.network.Network;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeIdMap;
@@ -20,7 +20,7 @@ public final class FlowScheduler {
   final MaxMinAllocator allocator;
   private final List<FluidFlow> running = new ArrayList<>();
   private final NodeIdMap<SharedBandwidth> disks = new NodeIdMap<>();
-  private final Map<BandwidthLimit, SharedBandwidth> links = new HashMap<>();
+  private final Map<BandwidthLimitedLink, SharedBandwidth> links = new HashMap<>();
 
   public FlowScheduler(Engine engine, Network network) {
     this.engine = engine;
@@ -106,7 +106,7 @@ public final class FlowScheduler {
   }
 
   void addLinks(FlowHost from, FlowHost to, List<SharedBandwidth> resources) {
-    for (BandwidthLimit limit : network.transferLimits(from, to)) {
+    for (BandwidthLimitedLink limit : network.transferLimits(from, to)) {
       resources.add(
           links.computeIfAbsent(limit, first -> new SharedBandwidth(engine, first.bandwidth())));
     }

@@ -26,10 +26,10 @@ final class MaxMinAllocator {
   private final PriorityQueue<SharedBandwidth> byFairShare = new PriorityQueue<>();
 
   /** Batches the changes of one instant. */
-  private final FlowDeadline reallocation;
+  private final FlowTimer reallocation;
 
   MaxMinAllocator(Engine engine) {
-    this.reallocation = new FlowDeadline(engine, event -> reallocate());
+    this.reallocation = new FlowTimer(engine, event -> reallocate());
   }
 
   /** Sets the resources that a flow uses; without any, its rate is zero. */

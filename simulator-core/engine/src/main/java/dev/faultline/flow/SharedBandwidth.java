@@ -14,7 +14,7 @@ final class SharedBandwidth implements Comparable<SharedBandwidth> {
   private final double nominalCapacity;
 
   /** Flows with one bottleneck have one rate, so only the first to complete needs an event. */
-  private final FlowDeadline nextCompletion;
+  private final FlowTimer nextCompletion;
 
   private @Nullable BulkTransferFlow next;
 
@@ -38,7 +38,7 @@ final class SharedBandwidth implements Comparable<SharedBandwidth> {
   SharedBandwidth(Engine engine, Bandwidth bandwidth) {
     this.nominalCapacity = (double) bandwidth.bitsPerSecond() / 8e9;
     this.capacity = nominalCapacity;
-    this.nextCompletion = new FlowDeadline(engine, this::completeNext);
+    this.nextCompletion = new FlowTimer(engine, this::completeNext);
   }
 
   /** Divides the nominal capacity by a factor, and returns whether that changed the capacity. */

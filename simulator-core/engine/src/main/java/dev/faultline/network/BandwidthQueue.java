@@ -3,7 +3,7 @@ package dev.faultline.network;
 import java.time.Duration;
 
 /** A FIFO queue that transmits messages at a fixed bandwidth. Times are virtual nanoseconds. */
-final class BandwidthQueue implements BandwidthLimit {
+final class BandwidthQueue implements BandwidthLimitedLink {
   /** Bounds the queue, so that the backlog of an overload cannot outlast the recovery phase. */
   private static final long MAX_QUEUE_DELAY = Duration.ofMinutes(1).toNanos();
 

@@ -605,7 +605,7 @@ public final class Network implements Receiver {
   }
 
   /** Returns the limits that now apply to a transfer, and notes that they have had an effect. */
-  public List<? extends BandwidthLimit> transferLimits(Endpoint from, Endpoint to) {
+  public List<? extends BandwidthLimitedLink> transferLimits(Endpoint from, Endpoint to) {
     List<BandwidthQueue> limits =
         from == to ? List.of() : queues.along(from, to, route(from, to), true);
     hasLimitedTransfer |= !limits.isEmpty();

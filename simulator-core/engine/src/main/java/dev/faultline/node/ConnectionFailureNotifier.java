@@ -3,7 +3,7 @@ package dev.faultline.node;
 import dev.faultline.engine.Event;
 import dev.faultline.network.Addresses;
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.KernelSignalNames;
+import dev.faultline.trace.KernelHandlerNames;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -14,8 +14,8 @@ import java.util.function.Consumer;
  * to the listener are lambdas of {@link Machine}, because reported stack traces end at that class.
  */
 final class ConnectionFailureNotifier {
-  private static final TypeName REFUSED = TypeName.of(KernelSignalNames.REFUSED);
-  private static final TypeName DISCONNECTED = TypeName.of(KernelSignalNames.DISCONNECTED);
+  private static final TypeName REFUSED = TypeName.of(KernelHandlerNames.REFUSED);
+  private static final TypeName DISCONNECTED = TypeName.of(KernelHandlerNames.DISCONNECTED);
 
   /** The payload that traces show for a connection event: the peer at the other end. */
   private record Peer(NodeId peer) {}

@@ -32,7 +32,7 @@ public interface ContainerRuntime<M> {
    *
    * @param group the name under which faults target it together with its replicas
    */
-  Container<M> create(NodeId id, NodeId group, CpuLimits limits);
+  ContainerHandle<M> create(NodeId id, NodeId group, CpuLimits limits);
 
   /**
    * Returns the virtual time, for measurements only: a real program has just its drifting clock.

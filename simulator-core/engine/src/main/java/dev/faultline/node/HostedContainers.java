@@ -35,7 +35,7 @@ final class HostedContainers<M> implements ContainerRuntime<M> {
   }
 
   @Override
-  public Container<M> create(NodeId id, NodeId group, CpuLimits limits) {
+  public ContainerHandle<M> create(NodeId id, NodeId group, CpuLimits limits) {
     SimulatedContainer<M> container = containers.getOrDefault(id, removed.get(id));
     if (container == null) {
       container = new SimulatedContainer<>(world, host, cpu, id, group, limits, () -> remove(id));

@@ -13,7 +13,7 @@ import dev.faultline.network.Endpoint;
 import dev.faultline.random.Decision;
 import dev.faultline.random.Distribution;
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.KernelSignalNames;
+import dev.faultline.trace.KernelHandlerNames;
 import dev.faultline.trace.NodeLogListener;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.Tape;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkHost, FlowHost {
   private static final TypeName START = TypeName.of("start");
   private static final TypeName WORK = TypeName.of("work");
-  private static final TypeName STOP = TypeName.of(KernelSignalNames.STOP);
+  private static final TypeName STOP = TypeName.of(KernelHandlerNames.STOP);
   private static final Receiver NO_OP = event -> {};
 
   private final World world;
@@ -130,7 +130,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
     if (isPaused()) {
       startsAtResume = true;
-      count(NodeActivity.QUEUED_HANDLER);
+      count(NodeActivityKind.QUEUED_HANDLER);
       return;
     }
     incarnations++;
@@ -273,7 +273,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   /** Writes the disk's initial content before the first start; it is durable without a sync. */
   public void format(Consumer<Disk> formatter) {
-    formatter.accept(new PreloadedDisk(this::disk));
+    formatter.accept(new DiskDuringFormatting(this::disk));
     if (disk != null) {
       disk.settle();
     }
@@ -514,14 +514,14 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   // The activity that faults act on.
 
   /** Returns the count of an activity, including that of containers. The first call starts it. */
-  public long activity(NodeActivity kind) {
+  public long activity(NodeActivityKind kind) {
     if (activity == null) {
       activity = new NodeActivityCounts();
     }
     return activity.get(kind);
   }
 
-  void count(NodeActivity kind) {
+  void count(NodeActivityKind kind) {
     if (activity != null) {
       activity.increment(kind);
     }
@@ -532,32 +532,32 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   @Override
   public void workScheduled() {
-    count(NodeActivity.WORK);
+    count(NodeActivityKind.WORK);
   }
 
   @Override
   public void diskAwaited() {
-    count(NodeActivity.DISK_WAIT);
+    count(NodeActivityKind.DISK_WAIT);
   }
 
   @Override
   public void diskAwaitedAfterSlowdown() {
-    count(NodeActivity.DISK_WAIT_AFTER_SLOWDOWN);
+    count(NodeActivityKind.DISK_WAIT_AFTER_SLOWDOWN);
   }
 
   @Override
   public void transferScheduled() {
-    count(NodeActivity.TRANSFER);
+    count(NodeActivityKind.TRANSFER);
   }
 
   @Override
   public void outOfSpace() {
-    count(NodeActivity.NO_SPACE);
+    count(NodeActivityKind.NO_SPACE);
   }
 
   @Override
   public void damageRead() {
-    count(NodeActivity.DAMAGED_READ);
+    count(NodeActivityKind.DAMAGED_READ);
   }
 
   // Containers.

@@ -63,7 +63,7 @@ final class MachineWorkQueue implements Receiver {
   /** Runs the handler of at most one waiting event now, and starts the service time of the next. */
   void drain() {
     if (!isEmpty()) {
-      machine.count(NodeActivity.QUEUED_HANDLER);
+      machine.count(NodeActivityKind.QUEUED_HANDLER);
     }
     boolean handled = false;
     if (serviceOver && !machine.isPaused()) {

@@ -80,20 +80,20 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
 
   @Override
   public long nanoTime() {
-    countRead(NodeActivity.MONOTONIC_CLOCK_READ);
+    countRead(NodeActivityKind.MONOTONIC_CLOCK_READ);
     return machine.clock().nanoTime();
   }
 
   @Override
   public InstantSource clock() {
     return () -> {
-      countRead(NodeActivity.WALL_CLOCK_READ);
+      countRead(NodeActivityKind.WALL_CLOCK_READ);
       return machine.clock().instant();
     };
   }
 
   /** Counts only reads by handlers, because those of state snapshots depend on tracing. */
-  private void countRead(NodeActivity clock) {
+  private void countRead(NodeActivityKind clock) {
     if (world.acting() != null) {
       machine.count(clock);
     }

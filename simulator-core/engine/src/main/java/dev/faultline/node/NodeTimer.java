@@ -67,7 +67,7 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
   }
 
   private void arm() {
-    machine.count(NodeActivity.TIMER);
+    machine.count(NodeActivityKind.TIMER);
     fireTime = Math.max(world.engine().now(), machine.clock().whenElapsed(fireAtElapsed));
     if (queued != null && queuedTime <= fireTime) {
       return;

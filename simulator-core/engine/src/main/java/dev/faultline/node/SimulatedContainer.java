@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A container: a machine that its host starts and stops. The public methods beyond {@link
- * Container} are for fault injection.
+ * ContainerHandle} are for fault injection.
  *
  * @param <M> the messages of the protocol
  */
-public final class SimulatedContainer<M> implements Container<M>, ContainerProcess {
+public final class SimulatedContainer<M> implements ContainerHandle<M>, ContainerContext {
 
   private static final TypeName EXITED = TypeName.of("container exited");
 
@@ -35,7 +35,7 @@ public final class SimulatedContainer<M> implements Container<M>, ContainerProce
   private final Runnable onRemoved;
   private final List<Share> errorFaults = new ArrayList<>();
 
-  private @Nullable BiFunction<Context<M>, ContainerProcess, Node<M>> program;
+  private @Nullable BiFunction<Context<M>, ContainerContext, Node<M>> program;
   private @Nullable Runnable exited;
   private boolean isStartRequested;
   private boolean isRemoved;
@@ -71,7 +71,7 @@ public final class SimulatedContainer<M> implements Container<M>, ContainerProce
   }
 
   @Override
-  public void start(BiFunction<Context<M>, ContainerProcess, Node<M>> next, Runnable whenExited) {
+  public void start(BiFunction<Context<M>, ContainerContext, Node<M>> next, Runnable whenExited) {
     if (machine.isUp() || isStartRequested || isRemoved) {
       throw new IllegalStateException(
           "cannot start the container " + machine.id() + ": it is running or has been removed");
@@ -153,7 +153,7 @@ public final class SimulatedContainer<M> implements Container<M>, ContainerProce
 
   @Override
   public void errorInjected() {
-    machine.count(NodeActivity.INJECTED_ERROR);
+    machine.count(NodeActivityKind.INJECTED_ERROR);
   }
 
   @Override

@@ -32,7 +32,7 @@ public final class World {
   private final Hooks hooks;
   private final CurrentHandlerState handler;
   private final TypeNameCache names = new TypeNameCache();
-  private final ThreadGuard thread;
+  private final ThreadConfinementGuard thread;
 
   /** The CPU meter of each container group; never iterated. */
   private final Map<NodeId, CpuUsageAccumulator> cpuMeters = new TreeMap<>();
@@ -74,7 +74,16 @@ public final class World {
       DiskSettings disk,
       ClockSettings clock,
       Hooks hooks) {
-    this(engine, network, recorder, choices, ordinals, disk, clock, hooks, ThreadGuard.NONE);
+    this(
+        engine,
+        network,
+        recorder,
+        choices,
+        ordinals,
+        disk,
+        clock,
+        hooks,
+        ThreadConfinementGuard.NONE);
   }
 
   /** Creates a world in which {@code thread} confines nodes to the simulation thread. */
@@ -87,7 +96,7 @@ public final class World {
       DiskSettings disk,
       ClockSettings clock,
       Hooks hooks,
-      ThreadGuard thread) {
+      ThreadConfinementGuard thread) {
     this.engine = engine;
     this.network = network;
     this.recorder = recorder;
@@ -101,7 +110,7 @@ public final class World {
   }
 
   /**
-   * @deprecated Pass a {@link ThreadGuard}.
+   * @deprecated Pass a {@link ThreadConfinementGuard}.
    */
   @Deprecated
   public World(
@@ -114,7 +123,16 @@ public final class World {
       ClockSettings clock,
       Hooks hooks,
       OwnThread thread) {
-    this(engine, network, recorder, choices, ordinals, disk, clock, hooks, (ThreadGuard) thread);
+    this(
+        engine,
+        network,
+        recorder,
+        choices,
+        ordinals,
+        disk,
+        clock,
+        hooks,
+        (ThreadConfinementGuard) thread);
   }
 
   public Engine engine() {
@@ -200,7 +218,7 @@ public final class World {
     return measured;
   }
 
-  ThreadGuard thread() {
+  ThreadConfinementGuard thread() {
     return thread;
   }
 

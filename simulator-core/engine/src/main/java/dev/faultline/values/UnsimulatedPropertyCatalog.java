@@ -17,7 +17,7 @@ public interface UnsimulatedPropertyCatalog {
   }
 
   /** Returns the real system's syntax for values of a type, where it differs from ours. */
-  default Optional<ValueSyntax> syntaxOf(Class<?> type) {
+  default Optional<RealSystemValueSyntax> syntaxOf(Class<?> type) {
     return Optional.empty();
   }
 

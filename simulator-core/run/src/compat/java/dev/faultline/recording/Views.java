@@ -1,9 +1,9 @@
 package dev.faultline.recording;
 
 /**
- * @deprecated Use {@link StateViewDetector}.
+ * @deprecated Use {@link NodeStateViewDetector}.
  */
 @Deprecated
-public final class Views extends StateViewDetector {
+public final class Views extends NodeStateViewDetector {
   private Views() {}
 }

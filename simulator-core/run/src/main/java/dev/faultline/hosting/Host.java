@@ -21,17 +21,17 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public final class Host<M> {
   private final Context<M> context;
-  private final HandlerExecutor executor;
+  private final SimulatedExecutor executor;
 
   /** Runs the asynchronous stages of futures. Like the JDK's common pool, it never shuts down. */
-  private final HandlerExecutor common;
+  private final SimulatedExecutor common;
 
   private final FlushBarrier flushes = new FlushBarrier();
 
   public Host(Context<M> context) {
     this.context = context;
-    this.executor = new HandlerExecutor(context);
-    this.common = new HandlerExecutor(context);
+    this.executor = new SimulatedExecutor(context);
+    this.common = new SimulatedExecutor(context);
   }
 
   /**
@@ -59,7 +59,7 @@ public final class Host<M> {
    * throws, because nothing else can happen while a handler waits.
    */
   public <T> CompletableFuture<T> future() {
-    return new HandlerFuture<>(common);
+    return new SimulatedFuture<>(common);
   }
 
   /**

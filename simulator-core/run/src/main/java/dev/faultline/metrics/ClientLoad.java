@@ -37,7 +37,7 @@ public record ClientLoad(
 
   /** The load and timings of one client. */
   private static final class Client {
-    private final ReducedLoadModel load = new ReducedLoadModel();
+    private final SustainableLoadEstimator load = new SustainableLoadEstimator();
     private final List<Long> serviceTimes = new ArrayList<>();
     private int ended;
     private int neverStarted;

@@ -44,8 +44,7 @@ public sealed interface ImpactThreshold extends Validation {
     @Override
     public Judgement judge(Ending ending) {
       List<FaultImpact> impacts = FaultImpact.of(ending);
-      MissedFaultDetectionFinder missed =
-          new MissedFaultDetectionFinder(threshold, impacts, ending);
+      DetectionTimeCaveatFinder missed = new DetectionTimeCaveatFinder(threshold, impacts, ending);
       Function<FaultImpact, TimeTo> figure =
           impact -> missed.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending);
       Judgement judgement =
@@ -94,7 +93,7 @@ public sealed interface ImpactThreshold extends Validation {
       if (judgement.verdict() != Verdict.PASS || !threshold.admits(0)) {
         return judgement;
       }
-      return new LingeringDegradationFinder(threshold, impacts, ending)
+      return new RecoveryTimeCaveatFinder(threshold, impacts, ending)
           .caveat(impact -> true)
           .or(() -> sharedDip(analysis))
           .map(ThresholdResultBuilder::undecided)

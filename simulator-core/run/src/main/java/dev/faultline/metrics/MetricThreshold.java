@@ -25,7 +25,10 @@ import java.util.stream.IntStream;
  */
 @About("A limit on a figure that the system measures itself, such as bytesMoved.")
 public record MetricThreshold(
-    Optional<GateAlias> alias, List<String> subject, String key, List<MetricLimit> limits)
+    Optional<MetricThresholdAlias> alias,
+    List<String> subject,
+    String key,
+    List<MetricLimit> limits)
     implements WorstCaseThreshold {
   private static final MathContext SHORT = new MathContext(4);
 
@@ -36,7 +39,8 @@ public record MetricThreshold(
 
   @Override
   public String name() {
-    return Metric.name(Optional.of(alias.map(GateAlias::key).orElse(Metric.GATE)), subject, key);
+    return Metric.name(
+        Optional.of(alias.map(MetricThresholdAlias::key).orElse(Metric.GATE)), subject, key);
   }
 
   /** Returns a gate on a metric as users write it; {@code limit} is like {@code < 5s}. */
@@ -48,8 +52,8 @@ public record MetricThreshold(
       String of = subject.isSystem() ? "" : ", of: " + quoted(subject.toString());
       return "{ " + Metric.GATE + ": { " + entry + of + " } }";
     }
-    List<GateAlias.SubjectKey> keys =
-        GateAlias.installed().stream()
+    List<MetricThresholdAlias.SubjectKey> keys =
+        MetricThresholdAlias.installed().stream()
             .filter(alias -> alias.key().equals(namespace.get()))
             .findFirst()
             .orElseThrow()
@@ -68,7 +72,7 @@ public record MetricThreshold(
 
   /** Returns the name of the metric that it limits. */
   public String metricName() {
-    return Metric.name(alias.map(GateAlias::key), subject, metricKey());
+    return Metric.name(alias.map(MetricThresholdAlias::key), subject, metricKey());
   }
 
   public String metricKey() {
@@ -77,7 +81,7 @@ public record MetricThreshold(
 
   @Override
   public boolean readsHistory() {
-    return alias.filter(GateAlias::readsHistory).isPresent();
+    return alias.filter(MetricThresholdAlias::readsHistory).isPresent();
   }
 
   @Override

@@ -12,9 +12,9 @@ import dev.faultline.history.FaultTimes;
 import dev.faultline.history.Slots;
 import dev.faultline.history.Symptoms;
 import dev.faultline.trace.Candidacy;
+import dev.faultline.trace.DeadLetterFact;
 import dev.faultline.trace.Detection;
 import dev.faultline.trace.Effectuation;
-import dev.faultline.trace.Escalation;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.GroupElection;
 import dev.faultline.trace.Leadership;
@@ -51,7 +51,7 @@ public final class SymptomCollector implements LostWritesMetricCollector {
           Candidacy.class,
           Leadership.class,
           GroupElection.class,
-          Escalation.class);
+          DeadLetterFact.class);
 
   /** The request keys kept to find duplicates, if faults or message loss can delay one for long. */
   private static final int REMEMBERED_WITH_FAULTS = 1 << 18;
@@ -143,7 +143,7 @@ public final class SymptomCollector implements LostWritesMetricCollector {
     if (fact instanceof GroupElection election) {
       election(election, node.machine(), time);
     }
-    if (fact instanceof Escalation) {
+    if (fact instanceof DeadLetterFact) {
       escalations++;
     }
     if (isLossFact(fact)) {

@@ -86,8 +86,8 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
           .orElseGet(() -> ThresholdResultBuilder.undecided("no window has an operation to check"));
     }
     Optional<FaultImpactAnalysis> analysis = FaultImpactAnalysis.of(ending);
-    PerFaultSloScope faults =
-        new PerFaultSloScope(gate, reader, FaultImpactAnalysis.perFault(analysis), ending);
+    FaultSloIntervalSelector faults =
+        new FaultSloIntervalSelector(gate, reader, FaultImpactAnalysis.perFault(analysis), ending);
     UnaryOperator<Judgement> downgrade =
         plain ->
             downgradeIf(

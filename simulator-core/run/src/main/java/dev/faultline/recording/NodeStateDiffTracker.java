@@ -44,7 +44,7 @@ final class NodeStateDiffTracker {
     for (int i = 0; i < shape.size(); i++) {
       Object value = shape.read(now, i);
       Object earlier = same == null ? null : shape.read(same, i);
-      if (value instanceof Record part && StateViewDetector.isView(part)) {
+      if (value instanceof Record part && NodeStateViewDetector.isView(part)) {
         compare(event, node, earlier instanceof Record one ? one : null, part);
       } else if (same == null || !Objects.equals(value, earlier)) {
         changes.add(new StateChange(event, node, shape.name(i), value));

@@ -5,7 +5,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.fault.Cluster;
 import dev.faultline.node.Machine;
 import dev.faultline.node.Node;
-import dev.faultline.node.ThreadGuard;
+import dev.faultline.node.ThreadConfinementGuard;
 import java.util.List;
 
 /**
@@ -16,7 +16,7 @@ import java.util.List;
 final class ContractChecker {
   private final Deployment<?> system;
 
-  private final ThreadGuard thread;
+  private final ThreadConfinementGuard thread;
   private boolean setUpFailed;
 
   ContractChecker(Deployment<?> system) {
@@ -26,7 +26,7 @@ final class ContractChecker {
   }
 
   /** Returns the guard that confines the run's nodes to the simulation thread. */
-  ThreadGuard thread() {
+  ThreadConfinementGuard thread() {
     return thread;
   }
 

@@ -3,11 +3,11 @@ package dev.faultline.simulation;
 import dev.faultline.check.FactObserver;
 import dev.faultline.fault.FaultInjector;
 import dev.faultline.fault.TriggerDefinitions;
-import dev.faultline.trace.NamedFact;
+import dev.faultline.trace.ScenarioDefinedFact;
 import java.util.stream.Stream;
 
 /** An occurrence of a trigger that a scenario section defines. Only the injector sees it. */
-record DefinedTrigger(String name) implements NamedFact {
+record DefinedTrigger(String name) implements ScenarioDefinedFact {
   /** Returns observers that evaluate the triggers of a run, and notify its injector. */
   static Stream<FactObserver> observers(RunSettings settings, FaultInjector faults) {
     return settings.extensions().all(TriggerDefinitions.class).stream()

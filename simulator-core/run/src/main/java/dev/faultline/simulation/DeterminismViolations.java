@@ -2,7 +2,7 @@ package dev.faultline.simulation;
 
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Violation;
-import dev.faultline.node.ThreadGuard;
+import dev.faultline.node.ThreadConfinementGuard;
 import dev.faultline.node.World;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Reports each nondeterministic action of a handler once, as a violation at the event where it
  * happened. The program cannot hide it by catching the resulting exception.
  */
-final class DeterminismViolations implements ThreadGuard.Listener {
+final class DeterminismViolations implements ThreadConfinementGuard.Listener {
   private final World world;
   private final InvariantRunner invariantRunner;
   private final Set<String> reported = new HashSet<>();

@@ -11,7 +11,7 @@ import dev.faultline.disk.Disk;
 import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
-import dev.faultline.node.ThreadGuard;
+import dev.faultline.node.ThreadConfinementGuard;
 import dev.faultline.order.Administrator;
 import dev.faultline.random.Distribution;
 import dev.faultline.service.Service;
@@ -46,7 +46,7 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
   private final Deployment<M> system;
   private final ClassLoader services;
   private final List<NodeId> servers;
-  private final Function<Class<?>, ThreadGuard> threads;
+  private final Function<Class<?>, ThreadConfinementGuard> threads;
   private final ContractViolations violations;
   private final boolean multiplexes;
   private final Consumer<RunSettings> callProtocol;
@@ -63,7 +63,7 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
       Deployment<M> system,
       ClassLoader services,
       List<NodeId> servers,
-      Function<Class<?>, ThreadGuard> threads,
+      Function<Class<?>, ThreadConfinementGuard> threads,
       ContractViolations violations,
       boolean multiplexes,
       Consumer<RunSettings> callProtocol) {
@@ -105,10 +105,10 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
   }
 
   /** Returns the guard that confines the nodes of a new run to the simulation thread. */
-  static ThreadGuard threadOf(Deployment<?> deployment) {
+  static ThreadConfinementGuard threadOf(Deployment<?> deployment) {
     return initial(deployment) instanceof GuardedDeployment<?> guarded
         ? guarded.threads.apply(guarded.system.getClass())
-        : ThreadGuard.NONE;
+        : ThreadConfinementGuard.NONE;
   }
 
   /** Returns the system's contract violations so far. */

@@ -5,7 +5,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.OwnThread;
-import dev.faultline.node.ThreadGuard;
+import dev.faultline.node.ThreadConfinementGuard;
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
 import dev.faultline.values.NodeId;
@@ -30,7 +30,7 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
       ServiceRegistry.all().stream().map(Service::name).toList();
 
   private final Protocol<C> protocol;
-  private final Function<Class<?>, ThreadGuard> threads;
+  private final Function<Class<?>, ThreadConfinementGuard> threads;
 
   /**
    * Supplies the collector for the violations of a call. Loading a scenario discards them; each
@@ -40,7 +40,7 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
 
   /** Wraps a protocol; {@code threads} creates the thread guard for a run of the given class. */
   public static <C extends Record> GuardedProtocol<C> of(
-      Protocol<C> protocol, Function<Class<?>, ThreadGuard> threads) {
+      Protocol<C> protocol, Function<Class<?>, ThreadConfinementGuard> threads) {
     return new GuardedProtocol<>(protocol, threads, ContractViolations::new);
   }
 
@@ -54,7 +54,7 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
 
   private GuardedProtocol(
       Protocol<C> protocol,
-      Function<Class<?>, ThreadGuard> threads,
+      Function<Class<?>, ThreadConfinementGuard> threads,
       Supplier<ContractViolations> collector) {
     this.protocol = protocol;
     this.threads = threads;
@@ -214,7 +214,7 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
     }
     return new GuardedDeployment<>(
         system,
-        ClassPathAware.loaderOf(protocol),
+        ClassPathAwareProtocol.loaderOf(protocol),
         nodes,
         threads,
         violations,

@@ -9,8 +9,8 @@ import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.Placement;
 import dev.faultline.random.Chance;
 import dev.faultline.random.Distribution;
-import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -78,7 +78,7 @@ public record RunSettings(
     spares = List.copyOf(spares);
     actions = List.copyOf(actions);
     rules = List.copyOf(rules);
-    operations = Extensions.copyOf(operations);
+    operations = RecordExtensions.copyOf(operations);
   }
 
   /** Creates settings with the current semantics version. */
@@ -296,25 +296,25 @@ public record RunSettings(
 
   /** Returns the settings that are newer than the components: the extensions of the scenario. */
   @API(status = API.Status.INTERNAL)
-  public Extensions extensions() {
-    return Extensions.in(operations);
+  public RecordExtensions extensions() {
+    return RecordExtensions.in(operations);
   }
 
   /** Returns a copy with these extensions. */
   @API(status = API.Status.INTERNAL)
-  public RunSettings with(Extensions other) {
+  public RunSettings with(RecordExtensions other) {
     return edited(draft -> draft.extensions = other);
   }
 
   @Override
   public final boolean equals(@Nullable Object other) {
     return other instanceof RunSettings that
-        && Extensions.areEqual(this, that, RunSettings::operations);
+        && RecordExtensions.areEqual(this, that, RunSettings::operations);
   }
 
   @Override
   public final int hashCode() {
-    return Extensions.hash(this);
+    return RecordExtensions.hash(this);
   }
 
   private RunSettings edited(Consumer<Draft> edit) {
@@ -362,7 +362,7 @@ public record RunSettings(
     private Duration warmUp = warmUp();
     private Retention history = history();
     private Semantics semantics = semantics();
-    private Extensions extensions = extensions();
+    private RecordExtensions extensions = extensions();
   }
 
   /**

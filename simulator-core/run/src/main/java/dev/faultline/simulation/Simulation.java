@@ -110,7 +110,7 @@ public final class Simulation {
   /** Runs to the end and returns the checked result. */
   public RunResult run() {
     try {
-      return contract.thread().during(() -> new RunPhases(this).toEnd());
+      return contract.thread().during(() -> new RunPhaseDriver(this).toEnd());
     } catch (RuntimeException | Error thrown) {
       releaseNodes();
       throw thrown;
@@ -119,7 +119,7 @@ public final class Simulation {
 
   /** Ends the run now and checks what has happened so far. */
   public RunResult finish() {
-    return contract.thread().during(() -> new RunPhases(this).endNow());
+    return contract.thread().during(() -> new RunPhaseDriver(this).endNow());
   }
 
   // Steps.

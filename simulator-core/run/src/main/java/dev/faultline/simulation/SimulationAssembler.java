@@ -7,7 +7,7 @@ import dev.faultline.check.ViolationMessage;
 import dev.faultline.engine.Engine;
 import dev.faultline.fault.ByzantineFaultInjector;
 import dev.faultline.fault.Cluster;
-import dev.faultline.fault.ContainerGroupTraffic;
+import dev.faultline.fault.ContainerGroupReachability;
 import dev.faultline.fault.FaultInjector;
 import dev.faultline.fault.RecurringFaultGenerator;
 import dev.faultline.figures.MetricCollectorGroup;
@@ -18,9 +18,9 @@ import dev.faultline.node.Context;
 import dev.faultline.node.ExternalResourceOwner;
 import dev.faultline.node.Machine;
 import dev.faultline.node.Node;
-import dev.faultline.node.NodeFailure;
+import dev.faultline.node.NodeFailureException;
 import dev.faultline.node.SimulatedContainer;
-import dev.faultline.node.SimulatorFailure;
+import dev.faultline.node.SimulatorFailureException;
 import dev.faultline.node.World;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Distribution;
@@ -101,7 +101,7 @@ final class SimulationAssembler {
     this.pooled =
         settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent()
             && !GuardedDeployment.multiplexes(deployment);
-    RequiredFeatures needs = RequiredFeatures.of(deployment);
+    RequiredSimulatorFeatures needs = RequiredSimulatorFeatures.of(deployment);
     this.contract = new ContractChecker(deployment);
     this.recorder =
         new Recorder(
@@ -139,11 +139,11 @@ final class SimulationAssembler {
         Stream.concat(observersOf(options), DefinedTrigger.observers(settings, faults))
             .toArray(FactObserver[]::new);
     world.measure(metrics.period());
-    Optional<Orchestration> orchestration = Orchestration.of(deployment);
+    Optional<OrchestrationSpec> orchestration = OrchestrationSpec.of(deployment);
     this.collectors = metrics.collectors();
     collectors.collectors().stream()
-        .filter(ContainerGroupTraffic.class::isInstance)
-        .forEach(traffic -> faults.watchTraffic((ContainerGroupTraffic) traffic));
+        .filter(ContainerGroupReachability.class::isInstance)
+        .forEach(traffic -> faults.watchTraffic((ContainerGroupReachability) traffic));
     contract.thread().setListener(new DeterminismViolations(world, invariantRunner));
     addServers(deployment, world);
     if (settings.semantics().isAtLeast(Semantics.V6)) {
@@ -250,10 +250,10 @@ final class SimulationAssembler {
 
     @Override
     public void threw(NodeId node, String handler, Throwable thrown) {
-      if (thrown instanceof SimulatorFailure ours) {
+      if (thrown instanceof SimulatorFailureException ours) {
         throw ours;
       }
-      if (thrown instanceof NodeFailure failure) {
+      if (thrown instanceof NodeFailureException failure) {
         if (recorder.tape() instanceof NodeLogListener logs) {
           logs.failed(recorder.events(), engine.now(), node, failure.check());
         }
@@ -354,7 +354,7 @@ final class SimulationAssembler {
     }
   }
 
-  private <M> void addInfrastructure(Deployment<M> system, Orchestration parts, World world) {
+  private <M> void addInfrastructure(Deployment<M> system, OrchestrationSpec parts, World world) {
     for (NodeId id : parts.infrastructure()) {
       cluster.addInfrastructure(connect(world, id, system::node, Optional.empty()));
     }

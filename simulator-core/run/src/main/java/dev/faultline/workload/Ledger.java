@@ -34,7 +34,7 @@ public final class Ledger {
   private final @Nullable Counter counter;
   private final boolean keepsHistory;
   private final FaultTimes faults;
-  private final UnfinishedOperationAgeLimits ages;
+  private final OverdueOperationPolicy ages;
   private long scheduled;
   private long begun;
   private @Nullable Cohorts cohorts;
@@ -61,7 +61,7 @@ public final class Ledger {
     this.counter = counter.orElse(null);
     this.keepsHistory = keepsHistory;
     this.faults = faults;
-    this.ages = new UnfinishedOperationAgeLimits(end);
+    this.ages = new OverdueOperationPolicy(end);
   }
 
   void scheduled(long time, NodeId client, Record operation) {

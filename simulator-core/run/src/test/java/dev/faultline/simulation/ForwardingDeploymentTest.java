@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Violation;
-import dev.faultline.node.ThreadGuard;
+import dev.faultline.node.ThreadConfinementGuard;
 import dev.faultline.values.Semantics;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
@@ -75,8 +75,8 @@ class ForwardingDeploymentTest {
   void aCapabilityOfTheWrapperTakesPrecedence() {
     Deployment<Object> system = withDefaults(RunRequirements.class);
 
-    assertThat(RequiredFeatures.of(new Wrapper(system)).fifo()).isFalse();
-    assertThat(RequiredFeatures.of(new Ordered(system)).fifo()).isTrue();
+    assertThat(RequiredSimulatorFeatures.of(new Wrapper(system)).fifo()).isFalse();
+    assertThat(RequiredSimulatorFeatures.of(new Ordered(system)).fifo()).isTrue();
   }
 
   @Test
@@ -163,7 +163,7 @@ class ForwardingDeploymentTest {
                 },
                 RunRequirements.class));
 
-    assertThat(RequiredFeatures.of(system).tcp()).isFalse();
+    assertThat(RequiredSimulatorFeatures.of(system).tcp()).isFalse();
     assertThat(GuardedDeployment.violations(system))
         .singleElement()
         .extracting(Violation::message)
@@ -176,7 +176,7 @@ class ForwardingDeploymentTest {
         system,
         ForwardingDeploymentTest.class.getClassLoader(),
         List.of(),
-        type -> ThreadGuard.NONE,
+        type -> ThreadConfinementGuard.NONE,
         new ContractViolations(),
         true,
         run -> {});

@@ -20,7 +20,7 @@ public final class BalancerNode
     implements Node<BalancerMessage>, ConnectionListener<BalancerMessage> {
   private final Context<BalancerMessage> context;
   private final BalancerRules rules;
-  private final RequestAttemptDispatcher dispatcher;
+  private final BalancerAttemptTransport transport;
   private final RetryingCaller<Demand> caller;
   private final CancellableCallTracker<RetryingCaller<Demand>.Exchange> open;
   private final HealthEndpoint endpoint;
@@ -32,14 +32,14 @@ public final class BalancerNode
     this.rules = route.rules();
     this.endpoint = route.endpoint(context.embed(Health::new));
     CallSettings calls = route.config().balancerCalls();
-    this.dispatcher = new RequestAttemptDispatcher(context, route, calls);
-    this.caller = new RetryingCaller<>(context, dispatcher.sender(), calls);
+    this.transport = new BalancerAttemptTransport(context, route, calls);
+    this.caller = new RetryingCaller<>(context, transport.sender(), calls);
     this.open = new CancellableCallTracker<>(route.config());
   }
 
   @Override
   public void start() {
-    dispatcher.start();
+    transport.start();
     endpoint.start();
   }
 
@@ -47,14 +47,14 @@ public final class BalancerNode
   public void receive(NodeId from, BalancerMessage message) {
     switch (message) {
       case Call call -> forward(from, call);
-      case Reply reply -> dispatcher.receive(from, reply);
-      case LoadReport report -> dispatcher.receive(from, report);
-      case IdleNotice notice -> dispatcher.receive(from, notice);
+      case Reply reply -> transport.receive(from, reply);
+      case LoadReport report -> transport.receive(from, report);
+      case IdleNotice notice -> transport.receive(from, notice);
       case Cancel cancel -> open.cancel(from, cancel).ifPresent(this::cancel);
       case Health health -> {
         // A balancer both answers probes and sends its own.
         endpoint.receive(from, health.content());
-        dispatcher.receive(from, health);
+        transport.receive(from, health);
       }
       case Subscribe subscribe -> {}
     }
@@ -94,12 +94,12 @@ public final class BalancerNode
 
   @Override
   public void refused(NodeId peer, BalancerMessage message) {
-    dispatcher.refused(peer, message);
+    transport.refused(peer, message);
   }
 
   @Override
   public void disconnected(NodeId peer) {
-    dispatcher.disconnected(peer);
+    transport.disconnected(peer);
   }
 
   @Override
@@ -109,6 +109,6 @@ public final class BalancerNode
 
   @Override
   public Record view() {
-    return dispatcher.view();
+    return transport.view();
   }
 }

@@ -43,11 +43,11 @@ final class HostPicker implements Pick {
   }
 
   /** Picks a host for an attempt, numbered from 0; returns null if no host is eligible. */
-  @Nullable Upstream pick(long requestKey, int number, @Nullable RequestAttempt earlier) {
+  @Nullable UpstreamHost pick(long requestKey, int number, @Nullable RequestAttempt earlier) {
     key = requestKey;
     for (int repicks = 0; ; repicks++) {
       attempt = number + repicks;
-      Upstream picked = (Upstream) hostSet.pick(key, policyPick);
+      UpstreamHost picked = (UpstreamHost) hostSet.pick(key, policyPick);
       boolean isOnlyHost = known.size() == 1 && offered.size() <= 1;
       if (picked == null || earlier == null || !earlier.hasTried(picked) || isOnlyHost) {
         return picked;
@@ -59,16 +59,16 @@ final class HostPicker implements Pick {
   }
 
   /** Bypasses the policy, which may keep picking a tried host, such as one that fails fast. */
-  private Upstream pickUntried(RequestAttempt earlier, Upstream otherwise) {
+  private UpstreamHost pickUntried(RequestAttempt earlier, UpstreamHost otherwise) {
     int first = random().nextInt(offered.size());
     for (int i = 0; i < offered.size(); i++) {
-      Upstream host = (Upstream) offered.get((first + i) % offered.size());
+      UpstreamHost host = (UpstreamHost) offered.get((first + i) % offered.size());
       if (!earlier.hasTried(host)) {
         return host;
       }
     }
-    return (Upstream)
-        hostSet.elsewhere(host -> earlier.hasTried((Upstream) host)).orElse(otherwise);
+    return (UpstreamHost)
+        hostSet.elsewhere(host -> earlier.hasTried((UpstreamHost) host)).orElse(otherwise);
   }
 
   private Host askPolicy(List<Host> hosts) {
@@ -81,7 +81,7 @@ final class HostPicker implements Pick {
   }
 
   private Host requireKnown(@Nullable Host picked) {
-    if (picked instanceof Upstream upstream
+    if (picked instanceof UpstreamHost upstream
         && upstream.index() < known.size()
         && upstream.equals(known.get(upstream.index()))) {
       return upstream;

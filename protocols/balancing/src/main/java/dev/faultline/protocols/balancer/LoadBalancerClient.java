@@ -24,7 +24,7 @@ public class LoadBalancerClient
 
   private final Context<BalancerMessage> context;
   private final NodeId self;
-  private final RequestAttemptDispatcher dispatcher;
+  private final BalancerAttemptTransport transport;
   private final RetryingCaller<Demand> caller;
   private final Sizes sizes;
   private long requests;
@@ -34,13 +34,13 @@ public class LoadBalancerClient
     this.self = context.self();
     this.sizes = route.config().bytes().orElse(Sizes.NONE);
     CallSettings calls = route.config().clientCalls();
-    this.dispatcher = new RequestAttemptDispatcher(context, route, calls);
-    this.caller = new RetryingCaller<>(context, dispatcher.sender(), calls);
+    this.transport = new BalancerAttemptTransport(context, route, calls);
+    this.caller = new RetryingCaller<>(context, transport.sender(), calls);
   }
 
   @Override
   public void start() {
-    dispatcher.start();
+    transport.start();
   }
 
   @Override
@@ -56,7 +56,7 @@ public class LoadBalancerClient
   }
 
   private Demand demand(Operation operation) {
-    RequestId id = new RequestId(self, dispatcher.session(), ++requests);
+    RequestId id = new RequestId(self, transport.session(), ++requests);
     long key = operation instanceof Lookup lookup ? Hash.of(lookup.key()) : self.key();
     Priority priority =
         switch (operation) {
@@ -93,21 +93,21 @@ public class LoadBalancerClient
 
   @Override
   public void receive(NodeId from, BalancerMessage message) {
-    dispatcher.receive(from, message);
+    transport.receive(from, message);
   }
 
   @Override
   public void refused(NodeId peer, BalancerMessage message) {
-    dispatcher.refused(peer, message);
+    transport.refused(peer, message);
   }
 
   @Override
   public void disconnected(NodeId peer) {
-    dispatcher.disconnected(peer);
+    transport.disconnected(peer);
   }
 
   @Override
   public Record view() {
-    return dispatcher.view();
+    return transport.view();
   }
 }

@@ -25,7 +25,7 @@ public final class RequestAttemptSender<R> {
   private final UpstreamPool upstreams;
   private final HostSet hostSet;
   private final Policy policy;
-  private final Transport<R> transport;
+  private final AttemptTransport<R> transport;
   private final AttemptDeadlineTracker deadlines;
   private final HostPicker picker;
 
@@ -37,7 +37,7 @@ public final class RequestAttemptSender<R> {
       HostSet hostSet,
       String policyName,
       Policy policy,
-      Transport<R> transport) {
+      AttemptTransport<R> transport) {
     this.context = context;
     this.calls = calls;
     this.retriesAnywhere =
@@ -65,7 +65,7 @@ public final class RequestAttemptSender<R> {
       @Nullable RequestAttempt earlier,
       Consumer<Answer> done) {
     int before = retriesAnywhere ? 0 : Call.attemptsBefore(number);
-    Upstream upstream =
+    UpstreamHost upstream =
         picker.pick(transport.key(request), before, retriesAnywhere ? null : earlier);
     if (upstream == null) {
       return null;
@@ -78,7 +78,7 @@ public final class RequestAttemptSender<R> {
     return attempt;
   }
 
-  Transport<R> transport() {
+  AttemptTransport<R> transport() {
     return transport;
   }
 
@@ -97,7 +97,7 @@ public final class RequestAttemptSender<R> {
 
   /** Ends an attempt with the host's answer, unless it has ended already. */
   public void answered(NodeId from, long sequence, Answer answer) {
-    Upstream upstream = upstreams.find(from);
+    UpstreamHost upstream = upstreams.find(from);
     RequestAttempt attempt = upstream == null ? null : upstream.find(sequence);
     if (attempt != null) {
       deadlines.remove(attempt);
@@ -107,7 +107,7 @@ public final class RequestAttemptSender<R> {
 
   /** Handles a connection reset. The open attempts on it may have been executed. */
   public void disconnected(NodeId peer) {
-    Upstream upstream = upstreams.find(peer);
+    UpstreamHost upstream = upstreams.find(peer);
     if (upstream == null) {
       return;
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The hosts that one node has known in one pool, each with its open attempts. */
 public final class UpstreamPool {
 
-  private final NodeIdMap<Upstream> byId = new NodeIdMap<>();
+  private final NodeIdMap<UpstreamHost> byId = new NodeIdMap<>();
   private final List<Host> byIndex = new ArrayList<>();
   private final BalancerRules rules;
 
@@ -21,7 +21,7 @@ public final class UpstreamPool {
 
   /** Returns the host of this name; a new one gets weight 1 and reports no request counters. */
   public Host host(NodeId id) {
-    Upstream known = byId.get(id);
+    UpstreamHost known = byId.get(id);
     return known != null ? known : add(id, 1, null);
   }
 
@@ -43,14 +43,14 @@ public final class UpstreamPool {
     };
   }
 
-  Upstream add(NodeId id, int weight, @Nullable RequestStats stats) {
-    Upstream upstream = new Upstream(id, byIndex.size(), weight, rules, stats);
+  UpstreamHost add(NodeId id, int weight, @Nullable RequestStats stats) {
+    UpstreamHost upstream = new UpstreamHost(id, byIndex.size(), weight, rules, stats);
     byId.add(id, upstream);
     byIndex.add(upstream);
     return upstream;
   }
 
-  @Nullable Upstream find(NodeId id) {
+  @Nullable UpstreamHost find(NodeId id) {
     return byId.get(id);
   }
 

@@ -1,6 +1,6 @@
 /**
  * Load balancing: servers process requests, and a policy in a balancer or client picks the server
- * for each. {@code RetryingCaller} retries or hedges a request, {@code RequestAttemptDispatcher}
+ * for each. {@code RetryingCaller} retries or hedges a request, {@code BalancerAttemptTransport}
  * sends each attempt, and {@code HostPicker} offers the policy the hosts that health and routing
  * allow.
  */

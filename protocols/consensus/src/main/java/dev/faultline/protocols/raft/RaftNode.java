@@ -47,8 +47,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A Raft server (figure 2 of the paper). This class tracks the role and dispatches each message to
- * a component, such as {@link Election}, {@link Replication}, {@link LogReceiver} or {@link
- * CommitApplier}. All components share one {@link RaftRules}.
+ * a component, such as {@link Election}, {@link Replication}, {@link AppendEntriesReceiver} or
+ * {@link CommitApplier}. All components share one {@link RaftRules}.
  */
 public final class RaftNode implements LogServer<RaftMessage> {
   private final Context<RaftMessage> context;
@@ -57,7 +57,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
   private final Storage storage;
   private final ServerState state;
   private final Election election;
-  private final LogReceiver receiver;
+  private final AppendEntriesReceiver receiver;
   private final SnapshotReceiver snapshots;
   private final Replication replication;
   private final QuorumCheck quorumCheck;
@@ -96,7 +96,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
     state = new ServerState(storage, cluster);
     RaftLog log = storage.log();
     election = new Election(context, cluster, rules, config, storage, state, this::becomeLeader);
-    receiver = new LogReceiver(context, rules, storage, state);
+    receiver = new AppendEntriesReceiver(context, rules, storage, state);
     replication = new Replication(context, cluster, rules, config, storage, state);
     quorumCheck =
         new QuorumCheck(

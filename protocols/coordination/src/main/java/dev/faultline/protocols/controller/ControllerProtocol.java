@@ -54,7 +54,7 @@ public final class ControllerProtocol extends EnsembleProtocol {
                     WORKERS.name(),
                     fleet,
                     (fleet.size() - 1) / 2,
-                    context -> new Worker(context, fence, compactEvery))
+                    context -> new FleetWorker(context, fence, compactEvery))
                 .standalone(fleet)
                 .client(context -> new FleetOperatorClient(context, ensemble))
                 .invariants(() ->

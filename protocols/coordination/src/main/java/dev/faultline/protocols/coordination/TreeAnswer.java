@@ -1,10 +1,10 @@
 package dev.faultline.protocols.coordination;
 
-import dev.faultline.protocols.replicated.ConditionalResult;
+import dev.faultline.protocols.replicated.ConditionalWriteResult;
 import java.util.List;
 
 /** The results of the replicated state machine. */
-public sealed interface TreeAnswer extends ConditionalResult {
+public sealed interface TreeAnswer extends ConditionalWriteResult {
   /** Sessions, watches and refused requests are in the log too, but change no entry. */
   @Override
   default boolean changedData() {

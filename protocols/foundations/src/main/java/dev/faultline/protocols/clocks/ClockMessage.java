@@ -5,7 +5,7 @@ import dev.faultline.protocols.kit.RequestId;
 /** The messages of the protocol {@code logical-clocks}. */
 public sealed interface ClockMessage {
   /** From a client. It carries no timestamps: clients are outside the happened-before relation. */
-  record Request(RequestId id, ClockOperation operation) implements ClockMessage {}
+  record Request(RequestId id, TimestampOperation operation) implements ClockMessage {}
 
   record Reply(RequestId id, Timestamps timestamps) implements ClockMessage {}
 

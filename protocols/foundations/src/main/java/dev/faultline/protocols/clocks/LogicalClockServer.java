@@ -53,8 +53,8 @@ public final class LogicalClockServer extends DurableServer<ClockMessage, Timest
   private void onRequest(NodeId client, Request request) {
     EventType type =
         switch (request.operation()) {
-          case ClockOperation.Tick() -> EventType.LOCAL;
-          case ClockOperation.Send() -> EventType.SEND;
+          case TimestampOperation.Tick() -> EventType.LOCAL;
+          case TimestampOperation.Send() -> EventType.SEND;
         };
     Timestamps timestamps = rules.tick(latest, self, wallMicros());
     stamp(type, timestamps);

@@ -10,7 +10,7 @@ import dev.faultline.protocols.coap.CoapFact.OutOfMessageIds;
 import dev.faultline.protocols.coap.CoapFact.Transmitted;
 import dev.faultline.protocols.coap.CoapMessage.Acknowledgement;
 import dev.faultline.protocols.coap.CoapMessage.Confirmable;
-import dev.faultline.protocols.coap.ReadingsService.Created;
+import dev.faultline.protocols.coap.ReadingsWorkloadService.Created;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.coap;
 
 import dev.faultline.history.Outcome;
-import dev.faultline.protocols.coap.ReadingsService.Created;
+import dev.faultline.protocols.coap.ReadingsWorkloadService.Created;
 import java.util.random.RandomGenerator;
 
 /** The rules of CoAP's message layer. A flaw overrides one method. */

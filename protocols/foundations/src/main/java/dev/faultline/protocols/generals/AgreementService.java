@@ -29,7 +29,7 @@ public final class AgreementService implements Service, DefaultTimeout {
   public record Retreat() implements Proposal {}
 
   /** The result of an operation. */
-  public record Agreed(Order order) {}
+  public record Agreed(AttackOrRetreat order) {}
 
   @Override
   public String name() {

@@ -37,7 +37,7 @@ public final class ByzantineGeneral implements Node<GeneralsMessage> {
   private static final class Agreement {
     private final AgreementId id;
     private final GeneralRole role;
-    private final Set<Order> received = EnumSet.noneOf(Order.class);
+    private final Set<AttackOrRetreat> received = EnumSet.noneOf(AttackOrRetreat.class);
 
     /** 0 while only messages of other generals have arrived, ahead of the client's. */
     private int round;
@@ -75,7 +75,7 @@ public final class ByzantineGeneral implements Node<GeneralsMessage> {
   @Override
   public void receive(NodeId from, GeneralsMessage message) {
     switch (message) {
-      case Propose(AgreementId id, Order order) ->
+      case Propose(AgreementId id, AttackOrRetreat order) ->
           join(open.computeIfAbsent(id, key -> asCommander(id, order)));
       case Begin(AgreementId id) -> join(open.computeIfAbsent(id, this::asLieutenant));
       case Relay relay -> onRelay(from, relay);
@@ -83,7 +83,7 @@ public final class ByzantineGeneral implements Node<GeneralsMessage> {
     }
   }
 
-  private Agreement asCommander(AgreementId id, Order order) {
+  private Agreement asCommander(AgreementId id, AttackOrRetreat order) {
     Relay command =
         config.isSigned()
             ? signatures.sign(new Relay(id, order, List.of(), List.of()), context.self())
@@ -151,7 +151,7 @@ public final class ByzantineGeneral implements Node<GeneralsMessage> {
       beginRound(agreement);
     } else {
       open.remove(agreement.id);
-      Order order = agreement.role.decide();
+      AttackOrRetreat order = agreement.role.decide();
       context.report(new Decided(agreement.id, order, agreement.sent));
       context.send(agreement.id.client(), new Reply(agreement.id, order));
     }

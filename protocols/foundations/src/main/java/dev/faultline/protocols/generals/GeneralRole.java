@@ -13,7 +13,7 @@ sealed interface GeneralRole
   List<Relay> messages(int round);
 
   /** Returns the order to obey, after the last round. */
-  Order decide();
+  AttackOrRetreat decide();
 
   /** Step 1 of both algorithms: the commander sends its order to every lieutenant. */
   record Commander(Relay command) implements GeneralRole {
@@ -28,7 +28,7 @@ sealed interface GeneralRole
     }
 
     @Override
-    public Order decide() {
+    public AttackOrRetreat decide() {
       return command.order();
     }
   }

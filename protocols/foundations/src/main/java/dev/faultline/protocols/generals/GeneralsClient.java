@@ -2,7 +2,7 @@ package dev.faultline.protocols.generals;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
-import dev.faultline.node.FirstIncarnationCheck;
+import dev.faultline.node.RestartDetector;
 import dev.faultline.protocols.generals.AgreementService.Agreed;
 import dev.faultline.protocols.generals.AgreementService.Attack;
 import dev.faultline.protocols.generals.AgreementService.Proposal;
@@ -48,8 +48,7 @@ public final class GeneralsClient implements Client<GeneralsMessage, Proposal, A
     this.context = context;
     this.generals = generals;
     this.tolerated = tolerated;
-    this.epoch =
-        FirstIncarnationCheck.isRestart(context) ? context.random().nextLong(1, 1L << 48) : 0;
+    this.epoch = RestartDetector.isRestart(context) ? context.random().nextLong(1, 1L << 48) : 0;
   }
 
   @Override
@@ -67,7 +66,8 @@ public final class GeneralsClient implements Client<GeneralsMessage, Proposal, A
       pending.pollFirstEntry();
     }
     AgreementId id = new AgreementId(context.self(), epoch, ++started);
-    Order order = proposal instanceof Attack ? Order.ATTACK : Order.RETREAT;
+    AttackOrRetreat order =
+        proposal instanceof Attack ? AttackOrRetreat.ATTACK : AttackOrRetreat.RETREAT;
     pending.put(id, new Pending(now, timeoutNanos, new BitSet(), new BitSet(), done));
     context.report(new Proposed(id, order));
     context.send(generals.getFirst(), new Propose(id, order));
@@ -78,9 +78,10 @@ public final class GeneralsClient implements Client<GeneralsMessage, Proposal, A
 
   @Override
   public void receive(NodeId from, GeneralsMessage message) {
-    if (message instanceof Reply(AgreementId id, Order order) && pending.containsKey(id)) {
+    if (message instanceof Reply(AgreementId id, AttackOrRetreat order)
+        && pending.containsKey(id)) {
       Pending request = pending.get(id);
-      BitSet senders = order == Order.ATTACK ? request.forAttack() : request.forRetreat();
+      BitSet senders = order == AttackOrRetreat.ATTACK ? request.forAttack() : request.forRetreat();
       senders.set(generals.indexOf(from));
       if (senders.cardinality() > tolerated) {
         pending.remove(id);

@@ -9,7 +9,7 @@ public sealed interface GeneralsFact extends Fact {
   /** A general's process has started. */
   record Started() implements GeneralsFact, SilentFact {}
 
-  record Proposed(AgreementId id, Order order) implements GeneralsFact {
+  record Proposed(AgreementId id, AttackOrRetreat order) implements GeneralsFact {
     @Override
     public String inWords() {
       return "proposed " + order + " in agreement " + id;
@@ -26,7 +26,7 @@ public sealed interface GeneralsFact extends Fact {
   /**
    * A lieutenant has accepted its first message with this order; explanations show that message.
    */
-  record Received(AgreementId id, Order order, NodeId from) implements GeneralsFact {
+  record Received(AgreementId id, AttackOrRetreat order, NodeId from) implements GeneralsFact {
     @Override
     public String inWords() {
       return "received " + order + " from " + from + " in agreement " + id;
@@ -34,7 +34,7 @@ public sealed interface GeneralsFact extends Fact {
   }
 
   /** A general has finished the last round, after sending {@code messages} to lieutenants. */
-  record Decided(AgreementId id, Order order, int messages) implements GeneralsFact {
+  record Decided(AgreementId id, AttackOrRetreat order, int messages) implements GeneralsFact {
     @Override
     public String inWords() {
       return "decided to " + order + " in agreement " + id;
@@ -42,7 +42,7 @@ public sealed interface GeneralsFact extends Fact {
   }
 
   /** A client has enough equal replies. */
-  record Learned(AgreementId id, Order order) implements GeneralsFact {
+  record Learned(AgreementId id, AttackOrRetreat order) implements GeneralsFact {
     @Override
     public String inWords() {
       return "learned " + order + " as the result of agreement " + id;

@@ -6,7 +6,7 @@ import java.util.List;
 /** The messages of the protocol {@code generals}. */
 public sealed interface GeneralsMessage {
   /** From a client to the commander: starts an agreement on this order. */
-  record Propose(AgreementId id, Order order) implements GeneralsMessage {}
+  record Propose(AgreementId id, AttackOrRetreat order) implements GeneralsMessage {}
 
   /** From a client to a lieutenant: the first round begins. */
   record Begin(AgreementId id) implements GeneralsMessage {}
@@ -17,7 +17,7 @@ public sealed interface GeneralsMessage {
    * @param path the commander, and then each lieutenant that relayed the order
    * @param signatures one for each general of the path; none in an oral message
    */
-  record Relay(AgreementId id, Order order, List<NodeId> path, List<Long> signatures)
+  record Relay(AgreementId id, AttackOrRetreat order, List<NodeId> path, List<Long> signatures)
       implements GeneralsMessage {
     public Relay {
       path = List.copyOf(path);
@@ -31,5 +31,5 @@ public sealed interface GeneralsMessage {
   }
 
   /** From a general to the client: the order that it obeys. */
-  record Reply(AgreementId id, Order order) implements GeneralsMessage {}
+  record Reply(AgreementId id, AttackOrRetreat order) implements GeneralsMessage {}
 }

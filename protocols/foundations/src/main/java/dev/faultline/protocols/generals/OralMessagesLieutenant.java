@@ -15,7 +15,7 @@ final class OralMessagesLieutenant implements GeneralRole {
   private final int rounds;
 
   /** The first order received for each path; never iterated. */
-  private final Map<List<NodeId>, Order> received = new HashMap<>();
+  private final Map<List<NodeId>, AttackOrRetreat> received = new HashMap<>();
 
   OralMessagesLieutenant(AgreementId id, NodeId self, List<NodeId> generals, int rounds) {
     this.id = id;
@@ -52,27 +52,29 @@ final class OralMessagesLieutenant implements GeneralRole {
   }
 
   @Override
-  public Order decide() {
+  public AttackOrRetreat decide() {
     return majority(List.of(generals.getFirst()));
   }
 
   /** Step 3: the majority of the value received and of those that the other lieutenants relayed. */
-  private Order majority(List<NodeId> path) {
+  private AttackOrRetreat majority(List<NodeId> path) {
     if (path.size() == rounds) {
       return value(path);
     }
-    int attacks = value(path) == Order.ATTACK ? 1 : 0;
+    int attacks = value(path) == AttackOrRetreat.ATTACK ? 1 : 0;
     for (NodeId other : generals) {
       if (isOtherLieutenant(other, path)
-          && majority(MessageRelayPaths.extended(path, other)) == Order.ATTACK) {
+          && majority(MessageRelayPaths.extended(path, other)) == AttackOrRetreat.ATTACK) {
         attacks++;
       }
     }
-    return 2 * attacks > generals.size() - path.size() ? Order.ATTACK : Order.RETREAT;
+    return 2 * attacks > generals.size() - path.size()
+        ? AttackOrRetreat.ATTACK
+        : AttackOrRetreat.RETREAT;
   }
 
-  private Order value(List<NodeId> path) {
-    return received.getOrDefault(path, Order.RETREAT);
+  private AttackOrRetreat value(List<NodeId> path) {
+    return received.getOrDefault(path, AttackOrRetreat.RETREAT);
   }
 
   private boolean isOtherLieutenant(NodeId general, List<NodeId> path) {

@@ -40,7 +40,8 @@ public record Signatures(ByzantineAgreementRules rules) {
   private long signature(Relay relay, int position, NodeId signer) {
     long content =
         position == 0
-            ? Hash.combine(rules.sequenceNumber(relay.id()), relay.order() == Order.ATTACK ? 1 : 2)
+            ? Hash.combine(
+                rules.sequenceNumber(relay.id()), relay.order() == AttackOrRetreat.ATTACK ? 1 : 2)
             : relay.signatures().get(position - 1);
     return Hash.combine(content, signer.key());
   }

@@ -15,7 +15,7 @@ final class SignedMessagesLieutenant implements GeneralRole {
   /**
    * The paper's set V of properly signed orders, each with the shortest message that carried it.
    */
-  private final Map<Order, Relay> orders = new EnumMap<>(Order.class);
+  private final Map<AttackOrRetreat, Relay> orders = new EnumMap<>(AttackOrRetreat.class);
 
   SignedMessagesLieutenant(NodeId self, Signatures signatures) {
     this.self = self;
@@ -47,7 +47,9 @@ final class SignedMessagesLieutenant implements GeneralRole {
 
   /** Step 3: choice(V) is the only order in V, or else retreat. */
   @Override
-  public Order decide() {
-    return orders.size() == 1 && orders.containsKey(Order.ATTACK) ? Order.ATTACK : Order.RETREAT;
+  public AttackOrRetreat decide() {
+    return orders.size() == 1 && orders.containsKey(AttackOrRetreat.ATTACK)
+        ? AttackOrRetreat.ATTACK
+        : AttackOrRetreat.RETREAT;
   }
 }

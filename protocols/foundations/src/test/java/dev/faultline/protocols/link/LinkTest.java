@@ -44,7 +44,7 @@ class LinkTest {
     private final LinkConfig config;
 
     Script(Scheme scheme, int bits, boolean ordered) {
-      super(LinkService.NAME, 1);
+      super(LinkWorkloadService.NAME, 1);
       this.config = config(scheme, bits, ordered);
     }
 
@@ -54,7 +54,7 @@ class LinkTest {
     }
 
     Script send(double millis, String... texts) {
-      Stream.of(texts).forEach(text -> at(millis, "c1", new LinkService.Send(text)));
+      Stream.of(texts).forEach(text -> at(millis, "c1", new LinkWorkloadService.Send(text)));
       return this;
     }
 

@@ -27,9 +27,9 @@ public sealed interface BlockMessage {
   sealed interface ToClient extends BlockMessage {}
 
   /** A client's call; see {@link Edit} for {@code oldestOpen}. */
-  record NameNodeRequest(RequestId id, long oldestOpen, Call call) implements ToNameNode {}
+  record NameNodeRequest(RequestId id, long oldestOpen, NameNodeCall call) implements ToNameNode {}
 
-  record NameNodeResponse(RequestId id, CallResult result) implements ToClient {}
+  record NameNodeResponse(RequestId id, NameNodeCallResult result) implements ToClient {}
 
   record NotActive(RequestId id) implements ToClient {}
 

@@ -2,7 +2,7 @@ package dev.faultline.protocols.blocks;
 
 import dev.faultline.disk.Disk;
 import dev.faultline.protocols.blocks.config.HdfsConfig;
-import dev.faultline.protocols.blocks.placement.Placement;
+import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import java.time.Duration;
 
 /**
@@ -12,7 +12,7 @@ import java.time.Duration;
 public class BlockStoreSafetyRules {
 
   /** Section 4.2: the configured policy places all replicas. */
-  public Placement placement(Placement configured) {
+  public PlacementPolicyKind placement(PlacementPolicyKind configured) {
     return configured;
   }
 

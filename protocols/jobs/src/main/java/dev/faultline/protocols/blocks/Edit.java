@@ -10,4 +10,4 @@ import java.util.Optional;
  * @param request empty if the name node itself made the change
  * @param oldestOpen the client retries none of its requests below this number
  */
-public record Edit(Optional<RequestId> request, long oldestOpen, Call.Mutation mutation) {}
+public record Edit(Optional<RequestId> request, long oldestOpen, NameNodeCall.Mutation mutation) {}

@@ -21,7 +21,7 @@ public sealed interface MetadataFact extends Fact {
    * A name node applied an edit, perhaps on replay. Ids count from 1, and a duplicate has no
    * result.
    */
-  record EditApplied(int txid, Edit edit, Optional<CallResult> result)
+  record EditApplied(int txid, Edit edit, Optional<NameNodeCallResult> result)
       implements MetadataFact, SilentFact {
     @Override
     public String inWords() {
@@ -35,7 +35,7 @@ public sealed interface MetadataFact extends Fact {
   record QueryReceived(RequestId id) implements MetadataFact, SilentFact {}
 
   /** A name node responded to a call, with the edits up to {@code txid} applied. */
-  record CallAnswered(RequestId id, Call call, CallResult result, int txid)
+  record CallAnswered(RequestId id, NameNodeCall call, NameNodeCallResult result, int txid)
       implements MetadataFact, SilentFact {
     @Override
     public String inWords() {

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.mapreduce;
 
 import dev.faultline.flow.FlowHandle;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.FileStatus;
-import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
 import dev.faultline.protocols.mapreduce.config.HadoopConfig;
 import dev.faultline.protocols.mapreduce.job.MapReduceJob;
@@ -27,14 +27,17 @@ public class MapReduceRules {
 
   /** §3.3: a task commits by one atomic rename. It replaces nothing, so the first attempt wins. */
   public FlowHandle commitTask(
-      FileSystemClient files, AttemptId attempt, int partition, Consumer<Status> done) {
+      FileSystemClient files,
+      AttemptId attempt,
+      int partition,
+      Consumer<FileOperationStatus> done) {
     String committed = JobPaths.committed(attempt.master().job());
     return files.rename(
         JobPaths.attempt(attempt), JobPaths.partition(committed, partition), false, done);
   }
 
   /** A job commits in the same way, so of two masters only one succeeds. */
-  public FlowHandle commitJob(FileSystemClient files, int job, Consumer<Status> done) {
+  public FlowHandle commitJob(FileSystemClient files, int job, Consumer<FileOperationStatus> done) {
     return files.rename(JobPaths.committed(job), JobPaths.output(job), false, done);
   }
 

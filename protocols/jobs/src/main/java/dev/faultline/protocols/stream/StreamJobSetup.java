@@ -2,7 +2,7 @@ package dev.faultline.protocols.stream;
 
 import dev.faultline.protocols.stream.config.FlinkConfig;
 import dev.faultline.protocols.stream.config.StreamConfig;
-import dev.faultline.protocols.stream.connector.KafkaCluster;
+import dev.faultline.protocols.stream.connector.EmbeddedKafkaCluster;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.List;
 /** What all nodes of a job are started with. */
 public record StreamJobSetup(
     StreamConfig config,
-    KafkaCluster cluster,
+    EmbeddedKafkaCluster cluster,
     NodeId jobManager,
     List<NodeId> taskManagers,
     StreamProcessingRules rules) {
@@ -42,7 +42,7 @@ public record StreamJobSetup(
     }
     return new StreamJobSetup(
         config,
-        new KafkaCluster(config.connector(), servers),
+        new EmbeddedKafkaCluster(config.connector(), servers),
         jobManagers.getFirst(),
         taskManagers,
         rules);

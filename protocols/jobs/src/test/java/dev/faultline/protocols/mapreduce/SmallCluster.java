@@ -40,7 +40,7 @@ public final class SmallCluster {
         config(), "hadoop", ConfigOverrides.with(HadoopConfig.DEFAULT, component, value));
   }
 
-  public static MapReduceCluster of(MapReduceConfig config) {
+  public static MapReduceClusterSetup of(MapReduceConfig config) {
     JobPlan plan =
         JobPlan.of(
             config.job(),
@@ -48,7 +48,7 @@ public final class SmallCluster {
             3,
             new JobRegistry(List.of()),
             job -> job);
-    return MapReduceCluster.of(
+    return MapReduceClusterSetup.of(
         config,
         plan,
         new MapReduceRules(),

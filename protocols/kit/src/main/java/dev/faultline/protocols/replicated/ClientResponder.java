@@ -116,7 +116,7 @@ public class ClientResponder<M> {
 
   private void acknowledge(Session session, Executed executed) {
     context.report(acknowledgement.of(session, executed.sequence(), executed.index()));
-    if (!ConditionalResult.changedData(executed.result())) {
+    if (!ConditionalWriteResult.changedData(executed.result())) {
       context.report(new ChangedNothing(session, executed.sequence()));
     }
     send(new Reply.Done(session, executed.sequence(), executed.result()));

@@ -50,7 +50,7 @@ public sealed interface AuditFact extends SilentFact {
   }
 
   /** A replica has merged a row into its own; reads see the result from now on. */
-  record RowMerged(Dot id, NodeId from, Source source, String key, Row received, Row result)
+  record RowMerged(Dot id, NodeId from, RowOrigin source, String key, Row received, Row result)
       implements AuditFact {
     @Override
     public String inWords() {

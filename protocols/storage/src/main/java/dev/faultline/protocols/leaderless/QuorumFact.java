@@ -70,7 +70,7 @@ public sealed interface QuorumFact extends Fact {
   }
 
   /** A replica's row has changed. */
-  record RowUpdated(String key, Source source) implements QuorumFact {
+  record RowUpdated(String key, RowOrigin source) implements QuorumFact {
     @Override
     public String inWords() {
       return "updated " + key + " by " + source.name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -106,7 +106,7 @@ public sealed interface QuorumFact extends Fact {
     }
   }
 
-  record ChunkSent(NodeId to, Source source, long bytes) implements QuorumFact {
+  record ChunkSent(NodeId to, RowOrigin source, long bytes) implements QuorumFact {
     @Override
     public String inWords() {
       return "streamed " + bytes + " bytes to " + to;

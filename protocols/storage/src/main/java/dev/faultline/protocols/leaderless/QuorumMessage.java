@@ -28,7 +28,7 @@ public sealed interface QuorumMessage {
   record ClientWrite(Dot id, int generation, Query query, Version version, long bytes)
       implements QuorumMessage, Sized {}
 
-  record ClientReply(Dot id, Status status, Row row, RingState ring, long bytes)
+  record ClientReply(Dot id, RequestOutcome status, Row row, RingState ring, long bytes)
       implements QuorumMessage, Sized {}
 
   /** Refuses a write that was meant for another generation. */
@@ -73,7 +73,7 @@ public sealed interface QuorumMessage {
   record StaleRing(Dot id, RingState ring) implements QuorumMessage {}
 
   /** A part of a bulk transfer of hints, repaired rows or a moving range. */
-  record Chunk(Dot id, RingState ring, Source source, List<KeyedRow> rows, long bytes)
+  record Chunk(Dot id, RingState ring, RowOrigin source, List<KeyedRow> rows, long bytes)
       implements QuorumMessage, Sized {
     public Chunk {
       rows = List.copyOf(rows);

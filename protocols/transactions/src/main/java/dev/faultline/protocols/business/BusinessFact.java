@@ -3,7 +3,7 @@ package dev.faultline.protocols.business;
 import dev.faultline.protocols.business.Books.Entry;
 import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.transactions.commitment.Txid;
-import dev.faultline.trace.Escalation;
+import dev.faultline.trace.DeadLetterFact;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 import java.util.Optional;
@@ -147,7 +147,7 @@ public sealed interface BusinessFact extends Fact {
   }
 
   /** An order is set aside (dead-lettered) until an operator resumes it. */
-  record SetAside(Txid id, String step) implements About, Escalation {
+  record SetAside(Txid id, String step) implements About, DeadLetterFact {
     @Override
     public String inWords() {
       return "set " + id + " aside, for nobody can undo " + step;

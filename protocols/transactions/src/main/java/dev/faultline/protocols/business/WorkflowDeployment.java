@@ -113,7 +113,7 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
   @Override
   public final List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(
-        new PartialOrderMetricCollector(plan, durationNanos),
+        new UncompensatedStepMetricCollector(plan, durationNanos),
         new StepTimeoutMetricCollector(plan, runsLateSteps()));
   }
 

@@ -60,7 +60,7 @@ final class Coordinator {
   private final TransactionTimeoutQueue commitRetries;
 
   /** Present if the scenario has its own steps. */
-  private final Optional<StepDispatcher> steps;
+  private final Optional<WorkflowStepDispatcher> steps;
 
   private final SortedMap<Txid, Attempt> open = new TreeMap<>();
 
@@ -133,10 +133,11 @@ final class Coordinator {
             context, "acknowledgements", config.patience(), this::sendCommit);
     this.steps =
         WorkflowTransactionMapper.of(config, shards.participants())
-            .map(own -> new StepDispatcher(context, own, config.patience(), new StepListener()));
+            .map(own ->
+                new WorkflowStepDispatcher(context, own, config.patience(), new StepListener()));
   }
 
-  private final class StepListener implements StepDispatcher.Listener {
+  private final class StepListener implements WorkflowStepDispatcher.Listener {
     @Override
     public void onAllExecuted(Txid id) {
       undecided(id).ifPresent(Coordinator.this::prepare);

@@ -5,14 +5,14 @@ import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ProgressMonitor;
-import dev.faultline.campaign.WatchedFuture;
+import dev.faultline.campaign.WatchdogFuture;
 import dev.faultline.campaign.shrink.CpuTimeClock;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.ProgressAggregator;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Protocols;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ final class FailureGroupShrinker {
   private static final Duration MIN_TIME = Duration.ofSeconds(1);
 
   private interface Work {
-    Optional<Minimal> shrink(SimulationListener simulationListener, Progress progress);
+    Optional<Minimal> shrink(SimulationStartListener simulationListener, Progress progress);
   }
 
   private final FuzzListener listener;
@@ -159,7 +159,7 @@ final class FailureGroupShrinker {
   }
 
   private void run(List<Integer> numbers, List<Work> work, List<FailureGroup> groups) {
-    List<WatchedFuture.End<Optional<Minimal>>> ends;
+    List<WatchdogFuture.End<Optional<Minimal>>> ends;
     try (ProgressMonitor.Task bar = listener.startTask("shrinking")) {
       ProgressAggregator shares = new ProgressAggregator(bar, work.size());
       ends =
@@ -174,7 +174,7 @@ final class FailureGroupShrinker {
     }
   }
 
-  private Function<SimulationListener, Optional<Minimal>> timed(
+  private Function<SimulationStartListener, Optional<Minimal>> timed(
       Work work, Progress progress, FailureGroup group) {
     LongSupplier clock = CpuTimeClock.clockFor(group.smallest().scenario());
     return simulationListener -> {
@@ -188,20 +188,20 @@ final class FailureGroupShrinker {
   }
 
   /** Records a task's outcome. If the task did not complete, the group keeps its last result. */
-  private void recordOutcome(int group, String name, WatchedFuture.End<Optional<Minimal>> end) {
+  private void recordOutcome(int group, String name, WatchdogFuture.End<Optional<Minimal>> end) {
     switch (end) {
-      case WatchedFuture.End.Done<Optional<Minimal>>(Optional<Minimal> minimal) ->
+      case WatchdogFuture.End.Done<Optional<Minimal>>(Optional<Minimal> minimal) ->
           minimal.ifPresent(smaller -> minimals.put(group, smaller));
-      case WatchedFuture.End.Threw<Optional<Minimal>>(Throwable thrown) ->
+      case WatchdogFuture.End.Threw<Optional<Minimal>>(Throwable thrown) ->
           giveUp(group, name, thrown.toString());
-      case WatchedFuture.End.Skipped<Optional<Minimal>> skipped ->
+      case WatchdogFuture.End.Skipped<Optional<Minimal>> skipped ->
           giveUp(
               group,
               name,
               listener.isCancelled()
                   ? "interrupted"
                   : "all workers are stuck on shrinking other failures");
-      case WatchedFuture.End.Stuck<Optional<Minimal>>(Hang hang) -> {
+      case WatchdogFuture.End.Stuck<Optional<Minimal>>(Hang hang) -> {
         hangs.add(hang);
         giveUp(group, name, "in a smaller scenario, " + hang.describe());
       }

@@ -14,10 +14,10 @@ import dev.faultline.campaign.SeedRangeRunner;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.CampaignDeterminismChecker.Pending;
 import dev.faultline.campaign.run.SeedRunner;
-import dev.faultline.campaign.search.SeedBypassStrategy;
+import dev.faultline.campaign.search.ReservedSeedsStrategy;
 import dev.faultline.campaign.search.Strategy;
+import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.campaign.swarm.Swarm;
-import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.check.Verdict;
 import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.execution.Verification;
@@ -27,7 +27,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.Vocabulary;
 import dev.faultline.scenario.budget.FaultBudgetCheck;
-import dev.faultline.scenario.budget.VariantFaultBudgetCheck;
+import dev.faultline.scenario.budget.MutatedScenarioBudgetCheck;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,7 +117,7 @@ public final class FuzzCampaign {
   }
 
   private FuzzResult runPhases(Supplier<Merged> searchPhase) {
-    RegressionCorpusRun corpus = new RegressionCorpusRun(listener, runner);
+    RegressionCorpusRunner corpus = new RegressionCorpusRunner(listener, runner);
     corpus.run(plan.corpus(), plan.settings());
     Merged merged = searchPhase.get();
     CampaignResult search = merged.result();
@@ -235,10 +235,10 @@ public final class FuzzCampaign {
     LongFunction<Scenario> scenarios = swarm.scenarios(scenario);
     warnOfKeptSections(scenarios);
     Predicate<Scenario> valid = new ScenarioValidator(protocols).forVariantsOf(scenario);
-    Predicate<Scenario> tolerated = VariantFaultBudgetCheck.forMutations(first, protocols);
-    return new SeedBypassStrategy(
+    Predicate<Scenario> tolerated = MutatedScenarioBudgetCheck.forMutations(first, protocols);
+    return new ReservedSeedsStrategy(
         plan.strategy().over(scenarios, changed -> valid.test(changed) && tolerated.test(changed)),
-        seed -> UnmodifiedSeedSelector.includes(scenario, seed),
+        seed -> BaseScenarioSeedSelector.includes(scenario, seed),
         scenarios);
   }
 
@@ -255,8 +255,8 @@ public final class FuzzCampaign {
 
   /** Reports the warnings of {@code run} for the sections of the scenario that seeds keep. */
   private void warnOfKeptSections(LongFunction<Scenario> scenarios) {
-    if (UnmodifiedSeedSelector.applies(scenario)) {
-      warnAsRun(scenarios.apply(UnmodifiedSeedSelector.next(plan.settings().seeds().first())));
+    if (BaseScenarioSeedSelector.applies(scenario)) {
+      warnAsRun(scenarios.apply(BaseScenarioSeedSelector.next(plan.settings().seeds().first())));
     } else if (scenario.fuzz().filter(fuzz -> !fuzz.keep().isEmpty()).isPresent()) {
       warnAsRun(scenario);
     }
@@ -320,7 +320,7 @@ public final class FuzzCampaign {
 
   private CampaignVerdict verdict(
       CampaignResult search,
-      RegressionCorpusRun corpus,
+      RegressionCorpusRunner corpus,
       Optional<NondeterministicSeed> nondeterminism) {
     List<String> doubts = new ArrayList<>();
     nondeterminism.map(NondeterministicSeed::message).ifPresent(doubts::add);

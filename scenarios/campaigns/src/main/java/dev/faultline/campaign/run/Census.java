@@ -3,7 +3,7 @@ package dev.faultline.campaign.run;
 import dev.faultline.check.FactObserver;
 import dev.faultline.check.Sometimes;
 import dev.faultline.trace.Fact;
-import dev.faultline.trace.NamedFact;
+import dev.faultline.trace.ScenarioDefinedFact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.PerClassCache;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ public final class Census implements FactObserver {
     FactCounter kind = byClass.get(fact.getClass());
     kind.count++;
     if (kind.isNamed) {
-      namedFacts.merge(((NamedFact) fact).name(), 1L, Long::sum);
+      namedFacts.merge(((ScenarioDefinedFact) fact).name(), 1L, Long::sum);
     }
     for (int i = kind.goals.size() - 1; i >= 0; i--) {
       if (kind.goals.get(i).isDoneWith(fact, node)) {
@@ -88,7 +88,7 @@ public final class Census implements FactObserver {
   private FactCounter newKind(Class<?> type) {
     List<GoalTracker> wanting = goals.stream().filter(each -> each.wants(type)).toList();
     FactCounter kind = new FactCounter(type.getSimpleName(), new ArrayList<>(wanting));
-    kind.isNamed = NamedFact.class.isAssignableFrom(type);
+    kind.isNamed = ScenarioDefinedFact.class.isAssignableFrom(type);
     if (!kind.isNamed) {
       kinds.add(kind);
     }

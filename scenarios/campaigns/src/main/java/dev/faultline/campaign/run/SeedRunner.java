@@ -2,7 +2,7 @@ package dev.faultline.campaign.run;
 
 import dev.faultline.check.FactObserver;
 import dev.faultline.execution.SimulationFactory;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -13,19 +13,19 @@ import java.util.List;
 /** Runs single scenarios. It is stateless and thread-safe. */
 public final class SeedRunner {
   private final Protocols protocols;
-  private final SimulationListener listener;
+  private final SimulationStartListener listener;
 
   public SeedRunner(Protocols protocols) {
-    this(protocols, SimulationListener.NONE);
+    this(protocols, SimulationStartListener.NONE);
   }
 
-  private SeedRunner(Protocols protocols, SimulationListener listener) {
+  private SeedRunner(Protocols protocols, SimulationStartListener listener) {
     this.protocols = protocols;
     this.listener = listener;
   }
 
   /** Returns a copy that reports each run to this listener, such as a watchdog, and to no other. */
-  public SeedRunner withListener(SimulationListener other) {
+  public SeedRunner withListener(SimulationStartListener other) {
     return new SeedRunner(protocols, other);
   }
 
@@ -38,7 +38,7 @@ public final class SeedRunner {
   }
 
   /** Returns a copy that reports each run to this listener too. */
-  public SeedRunner withAddedListener(SimulationListener other) {
+  public SeedRunner withAddedListener(SimulationStartListener other) {
     return new SeedRunner(
         protocols,
         (scenario, simulation) -> {

@@ -40,7 +40,7 @@ public enum Search {
     return switch (this) {
       case RANDOM -> new RandomStrategy(swarm);
       case PCT -> new PctStrategy(swarm);
-      case COVERAGE -> new CoverageStrategy(swarm, permitted);
+      case COVERAGE -> new CoverageGuidedStrategy(swarm, permitted);
     };
   }
 }

@@ -21,7 +21,7 @@ final class ExplicitScenarioBuilder {
 
   /** Returns the smallest explicit version of a failed run that still fails. */
   static Optional<ScenarioWithResult> start(
-      ScenarioWithResult run, ShrinkTargetFailure failure, ShrinkCandidateRunner runner) {
+      ScenarioWithResult run, FailureToPreserve failure, ShrinkCandidateRunner runner) {
     return versions(run, failure)
         .flatMap(form -> runner.attempt(form).stream())
         .filter(start -> runner.isValid(start.scenario()))
@@ -33,7 +33,7 @@ final class ExplicitScenarioBuilder {
    * smaller ones have only the violated check, end right after the violation, or omit the recovery
    * phase.
    */
-  private static Stream<Scenario> versions(ScenarioWithResult run, ShrinkTargetFailure failure) {
+  private static Stream<Scenario> versions(ScenarioWithResult run, FailureToPreserve failure) {
     Scenario all = recording(run);
     Scenario focused = all.edited(draft -> draft.checks = failure.among(all));
     if (failure.needsRecovery()) {

@@ -62,8 +62,8 @@ public final class MinimalScenarioFormatter {
     text.append('\n');
     if (minimal.keepsLoad()) {
       comment(
-          FamilyShrinker.of(minimal.scenario(), protocols)
-                  .filter(FamilyShrinker::keepsLoad)
+          ShrinkRestrictionsPlugin.of(minimal.scenario(), protocols)
+                  .filter(ShrinkRestrictionsPlugin::keepsLoad)
                   .isPresent()
               ? "Only the faults and the duration were shrunk; the system and its load stay."
               : "No short list of operations was found that fails, so the workload stays.",
@@ -78,7 +78,7 @@ public final class MinimalScenarioFormatter {
     String rest =
         minimal.isCutShort()
             ? ", and perhaps not all of them; the search was cut short:"
-            : FamilyShrinker.isCoarse(minimal.scenario(), protocols)
+            : ShrinkRestrictionsPlugin.isCoarse(minimal.scenario(), protocols)
                 ? ", apart from messages and timers:"
                 : "; all other messages can be lost:";
     String count = NumberFormats.count(steps.size(), "step");
@@ -106,7 +106,7 @@ public final class MinimalScenarioFormatter {
       String facts = String.join(", ", step.facts());
       comment(begin + step.what() + (facts.isEmpty() ? "" : ": " + facts), begin.length());
     }
-    if (minimal.violation().check().equals(ShrinkTargetFailure.LIVENESS)) {
+    if (minimal.violation().check().equals(FailureToPreserve.LIVENESS)) {
       comment("From then on no operation completes in time, whichever messages arrive.", 0);
     } else if (minimal.violation().needsRecovery()) {
       comment("The violation appears once the faults are over and the system is quiescent.", 0);

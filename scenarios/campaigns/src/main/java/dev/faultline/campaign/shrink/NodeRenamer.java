@@ -1,7 +1,7 @@
 package dev.faultline.campaign.shrink;
 
+import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.EffectExtension;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import java.util.ArrayList;
@@ -33,8 +33,8 @@ final class NodeRenamer {
    */
   static Optional<Effect> renamed(Effect effect, Map<NodeId, NodeId> names) {
     return new NodeRenamer(names)
-        .rewritten(EffectExtension.unwrap(effect))
-        .map(EffectExtension::wrap);
+        .rewritten(CustomFaultEffect.unwrap(effect))
+        .map(CustomFaultEffect::wrap);
   }
 
   static Optional<Effect> without(Effect effect, NodeId gone) {

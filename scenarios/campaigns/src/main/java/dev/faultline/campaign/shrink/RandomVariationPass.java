@@ -1,6 +1,6 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.campaign.shrink.RelativeFaultRewriter.TriggerKind;
+import dev.faultline.campaign.shrink.FaultTriggerRewriter.TriggerKind;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.random.KeyedRandom;
@@ -77,7 +77,7 @@ final class RandomVariationPass implements ShrinkPass {
 
   private Optional<ScenarioWithResult> find(
       ScenarioWithResult sample, long trials, long points, ShrinkCandidateRunner runner) {
-    RelativeFaultRewriter anchors = new RelativeFaultRewriter(RunTrace.of(sample, runner));
+    FaultTriggerRewriter anchors = new FaultTriggerRewriter(RunTrace.of(sample, runner));
     for (long i = 0; i < trials && !runner.isExhausted(); i++) {
       KeyedRandom random = new KeyedRandom(Hash.combine(RANDOM_KEY, trial++));
       Optional<ScenarioWithResult> found =
@@ -94,7 +94,7 @@ final class RandomVariationPass implements ShrinkPass {
 
   private Scenario candidate(
       ScenarioWithResult sample,
-      RelativeFaultRewriter anchors,
+      FaultTriggerRewriter anchors,
       boolean needsRecovery,
       KeyedRandom random) {
     Scenario frame = smaller(environments.drawn(sample.scenario(), random), random);
@@ -142,7 +142,7 @@ final class RandomVariationPass implements ShrinkPass {
   }
 
   private static FaultAction moved(
-      FaultAction action, Timeline timeline, RelativeFaultRewriter anchors, KeyedRandom random) {
+      FaultAction action, Timeline timeline, FaultTriggerRewriter anchors, KeyedRandom random) {
     FaultAction retargeted = random.nextInt(3) == 0 ? anchors.retargeted(action) : action;
     TriggerKind kind = RandomShrinkChoices.of(TRIGGER_KINDS, random);
     FaultAction rebound =
@@ -150,7 +150,7 @@ final class RandomVariationPass implements ShrinkPass {
     FaultAction triggered =
         rebound.anchor() instanceof Anchor.At(Duration time)
             ? ScenarioEditor.at(rebound, timeline.moved(time))
-            : RelativeFaultRewriter.atSomeOccurrence(rebound, random);
+            : FaultTriggerRewriter.atSomeOccurrence(rebound, random);
     return ScenarioEditor.lasting(triggered, action.lasts().map(timeline::scaled));
   }
 

@@ -191,7 +191,7 @@ final class SearchFromScratchPass implements ShrinkPass {
     for (int i = 1; i <= count; i++) {
       PlannedOperation each = RandomShrinkChoices.of(known, random);
       Service.Kind kind = service.get().kind(each.operation());
-      Record operation = kind.draw(new ConflictingKeysChooser(kind, i, random));
+      Record operation = kind.draw(new ConflictingArgumentChooser(kind, i, random));
       Duration at = activity.moment(random);
       drawn.add(new PlannedOperation(at, each.client(), operation));
     }

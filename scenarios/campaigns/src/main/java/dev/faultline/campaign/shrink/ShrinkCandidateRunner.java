@@ -2,7 +2,7 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.SimulationFactory;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
@@ -31,12 +31,12 @@ final class ShrinkCandidateRunner {
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final Protocols protocols;
-  private final ShrinkTargetFailure failure;
+  private final FailureToPreserve failure;
   private final Predicate<Scenario> permitted;
   private final Predicate<Scenario> valid;
   private final Effort effort;
   private final Progress progress;
-  private final SimulationListener listener;
+  private final SimulationStartListener listener;
   private final BooleanSupplier interruption;
   private final LongSupplier clock;
   private final long began;
@@ -67,12 +67,12 @@ final class ShrinkCandidateRunner {
    */
   ShrinkCandidateRunner(
       Protocols protocols,
-      ShrinkTargetFailure failure,
+      FailureToPreserve failure,
       Predicate<Scenario> permitted,
       Predicate<Scenario> valid,
       Effort effort,
       Progress progress,
-      SimulationListener listener,
+      SimulationStartListener listener,
       BooleanSupplier interruption,
       LongSupplier clock) {
     this.clock = clock;

@@ -3,14 +3,14 @@ package dev.faultline.campaign.shrink;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.budget.VariantFaultBudgetCheck;
+import dev.faultline.scenario.budget.MutatedScenarioBudgetCheck;
 import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Options;
@@ -55,19 +55,19 @@ public final class Shrinker {
   private final Protocols protocols;
   private final String version;
   private final Effort effort;
-  private final SimulationListener listener;
+  private final SimulationStartListener listener;
   private final BooleanSupplier interruption;
 
   /** Creates a shrinker, which writes the program's {@code version} into minimal scenarios. */
   public Shrinker(Protocols protocols, String version, Effort effort) {
-    this(protocols, version, effort, SimulationListener.NONE, () -> false);
+    this(protocols, version, effort, SimulationStartListener.NONE, () -> false);
   }
 
   private Shrinker(
       Protocols protocols,
       String version,
       Effort effort,
-      SimulationListener listener,
+      SimulationStartListener listener,
       BooleanSupplier interruption) {
     this.protocols = protocols;
     this.version = version;
@@ -77,7 +77,7 @@ public final class Shrinker {
   }
 
   /** Returns a copy that reports each run to this listener, so that hangs can be detected. */
-  public Shrinker withListener(SimulationListener other) {
+  public Shrinker withListener(SimulationStartListener other) {
     return new Shrinker(protocols, version, effort, other, interruption);
   }
 
@@ -110,10 +110,10 @@ public final class Shrinker {
    * @return empty if the scenario violates no check
    */
   public Optional<Minimal> shrink(Scenario scenario, Progress progress) {
-    boolean underLoad = LoadShrinker.appliesTo(scenario, protocols);
+    boolean underLoad = HeavyLoadFailureShrinker.appliesTo(scenario, protocols);
     ScenarioWithResult sample =
-        run(underLoad ? LoadShrinker.counting(scenario) : withHistory(scenario));
-    Optional<ShrinkTargetFailure> failure = ShrinkTargetFailure.of(sample.result());
+        run(underLoad ? HeavyLoadFailureShrinker.counting(scenario) : withHistory(scenario));
+    Optional<FailureToPreserve> failure = FailureToPreserve.of(sample.result());
     long trial = firstTrial(scenario);
     if (failure.isPresent()) {
       ShrinkCandidateRunner runner = runner(failure.get(), scenario, progress);
@@ -122,8 +122,8 @@ public final class Shrinker {
     return scenario
         .found()
         .flatMap(found -> {
-          ShrinkTargetFailure known =
-              ShrinkTargetFailure.of(found.check(), scenario.prepare(protocols));
+          FailureToPreserve known =
+              FailureToPreserve.of(found.check(), scenario.prepare(protocols));
           ShrinkCandidateRunner runner = runner(known, scenario, progress);
           Optional<ScenarioWithResult> failing =
               underLoad
@@ -156,7 +156,7 @@ public final class Shrinker {
    */
   public Minimal further(Minimal cut, Progress progress) {
     ScenarioWithResult sample = new ScenarioWithResult(cut.scenario(), cut.result());
-    ShrinkTargetFailure failure = ShrinkTargetFailure.of(cut.result()).orElseThrow();
+    FailureToPreserve failure = FailureToPreserve.of(cut.result()).orElseThrow();
     ShrinkCandidateRunner runner = runner(failure, cut.scenario(), progress);
     return cut.followedBy(shrink(sample, failure, runner, TRIAL_OFFSET + cut.runs()));
   }
@@ -167,7 +167,7 @@ public final class Shrinker {
   }
 
   private ShrinkCandidateRunner runner(
-      ShrinkTargetFailure failure, Scenario scenario, Progress progress) {
+      FailureToPreserve failure, Scenario scenario, Progress progress) {
     ShrinkCandidateValidator validator = new ShrinkCandidateValidator(scenario, protocols);
     Predicate<Scenario> runnable = validator::mayRun;
     return new ShrinkCandidateRunner(
@@ -183,7 +183,7 @@ public final class Shrinker {
   }
 
   /** Rejects settings that give up the violated guarantee, under which the failure is no bug. */
-  private Predicate<Scenario> keepingGuarantee(ShrinkTargetFailure failure, Scenario failing) {
+  private Predicate<Scenario> keepingGuarantee(FailureToPreserve failure, Scenario failing) {
     Optional<ConsistencyModel> violated =
         ConsistencyModel.named(failure.check()).filter(model -> guarantees(failing, model));
     return scenario ->
@@ -209,18 +209,20 @@ public final class Shrinker {
 
   private Minimal shrink(
       ScenarioWithResult failing,
-      ShrinkTargetFailure failure,
+      FailureToPreserve failure,
       ShrinkCandidateRunner runner,
       long trial) {
     ScenarioWriter writer = new ScenarioWriter(protocols);
     ScenarioCleanupPass finishing = new ScenarioCleanupPass(failing.scenario(), writer);
     Optional<ScenarioWithResult> first =
-        LoadShrinker.appliesTo(failing.scenario(), protocols)
+        HeavyLoadFailureShrinker.appliesTo(failing.scenario(), protocols)
             ? Optional.of(
                 runner.apply(
-                    (sample, same) -> new LoadShrinker(failure, same).reduce(sample), failing))
+                    (sample, same) -> new HeavyLoadFailureShrinker(failure, same).reduce(sample),
+                    failing))
             : ExplicitScenarioBuilder.start(failing, failure, runner);
-    if (first.isPresent() && LoadShrinker.appliesTo(first.get().scenario(), protocols)) {
+    if (first.isPresent()
+        && HeavyLoadFailureShrinker.appliesTo(first.get().scenario(), protocols)) {
       return withGeneratedLoad(
           failing,
           new ScenarioWithResult(finishing.named(first.get().scenario()), first.get().result()),
@@ -237,13 +239,14 @@ public final class Shrinker {
 
   /**
    * Permits the candidates that keep to the fault budget as far as the failing scenario does. The
-   * system of a {@link FamilyShrinker} must stay as it is instead.
+   * system of a {@link ShrinkRestrictionsPlugin} must stay as it is instead.
    */
   private Predicate<Scenario> permitted(Scenario failing) {
-    if (FamilyShrinker.of(failing, protocols).isPresent()) {
+    if (ShrinkRestrictionsPlugin.of(failing, protocols).isPresent()) {
       return scenario -> scenario.system().equals(failing.system());
     }
-    return withoutNewMisfits(failing).and(VariantFaultBudgetCheck.forShrinking(failing, protocols));
+    return withoutNewMisfits(failing)
+        .and(MutatedScenarioBudgetCheck.forShrinking(failing, protocols));
   }
 
   /**
@@ -271,7 +274,7 @@ public final class Shrinker {
   private static ScenarioWithResult search(
       ScenarioWithResult start, Scenario defaults, ShrinkCandidateRunner runner, long trial) {
     ScenarioCostFunction cost = new ScenarioCostFunction(defaults);
-    if (FamilyShrinker.isCoarse(start.scenario(), runner.protocols())) {
+    if (ShrinkRestrictionsPlugin.isCoarse(start.scenario(), runner.protocols())) {
       return coarsePasses(cost).shrink(start, runner);
     }
     ScenarioWithResult smallest =
@@ -297,7 +300,7 @@ public final class Shrinker {
     ShrinkPass fewer = fewer(Integer.MAX_VALUE);
     ShrinkPass plainer = new GreedyShrinkPass(settings::simpler, cost);
     ShrinkPass narrower =
-        new GreedyCandidateSearch(
+        new FirstFailingCandidatePass(
             scenario -> ServerCountShrinker.fewerInOtherTiers(scenario, protocols));
     ShrinkPass rough =
         FixedPointPass.of(
@@ -362,7 +365,7 @@ public final class Shrinker {
       ScenarioWithResult smallest,
       Minimal.End searched,
       ShrinkCandidateRunner runner) {
-    boolean isCoarse = FamilyShrinker.isCoarse(smallest.scenario(), protocols);
+    boolean isCoarse = ShrinkRestrictionsPlugin.isCoarse(smallest.scenario(), protocols);
     FailureWithRequiredSteps traced =
         isCoarse
             ? FailureWithRequiredSteps.withoutMessages(smallest, runner)

@@ -6,7 +6,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.service.Service;
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.KernelSignalNames;
+import dev.faultline.trace.KernelHandlerNames;
 import dev.faultline.trace.TraceEntry.Handled;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
@@ -148,7 +148,7 @@ final class ViolationStepLister {
 
   /** Returns whether the node set this timer; signals of the kernel arrive as timers too. */
   private static boolean isOwnTimer(Handled event) {
-    return event.kind() == EventKind.TIMER && !KernelSignalNames.include(event.type());
+    return event.kind() == EventKind.TIMER && !KernelHandlerNames.include(event.type());
   }
 
   private String what(Handled event) {

@@ -28,10 +28,10 @@ public final class CampaignPlanDescriber {
       Scenario base, Protocols protocols, long first, long count) {
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
     SequencedMap<String, String> plan = new LinkedHashMap<>();
-    if (UnmodifiedSeedSelector.applies(base)) {
+    if (BaseScenarioSeedSelector.applies(base)) {
       plan.put(AS_WRITTEN, asWritten(base, first, count));
     }
-    double share = ExplicitScenarioFaults.of(pinned, protocols).share();
+    double share = ReschedulableFaults.of(pinned, protocols).share();
     if (share > 0) {
       plan.put("stated faults", describeStatedFaults(pinned, share));
     }
@@ -47,7 +47,7 @@ public final class CampaignPlanDescriber {
   /** Removes from a description the counts that hold only for consecutive seeds. */
   public static void omitCounts(SequencedMap<String, String> plan, Scenario base) {
     plan.replace(
-        AS_WRITTEN, "every " + UnmodifiedSeedSelector.ONE_IN + "th seed runs " + ownParts(base));
+        AS_WRITTEN, "every " + BaseScenarioSeedSelector.ONE_IN + "th seed runs " + ownParts(base));
   }
 
   private static String ownParts(Scenario base) {
@@ -57,17 +57,17 @@ public final class CampaignPlanDescriber {
   }
 
   private static String asWritten(Scenario base, long first, long count) {
-    long next = UnmodifiedSeedSelector.next(first);
+    long next = BaseScenarioSeedSelector.next(first);
     long left = count - (next - first);
     if (left <= 0) {
       return "none of these seeds; seed " + next + " would run " + ownParts(base);
     }
-    long seeds = (left - 1) / UnmodifiedSeedSelector.ONE_IN + 1;
+    long seeds = (left - 1) / BaseScenarioSeedSelector.ONE_IN + 1;
     return (seeds == 1
             ? "seed " + next + " runs"
             : seeds
                 + " seeds, every "
-                + UnmodifiedSeedSelector.ONE_IN
+                + BaseScenarioSeedSelector.ONE_IN
                 + "th from "
                 + next
                 + ", run")
@@ -97,7 +97,7 @@ public final class CampaignPlanDescriber {
     if (!pinned.isVaried(Kept.SYSTEM)) {
       pinned
           .generator()
-          .flatMap(FamilyGenerator::variedSettings)
+          .flatMap(ScenarioGeneratorPlugin::variedSettings)
           .ifPresent(settings -> Collections.replaceAll(parts, "system", settings));
     }
     if (parts.contains("workload") && !pinned.keepsOperationMix()) {
@@ -113,7 +113,7 @@ public final class CampaignPlanDescriber {
       return "only the seed";
     }
     return String.join(", ", parts)
-        + (UnmodifiedSeedSelector.applies(base)
+        + (BaseScenarioSeedSelector.applies(base)
             ? " of the other seeds; fuzz.keep names what every seed keeps"
             : "");
   }
@@ -132,11 +132,11 @@ public final class CampaignPlanDescriber {
     Swarm swarm = new Swarm(protocols);
     // The checks can depend on a drawn mode.
     List<List<String>> bySeed =
-        LongStream.range(0, Math.min(count, UnmodifiedSeedSelector.ONE_IN))
+        LongStream.range(0, Math.min(count, BaseScenarioSeedSelector.ONE_IN))
             .map(offset -> first + offset)
             .mapToObj(seed ->
-                UnmodifiedSeedSelector.includes(base, seed)
-                    ? UnmodifiedSeedSelector.of(base, seed, false)
+                BaseScenarioSeedSelector.includes(base, seed)
+                    ? BaseScenarioSeedSelector.of(base, seed, false)
                     : swarm.draw(base, seed))
             .map(scenario -> scenario.checks().stream().map(check -> name(check, base)).toList())
             .toList();

@@ -33,7 +33,7 @@ final class ExplicitFaultScenarioGenerator {
   /** A lower rate leaves a run at least this many operations. */
   private static final double MIN_OPERATIONS = 500;
 
-  private final ExplicitScenarioFaults statedFaults;
+  private final ReschedulableFaults statedFaults;
   private final PinnedScenarioSections pinned;
   private final Scenario base;
   private final Protocols protocols;
@@ -42,7 +42,7 @@ final class ExplicitFaultScenarioGenerator {
 
   /** The {@code generator} draws this seed's scenario, keeping the given sections. */
   ExplicitFaultScenarioGenerator(
-      ExplicitScenarioFaults statedFaults,
+      ReschedulableFaults statedFaults,
       PinnedScenarioSections pinned,
       Protocols protocols,
       long seed,
@@ -101,7 +101,7 @@ final class ExplicitFaultScenarioGenerator {
 
   private PinnedScenarioSections keepingSystem() {
     // Such a generator keeps the servers anyway, and what it varies does not affect the faults.
-    return pinned.generator().flatMap(FamilyGenerator::variedSettings).isPresent()
+    return pinned.generator().flatMap(ScenarioGeneratorPlugin::variedSettings).isPresent()
         ? pinned
         : pinned.andUnlessVaried(Kept.SYSTEM);
   }

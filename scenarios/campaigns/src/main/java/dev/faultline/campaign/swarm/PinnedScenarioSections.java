@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param generator the generator of the scenario's family, if it has its own
  */
 public record PinnedScenarioSections(
-    Scenario base, List<Kept> listed, Optional<FamilyGenerator> generator) {
+    Scenario base, List<Kept> listed, Optional<ScenarioGeneratorPlugin> generator) {
   public PinnedScenarioSections {
     listed = List.copyOf(listed);
   }
@@ -29,8 +29,8 @@ public record PinnedScenarioSections(
 
   /** Also keeps the sections that the scenario's family keeps. */
   static PinnedScenarioSections of(Scenario base, Protocols protocols) {
-    Optional<FamilyGenerator> generator =
-        PluginLoader.providers(FamilyGenerator.class).stream()
+    Optional<ScenarioGeneratorPlugin> generator =
+        PluginLoader.providers(ScenarioGeneratorPlugin.class).stream()
             .filter(family -> family.appliesTo(base, protocols))
             .findFirst();
     PinnedScenarioSections listed = new PinnedScenarioSections(base, of(base).listed(), generator);
@@ -58,7 +58,7 @@ public record PinnedScenarioSections(
   }
 
   boolean keepsOperationMix() {
-    return generator.filter(FamilyGenerator::keepsOperationMix).isPresent();
+    return generator.filter(ScenarioGeneratorPlugin::keepsOperationMix).isPresent();
   }
 
   public FuzzSection fuzz() {

@@ -32,7 +32,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.RandomizableConfig;
-import dev.faultline.simulation.RequiredFeatures;
+import dev.faultline.simulation.RequiredSimulatorFeatures;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
@@ -263,7 +263,7 @@ public final class ScenarioGenerator {
       boolean slowest = fuzz.latency().isEmpty() && own.at("slowest").chance(0.5);
       NetworkSection drawn =
           world
-              .network(draft.system.servers(), RequiredFeatures.of(deployment).tcp(), own)
+              .network(draft.system.servers(), RequiredSimulatorFeatures.of(deployment).tcp(), own)
               .withTopologyOf(base.network());
       if (mayDrawRegions() && !regions(draft.system).isEmpty()) {
         drawn =
@@ -336,7 +336,7 @@ public final class ScenarioGenerator {
     if (kinds.contains(FaultKind.TRAITOR) && !keepsTraitors()) {
       ByzantineFaultSupport support = ByzantineFaultSupport.of(deployment).orElseThrow();
       faults.addAll(
-          new TraitorGenerator(scene, support, DefaultFuzzRanges.of(draft.system.config()))
+          new ByzantineFaultGenerator(scene, support, DefaultFuzzRanges.of(draft.system.config()))
               .draw(random.at("traitors")));
     }
     kinds = kinds.stream().filter(kind -> kind != FaultKind.TRAITOR).toList();

@@ -66,7 +66,7 @@ public final class Swarm {
                     + " is drawn: "
                     + kind.descriptor().whyNever(base.system().protocol()));
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
-    ExplicitScenarioFaults stated = ExplicitScenarioFaults.of(pinned, protocols);
+    ReschedulableFaults stated = ReschedulableFaults.of(pinned, protocols);
     Optional<String> unused = stated.describeUnused(seed -> withStatedFaults(stated, pinned, seed));
     UnusableFuzzValueFinder settings =
         new UnusableFuzzValueFinder(base, protocols, seed -> drawOrKeep(pinned, seed));
@@ -76,7 +76,7 @@ public final class Swarm {
   }
 
   /**
-   * Returns the scenario of a seed: {@linkplain UnmodifiedSeedSelector as written}, with some of
+   * Returns the scenario of a seed: {@linkplain BaseScenarioSeedSelector as written}, with some of
    * the stated faults, or drawn.
    */
   public Scenario scenario(Scenario base, long seed) {
@@ -86,11 +86,11 @@ public final class Swarm {
   /** Returns the {@link #scenario} of each seed, and analyzes the base only once. */
   public LongFunction<Scenario> scenarios(Scenario base) {
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
-    ExplicitScenarioFaults stated = ExplicitScenarioFaults.of(pinned, protocols);
+    ReschedulableFaults stated = ReschedulableFaults.of(pinned, protocols);
     return seed -> {
       Scenario scenario =
-          UnmodifiedSeedSelector.includes(base, seed)
-              ? UnmodifiedSeedSelector.of(base, seed, beyondBudget)
+          BaseScenarioSeedSelector.includes(base, seed)
+              ? BaseScenarioSeedSelector.of(base, seed, beyondBudget)
               : withStatedFaults(stated, pinned, seed).orElseGet(() -> drawOrKeep(pinned, seed));
       return base.expect() instanceof Expectation.Broken expected && expected.check().isPresent()
           ? withoutCauses(scenario, expected)
@@ -100,7 +100,7 @@ public final class Swarm {
 
   /** Returns the scenario of a seed that gets stated faults; empty for other seeds. */
   private Optional<Scenario> withStatedFaults(
-      ExplicitScenarioFaults stated, PinnedScenarioSections pinned, long seed) {
+      ReschedulableFaults stated, PinnedScenarioSections pinned, long seed) {
     return new ExplicitFaultScenarioGenerator(
             stated, pinned, protocols, seed, kept -> generate(kept, seed))
         .scenario();
@@ -144,7 +144,7 @@ public final class Swarm {
   private Scenario drawOrKeep(PinnedScenarioSections pinned, long seed) {
     return validDraw(pinned, seed)
         .or(() ->
-            Optional.of(UnmodifiedSeedSelector.of(pinned.base(), seed, beyondBudget))
+            Optional.of(BaseScenarioSeedSelector.of(pinned.base(), seed, beyondBudget))
                 .filter(validator::accepts))
         // A scenario that is built in code may be invalid on purpose.
         .orElseGet(() -> generate(pinned, seed));

@@ -89,7 +89,7 @@ public record SystemConfigGenerator(
               : resized.withServers(
                   generator.drawServers(resized.nodes(), own.at("tiers")), resized.spares());
       Optional<SystemSection> drawn =
-          ConfigEditor.with(generator.draw(sized.nodes(), own.at("config")), stated)
+          ConfigOverrideApplier.with(generator.draw(sized.nodes(), own.at("config")), stated)
               .map(sized::withConfig)
               .filter(this::isValid)
               .filter(system -> isSuitable.test(system) || !isSuitable.test(base));
@@ -100,7 +100,7 @@ public record SystemConfigGenerator(
     if (stated.isEmpty() && !keepsNodes) {
       requireConsistentDraw(base, generator, random.at("consistent"));
     }
-    return ConfigEditor.with(base.config(), stated)
+    return ConfigOverrideApplier.with(base.config(), stated)
         .map(base::withConfig)
         .filter(this::isValid)
         .orElse(base);

@@ -83,7 +83,7 @@ record UnusableFuzzValueFinder(Scenario base, Protocols protocols, LongFunction<
   }
 
   private boolean fits(SystemSection system, String setting, Object value) {
-    return ConfigEditor.with(system.config(), Map.of(setting, value))
+    return ConfigOverrideApplier.with(system.config(), Map.of(setting, value))
         .filter(config -> new ScenarioValidator(protocols).accepts(system.withConfig(config)))
         .isPresent();
   }

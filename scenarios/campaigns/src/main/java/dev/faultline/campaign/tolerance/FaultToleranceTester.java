@@ -2,7 +2,7 @@ package dev.faultline.campaign.tolerance;
 
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.execution.Vigil;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.scenario.Check;
@@ -57,8 +57,8 @@ public class FaultToleranceTester {
     Deployment<?> system = calm.prepare(protocols).deployment();
     List<Assumption> all =
         FaultBudgetAssumptions.of(Budgets.of(system), calm.system().nodes(), calm.duration());
-    for (FamilyTolerance family : PluginLoader.providers(FamilyTolerance.class)) {
-      all = family.assumptions(all, system);
+    for (ToleranceTestPlugin plugin : PluginLoader.providers(ToleranceTestPlugin.class)) {
+      all = plugin.assumptions(all, system);
     }
     return all;
   }
@@ -73,7 +73,7 @@ public class FaultToleranceTester {
   }
 
   /** Runs the protocol under one fault condition, once per seed, and summarizes the results. */
-  public Cell run(Condition condition, SimulationListener listener) {
+  public Cell run(Condition condition, SimulationStartListener listener) {
     SeedRunner runner = new SeedRunner(protocols).withListener(listener);
     Scenario scenario = scenario(condition);
     List<SeedRun> runs =

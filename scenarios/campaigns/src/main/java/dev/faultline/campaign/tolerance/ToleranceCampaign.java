@@ -7,7 +7,7 @@ import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.check.Violation;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import java.time.Duration;
@@ -69,7 +69,7 @@ public final class ToleranceCampaign {
    */
   public List<Row> rows(FaultToleranceTester trials) {
     List<Assumption> assumptions = trials.assumptions();
-    List<Function<SimulationListener, Cell>> work = new ArrayList<>();
+    List<Function<SimulationStartListener, Cell>> work = new ArrayList<>();
     for (Assumption each : assumptions) {
       Stream.concat(each.inside().stream(), each.beyond().stream())
           .forEach(condition -> work.add(listener -> trials.run(condition, listener)));
@@ -97,7 +97,7 @@ public final class ToleranceCampaign {
       List<Row> rows, Protocols protocols, String version, Effort effort) {
     Shrinker shrinker = new Shrinker(protocols, version, effort).until(monitor::isCancelled);
     List<Example> examples = new ArrayList<>();
-    List<Function<SimulationListener, Optional<Minimal>>> work = new ArrayList<>();
+    List<Function<SimulationStartListener, Optional<Minimal>>> work = new ArrayList<>();
     for (Row row : rows) {
       row.inside().ifPresent(cell -> add(row, "inside", cell, examples, work, shrinker));
       row.beyond().ifPresent(cell -> add(row, "beyond", cell, examples, work, shrinker));
@@ -119,7 +119,7 @@ public final class ToleranceCampaign {
       String side,
       Cell cell,
       List<Example> examples,
-      List<Function<SimulationListener, Optional<Minimal>>> work,
+      List<Function<SimulationStartListener, Optional<Minimal>>> work,
       Shrinker shrinker) {
     if (cell.violation().isPresent()) {
       String title = row.assumption().name() + ", " + side + ", " + cell.condition().words();
@@ -134,7 +134,7 @@ public final class ToleranceCampaign {
   }
 
   private <T> List<Optional<T>> all(
-      String task, List<Function<SimulationListener, T>> work, Duration grace) {
+      String task, List<Function<SimulationStartListener, T>> work, Duration grace) {
     try (ProgressMonitor.Task bar = monitor.startTask(task)) {
       return new CancellableTasks(monitor::isCancelled, jobs, hangTimeout, grace).all(work, bar);
     }

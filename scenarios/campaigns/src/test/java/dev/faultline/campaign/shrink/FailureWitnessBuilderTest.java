@@ -3,7 +3,7 @@ package dev.faultline.campaign.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
 import java.util.List;
@@ -43,12 +43,12 @@ class FailureWitnessBuilderTest {
     ShrinkCandidateRunner runner =
         new ShrinkCandidateRunner(
             Failing.PROTOCOLS,
-            new ShrinkTargetFailure("raft/leader-completeness", "", Optional.empty(), false),
+            new FailureToPreserve("raft/leader-completeness", "", Optional.empty(), false),
             candidate -> true,
             candidate -> true,
             Failing.EFFORT,
             Progress.NONE,
-            SimulationListener.NONE,
+            SimulationStartListener.NONE,
             () -> false,
             CpuTimeClock::ofThread);
     ScenarioWithResult sample =

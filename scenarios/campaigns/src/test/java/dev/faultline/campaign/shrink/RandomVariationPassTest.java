@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import java.time.Duration;
@@ -43,7 +43,7 @@ class RandomVariationPassTest {
         sample,
         new ShrinkCandidateRunner(
             Failing.PROTOCOLS,
-            ShrinkTargetFailure.of(sample.result()).orElseThrow(),
+            FailureToPreserve.of(sample.result()).orElseThrow(),
             candidate -> {
               proposed.incrementAndGet();
               return false;
@@ -51,7 +51,7 @@ class RandomVariationPassTest {
             candidate -> true,
             Failing.EFFORT,
             Progress.NONE,
-            SimulationListener.NONE,
+            SimulationStartListener.NONE,
             () -> false,
             CpuTimeClock::ofThread));
     return proposed.get();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import java.util.Collections;
@@ -104,12 +104,12 @@ class ValidResultsTest {
     ShrinkCandidateRunner runner =
         new ShrinkCandidateRunner(
             Failing.PROTOCOLS,
-            ShrinkTargetFailure.of(sample.result()).orElseThrow(),
+            FailureToPreserve.of(sample.result()).orElseThrow(),
             candidate -> true,
             new ShrinkCandidateValidator(FAST_ELECTIONS, Failing.PROTOCOLS)::accepts,
             Failing.EFFORT,
             Progress.NONE,
-            SimulationListener.NONE,
+            SimulationStartListener.NONE,
             () -> false,
             CpuTimeClock::ofThread);
     ShrinkPass renaming =

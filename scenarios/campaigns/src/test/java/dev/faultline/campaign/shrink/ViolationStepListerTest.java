@@ -3,7 +3,7 @@ package dev.faultline.campaign.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
 import java.time.Duration;
@@ -87,12 +87,12 @@ class ViolationStepListerTest {
     ShrinkCandidateRunner runner =
         new ShrinkCandidateRunner(
             Failing.PROTOCOLS,
-            new ShrinkTargetFailure("linearizable", "", Optional.empty(), false),
+            new FailureToPreserve("linearizable", "", Optional.empty(), false),
             candidate -> true,
             candidate -> true,
             Failing.EFFORT,
             Progress.NONE,
-            SimulationListener.NONE,
+            SimulationStartListener.NONE,
             () -> false,
             CpuTimeClock::ofThread);
     return ViolationStepLister.of(

@@ -75,17 +75,18 @@ class FaultBudgetCheckTest {
     Scenario stops = load(faults("{ at: 1s, crash: { target: [n1, n2, n3] } }"));
     Scenario wipes = load(faults("{ at: 1s, for: 1s, wipe: { target: [n1, n2, n3] } }"));
 
-    assertThat(VariantFaultBudgetCheck.forMutations(calm, PROTOCOLS))
+    assertThat(MutatedScenarioBudgetCheck.forMutations(calm, PROTOCOLS))
         .accepts(calm)
         .rejects(stops, wipes);
-    assertThat(VariantFaultBudgetCheck.forMutations(stops, PROTOCOLS))
+    assertThat(MutatedScenarioBudgetCheck.forMutations(stops, PROTOCOLS))
         .accepts(calm, stops)
         .rejects(wipes);
-    assertThat(VariantFaultBudgetCheck.forMutations(wipes, PROTOCOLS)).accepts(calm, stops, wipes);
-    assertThat(VariantFaultBudgetCheck.forShrinking(calm, PROTOCOLS))
+    assertThat(MutatedScenarioBudgetCheck.forMutations(wipes, PROTOCOLS))
+        .accepts(calm, stops, wipes);
+    assertThat(MutatedScenarioBudgetCheck.forShrinking(calm, PROTOCOLS))
         .accepts(calm)
         .rejects(stops, wipes);
-    assertThat(VariantFaultBudgetCheck.forShrinking(stops, PROTOCOLS))
+    assertThat(MutatedScenarioBudgetCheck.forShrinking(stops, PROTOCOLS))
         .accepts(calm, stops)
         .rejects(wipes);
   }
@@ -95,7 +96,7 @@ class FaultBudgetCheckTest {
     String wipe = "{ at: 1s, for: 2s, wipe: { target: [n1, n2, n3] } }";
     String drops = "{ at: 1s, for: 100ms, drop: { from: n1, count: 5 } }";
 
-    assertThat(VariantFaultBudgetCheck.forShrinking(load(faults(wipe, drops)), PROTOCOLS))
+    assertThat(MutatedScenarioBudgetCheck.forShrinking(load(faults(wipe, drops)), PROTOCOLS))
         .accepts(
             load(faults(wipe.replace("2s", "1s"))),
             load(faults(wipe, "{ at: 1s, for: 2s, pause: { target: n4 } }")),
@@ -118,7 +119,7 @@ class FaultBudgetCheckTest {
       throws IOException {
     String wipe = "{ at: 1s, for: 2s, wipe: { target: [n1, n2, n3] } }";
 
-    assertThat(VariantFaultBudgetCheck.forShrinking(load(faults(wipe, other)), PROTOCOLS))
+    assertThat(MutatedScenarioBudgetCheck.forShrinking(load(faults(wipe, other)), PROTOCOLS))
         .accepts(load(faults(wipe, other, "{ at: 1s, for: 2s, pause: { target: n4 } }")))
         .rejects(load(faults(wipe, other, "{ at: 1s, for: 3s, pause: { target: n4 } }")));
   }
@@ -127,7 +128,7 @@ class FaultBudgetCheckTest {
   void variantsOfAnExcessWithoutFaultsGetOnlyFaultsOnSingleMessages() throws IOException {
     String disk = "disk: { checksums: false }\n";
 
-    assertThat(VariantFaultBudgetCheck.forShrinking(load(disk), PROTOCOLS))
+    assertThat(MutatedScenarioBudgetCheck.forShrinking(load(disk), PROTOCOLS))
         .accepts(load(disk + faults("{ at: 1s, drop: { from: n1, count: 1 } }")))
         .rejects(load(disk + faults("{ at: 1s, for: 1s, pause: { target: n4 } }")));
   }

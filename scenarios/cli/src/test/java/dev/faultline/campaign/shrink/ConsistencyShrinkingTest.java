@@ -100,7 +100,7 @@ class ConsistencyShrinkingTest {
         run(ScenarioEditor.withOperations(failing, failing.operations().subList(0, 2)));
     RunResult lostUpdate =
         run(ScenarioEditor.withOperations(failing, failing.operations().subList(2, 4)));
-    ShrinkTargetFailure target = ShrinkTargetFailure.of(run(failing)).orElseThrow();
+    FailureToPreserve target = FailureToPreserve.of(run(failing)).orElseThrow();
 
     assertThat(writeSkew.violations()).map(Violation::check).containsExactly("serializable");
     assertThat(target.isMetBy(writeSkew, 3)).isFalse();

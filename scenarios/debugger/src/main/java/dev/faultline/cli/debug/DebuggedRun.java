@@ -31,7 +31,7 @@ final class DebuggedRun implements AutoCloseable {
   private final Scenario original;
   private final Protocols protocols;
   private final Duration hangTimeout;
-  private ManualFaults edits = ManualFaults.NONE;
+  private UserInterventions edits = UserInterventions.NONE;
   private volatile RunCursor cursor;
 
   DebuggedRun(Scenario original, Protocols protocols, Duration hangTimeout) {
@@ -82,7 +82,7 @@ final class DebuggedRun implements AutoCloseable {
     }
     long now = faultTime();
     change(
-        edits.and(new ManualFault.Stopped(node, now)),
+        edits.and(new UserIntervention.Stopped(node, now)),
         now,
         run -> !run.isUp(node),
         "cannot crash " + node + ": it is still up after the fault");
@@ -93,11 +93,11 @@ final class DebuggedRun implements AutoCloseable {
       throw new CommandException(node + " is up; 'crash " + node + "' stops it");
     }
     long now = faultTime();
-    ManualFaults crashed =
-        edits.isDown(node) ? edits : edits.and(new ManualFault.Stopped(node, now));
+    UserInterventions crashed =
+        edits.isDown(node) ? edits : edits.and(new UserIntervention.Stopped(node, now));
     long later = edits.isDown(node) ? now : now + 1;
     change(
-        crashed.and(new ManualFault.Started(node, later)),
+        crashed.and(new UserIntervention.Started(node, later)),
         later,
         run -> run.isUp(node),
         "a fault of the scenario keeps " + node + " down");
@@ -125,7 +125,7 @@ final class DebuggedRun implements AutoCloseable {
 
   private void redirect(MessageBatch batch, Flight flight, long until) {
     change(
-        edits.and(new ManualFault.Redirected(batch, here().time())),
+        edits.and(new UserIntervention.Redirected(batch, here().time())),
         until,
         run -> run.inFlight().stream().noneMatch(each -> each.sent() == flight.sent()),
         "no fault can do that to message "
@@ -207,7 +207,7 @@ final class DebuggedRun implements AutoCloseable {
     if (edits.all().isEmpty()) {
       throw new CommandException("there is nothing to undo");
     }
-    ManualFaults fewer = edits.withoutLast();
+    UserInterventions fewer = edits.withoutLast();
     long time = here().time();
     RunCursor other = new RunCursor(fewer.in(original), protocols, hangTimeout);
     other.goToTime(Math.min(time, edits.all().getLast().when()));
@@ -222,7 +222,7 @@ final class DebuggedRun implements AutoCloseable {
    * @param refusal the error message if the change had no such effect, or altered earlier events
    */
   private void change(
-      ManualFaults others, long until, Predicate<Simulation> worked, String refusal) {
+      UserInterventions others, long until, Predicate<Simulation> worked, String refusal) {
     long time = here().time();
     long event = here().events() + others.eventsUpTo(time) - edits.eventsUpTo(time);
     RunCursor other = new RunCursor(others.in(original), protocols, hangTimeout);
@@ -245,7 +245,7 @@ final class DebuggedRun implements AutoCloseable {
     replace(other, others);
   }
 
-  private void replace(RunCursor other, ManualFaults others) {
+  private void replace(RunCursor other, UserInterventions others) {
     cursor.close();
     cursor = other;
     edits = others;

@@ -1,6 +1,6 @@
 package dev.faultline.cli.debug;
 
-import dev.faultline.recording.StateViewDetector;
+import dev.faultline.recording.NodeStateViewDetector;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
@@ -26,7 +26,7 @@ record NodeState(Map<String, String> parts) {
     RecordShape shape = RecordShape.of(view.getClass());
     for (int i = 0; i < shape.size(); i++) {
       Object part = shape.read(view, i);
-      if (part instanceof Record inner && StateViewDetector.isView(inner)) {
+      if (part instanceof Record inner && NodeStateViewDetector.isView(inner)) {
         add(inner, parts);
       } else {
         parts.put(shape.name(i), value(part));

@@ -2,10 +2,10 @@ package dev.faultline.cli.debug;
 
 import dev.faultline.campaign.CampaignThreadPool;
 import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.WatchdogFuture;
 import dev.faultline.campaign.WatchdogTaskRunner;
-import dev.faultline.campaign.WatchedFuture;
 import dev.faultline.execution.SimulationFactory;
-import dev.faultline.execution.SimulationListener;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
@@ -39,7 +39,7 @@ final class PausableRun implements AutoCloseable {
   private final Protocols protocols;
   private final Duration hangTimeout;
   private final CampaignThreadPool pool = new CampaignThreadPool(1);
-  private final WatchedFuture<RunResult> task;
+  private final WatchdogFuture<RunResult> task;
   private final BlockingQueue<Runnable> requests = new LinkedBlockingQueue<>();
   private final RecentStepBuffer log = new RecentStepBuffer();
   private volatile CompletableFuture<Boolean> paused = new CompletableFuture<>();
@@ -65,7 +65,7 @@ final class PausableRun implements AutoCloseable {
 
   // These methods execute on the run's thread.
 
-  private RunResult runLoop(SimulationListener listener) {
+  private RunResult runLoop(SimulationStartListener listener) {
     Simulation run =
         new SimulationFactory(scenario, protocols, listener)
             .start(
@@ -174,16 +174,16 @@ final class PausableRun implements AutoCloseable {
 
   private <T> T watch(CompletableFuture<T> response) {
     return switch (task.await(hangTimeout, response::isDone)) {
-      case WatchedFuture.End.Stuck<RunResult>(Hang hang) -> {
+      case WatchdogFuture.End.Stuck<RunResult>(Hang hang) -> {
         close();
         throw new Stuck(hang);
       }
-      case WatchedFuture.End.Threw<RunResult>(Throwable thrown) -> {
+      case WatchdogFuture.End.Threw<RunResult>(Throwable thrown) -> {
         close();
         throw WatchdogTaskRunner.unchecked(thrown);
       }
-      case WatchedFuture.End.Done<RunResult> done -> response.join();
-      case WatchedFuture.End.Skipped<RunResult> skipped -> response.join();
+      case WatchdogFuture.End.Done<RunResult> done -> response.join();
+      case WatchdogFuture.End.Skipped<RunResult> skipped -> response.join();
     };
   }
 

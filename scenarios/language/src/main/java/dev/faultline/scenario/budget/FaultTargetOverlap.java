@@ -1,8 +1,8 @@
 package dev.faultline.scenario.budget;
 
+import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.EffectExtension;
 import dev.faultline.fault.Target;
 import dev.faultline.values.NodeId;
 import java.util.Collection;
@@ -19,7 +19,7 @@ record FaultTargetOverlap(List<NodeId> servers, Function<String, List<NodeId>> g
     return switch (effect) {
       case Effect.Partition partition -> with(partition);
       case Effect.Clog(List<NodeId> from, List<NodeId> to) -> with(from, to);
-      case Effect.Noise noise when EffectExtension.of(noise).isEmpty() ->
+      case Effect.Noise noise when CustomFaultEffect.of(noise).isEmpty() ->
           with(noise.from(), noise.to());
       case Effect.MessageFault fault -> with(fault.from(), fault.to());
       default -> effect.aim().map(this::with).orElse(true);

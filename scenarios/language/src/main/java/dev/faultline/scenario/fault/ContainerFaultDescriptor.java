@@ -2,14 +2,14 @@ package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.OrchestrationSpec;
 
 /** Describes a kind of fault that is possible only in a system that runs containers. */
 interface ContainerFaultDescriptor<E extends Effect> extends FaultDescriptor<E> {
 
   @Override
   default boolean isSupported(Deployment<?> system, boolean upgradable) {
-    return Orchestration.of(system).isPresent();
+    return OrchestrationSpec.of(system).isPresent();
   }
 
   @Override

@@ -22,7 +22,7 @@ public enum FaultKind {
   WIPE(new CrashFaultDescriptor(true)),
   KILL(new KillFaultDescriptor()),
   STOP(new StopFaultDescriptor()),
-  ROLLING_RESTART(new RollingRestartDescriptor()),
+  ROLLING_RESTART(new RollingRestartFaultDescriptor()),
   PAUSE(new PauseFaultDescriptor()),
   SLOW(new SlowNodeFaultDescriptor()),
   DISK(new DiskFaultDescriptor()),
@@ -37,10 +37,10 @@ public enum FaultKind {
   DELAY(MessageFaultDescriptor.DELAY),
   DUPLICATE(MessageFaultDescriptor.DUPLICATE),
   CORRUPT(MessageFaultDescriptor.CORRUPT),
-  ROLLOUT(new RolloutDescriptor()),
+  ROLLOUT(new RolloutFaultDescriptor()),
   DRAIN(new DrainFaultDescriptor()),
-  ERRORS(new ErrorsDescriptor()),
-  TRAITOR(new TraitorDescriptor());
+  ERRORS(new PodErrorFaultDescriptor()),
+  TRAITOR(new ByzantineFaultDescriptor());
 
   private static final Map<String, FaultKind> BY_WORD =
       Stream.of(values()).collect(Collectors.toUnmodifiableMap(FaultKind::word, kind -> kind));
@@ -60,7 +60,7 @@ public enum FaultKind {
   }
 
   /**
-   * Returns the kind of an effect. An {@link dev.faultline.fault.EffectExtension} without a
+   * Returns the kind of an effect. An {@link dev.faultline.fault.CustomFaultEffect} without a
    * constant here counts as the network fault that represents it.
    */
   public static FaultKind of(Effect effect) {

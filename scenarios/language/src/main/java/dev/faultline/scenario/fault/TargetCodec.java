@@ -16,7 +16,7 @@ import dev.faultline.network.Placement;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
-import dev.faultline.scenario.form.FamilyNames;
+import dev.faultline.scenario.form.ExtraNodeNames;
 import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Schemas;
@@ -53,10 +53,10 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
 
   /** Like {@link #servers}, but without the names that a family adds. */
   static TargetCodec hosts(Codecs codecs) {
-    return servers(codecs, FamilyNames.NONE);
+    return servers(codecs, ExtraNodeNames.NONE);
   }
 
-  private static TargetCodec servers(Codecs codecs, FamilyNames familyNames) {
+  private static TargetCodec servers(Codecs codecs, ExtraNodeNames familyNames) {
     Roster all = codecs.roster();
     return new TargetCodec(
         codecs.with(

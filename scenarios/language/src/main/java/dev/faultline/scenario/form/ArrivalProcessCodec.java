@@ -24,7 +24,7 @@ record ArrivalProcessCodec(Path folder, Codec<Arrivals> variants) implements Cod
     words.put("constant", new Arrivals.Constant());
     Codec<Arrivals.Point> point = codecs.record(Arrivals.Point.class).with("rate", RATE_OR_NONE);
     Codec<Arrivals> variants =
-        new VariantCodec<>(
+        new SealedTypeCodec<>(
             "Arrivals",
             new EnumCodec<>(words),
             OneOfCodec.<Arrivals>of("a mapping of one key")

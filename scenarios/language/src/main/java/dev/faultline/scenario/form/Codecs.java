@@ -223,7 +223,7 @@ public final class Codecs {
 
   /** Returns the codec for an integer within inclusive bounds, or {@code unlimited}. */
   public static Codec<Capacity> capacity(int least, int most) {
-    return new CapacityCodec(least, most);
+    return new IntOrUnlimitedCodec(least, most);
   }
 
   /** Returns the codec for a record: a mapping with a key for each component. */
@@ -278,13 +278,13 @@ public final class Codecs {
     }
     AsText text = type.getAnnotation(AsText.class);
     if (text != null) {
-      return AsTextCodecFactory.of(type, text);
+      return TextFormatCodecFactory.of(type, text);
     }
     if (type.isEnum()) {
       return EnumCodec.of((Class) type);
     }
     if (type.isSealed()) {
-      return VariantCodec.of(type, this);
+      return SealedTypeCodec.of(type, this);
     }
     Codec<?> simple = SIMPLE.get(type);
     if (simple == null && !type.isRecord()) {

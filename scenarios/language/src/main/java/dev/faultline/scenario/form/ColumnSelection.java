@@ -24,7 +24,7 @@ record ColumnSelection(
   /** Selects the column, unit and rows, or throws {@link IllegalArgumentException}. */
   static ColumnSelection of(DataFileTable table, DataFileOptions options, TimeColumnKind kind) {
     TableColumns columns = TableColumns.of(table);
-    Optional<LoadToolExport> export = LoadToolExport.of(columns, kind);
+    Optional<LoadTestCsvFormat> export = LoadTestCsvFormat.of(columns, kind);
     List<Integer> candidates =
         options
             .column()
@@ -42,14 +42,16 @@ record ColumnSelection(
                     .skip(column)
                     .findFirst()
                     .flatMap(heading -> unitOf(heading, table)))
-            .or(() -> export.flatMap(LoadToolExport::unit));
+            .or(() -> export.flatMap(LoadTestCsvFormat::unit));
     return new ColumnSelection(
         columns,
         column,
         date,
         unit,
-        filter(table, columns, options, export.flatMap(LoadToolExport::metric)),
-        table instanceof AccessLog ? Optional.of("access log") : export.map(LoadToolExport::tool),
+        filter(table, columns, options, export.flatMap(LoadTestCsvFormat::metric)),
+        table instanceof AccessLogTable
+            ? Optional.of("access log")
+            : export.map(LoadTestCsvFormat::tool),
         candidates.stream().skip(1).filter(other -> other != date.orElse(-1)).toList());
   }
 
@@ -58,7 +60,7 @@ record ColumnSelection(
    * holds seconds.
    */
   private static Optional<DataFileTimeUnit> unitOf(String heading, DataFileTable table) {
-    return table instanceof AccessLog && heading.equals("msec")
+    return table instanceof AccessLogTable && heading.equals("msec")
         ? Optional.empty()
         : DataFileTimeUnit.ofHeading(heading);
   }
@@ -92,7 +94,7 @@ record ColumnSelection(
           filter.require(column, columns.name(column), wanted);
         });
     if (metric.isPresent()) {
-      int column = columns.find(LoadToolExport.METRIC).orElseThrow();
+      int column = columns.find(LoadTestCsvFormat.METRIC).orElseThrow();
       // An export that was already cut down to one metric is taken as it is.
       boolean several = table.sample().stream().map(row -> row.cell(column)).distinct().count() > 1;
       if (several && !filter.looksAt(column)) {

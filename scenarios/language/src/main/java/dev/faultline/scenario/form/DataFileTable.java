@@ -15,7 +15,7 @@ interface DataFileTable {
       throw new IllegalArgumentException(
           "expected CSV or an access log, got JSON or XML; export it as CSV");
     }
-    Optional<DataFileTable> log = AccessLog.of(text, start);
+    Optional<DataFileTable> log = AccessLogTable.of(text, start);
     return log.isPresent() ? log.get() : CsvTable.of(text, start);
   }
 

@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for the name of one of the given servers and clients. */
-record NodeCodec(List<NodeId> servers, List<NodeId> clients, FamilyNames familyNames)
+record NodeCodec(List<NodeId> servers, List<NodeId> clients, ExtraNodeNames familyNames)
     implements Codec<NodeId> {
 
   NodeCodec(List<NodeId> servers, List<NodeId> clients) {
-    this(servers, clients, FamilyNames.NONE);
+    this(servers, clients, ExtraNodeNames.NONE);
   }
 
   @Override

@@ -27,7 +27,7 @@ public final class OneOfCodec<T> implements Codec<T> {
 
   /** Returns a copy with an alternative for a class, described by its {@link About} annotation. */
   public <V extends T> OneOfCodec<T> or(String key, Class<V> type, Codec<V> codec) {
-    return or(key, VariantCodec.about(type), type, codec);
+    return or(key, SealedTypeCodec.about(type), type, codec);
   }
 
   /** Returns a copy with an alternative for the instances of a class. */

@@ -24,8 +24,8 @@ record PropertyValueCodec<T>(Codec<T> typed, Class<?> type) implements Codec<T> 
     PlainUnit unit = component.getAnnotation(PlainUnit.class);
     String key = RecordShape.key(component);
     String name = unit == null ? key.substring(key.lastIndexOf('.') + 1) : unit.value();
-    return type == Duration.class && (unit != null || PlainUnitCodec.isTime(name))
-        ? PropertyTimeCodec.in(name)
+    return type == Duration.class && (unit != null || DefaultUnitCodec.isTime(name))
+        ? UnitSuffixedTimeCodec.in(name)
         : new PropertyValueCodec<>(typed, type);
   }
 

@@ -295,7 +295,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
     Codec<?> own = PropertyValueCodec.of(component, valueClass(component), typed);
     return RecordShape.defaults(type)
         .flatMap(usual -> ((PropertySection) usual).catalog().syntaxOf(valueClass(component)))
-        .<Codec<?>>map(syntax -> new NativeSyntaxCodec<>(own, syntax))
+        .<Codec<?>>map(syntax -> new RealSystemSyntaxCodec<>(own, syntax))
         .orElse(own);
   }
 
@@ -308,7 +308,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
       PlainUnit unit = component.getAnnotation(PlainUnit.class);
       return unit == null
           ? codec
-          : new PlainUnitCodec<>(codec, valueClass(component) == Duration.class, unit.value());
+          : new DefaultUnitCodec<>(codec, valueClass(component) == Duration.class, unit.value());
     }
     RecordCodec<?> keys =
         unwrap(defaults.get(key(component))) instanceof Record inherited

@@ -29,7 +29,7 @@ public record Roster(
     List<NodeId> clients,
     SequencedMap<String, List<NodeId>> groups,
     List<Placement.Site> sites,
-    FamilyNames familyNames,
+    ExtraNodeNames familyNames,
     Map<String, List<NodeId>> tierNames) {
   public Roster {
     tierNames = Collections.unmodifiableMap(new LinkedHashMap<>(tierNames));
@@ -49,7 +49,7 @@ public record Roster(
       List<NodeId> clients,
       SequencedMap<String, List<NodeId>> groups,
       List<Placement.Site> sites) {
-    this(servers, clients, groups, sites, FamilyNames.NONE, Map.of());
+    this(servers, clients, groups, sites, ExtraNodeNames.NONE, Map.of());
   }
 
   public Roster(List<NodeId> servers, List<NodeId> clients) {
@@ -67,7 +67,7 @@ public record Roster(
   }
 
   /** Returns a copy that also has the names that a family adds. */
-  public Roster with(FamilyNames names) {
+  public Roster with(ExtraNodeNames names) {
     return new Roster(servers, clients, groups, sites, names, tierNames);
   }
 

@@ -8,7 +8,7 @@ import dev.faultline.campaign.publish.Finding;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.terminal.ClientLoadWarnings;
 import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.RecoveryTimeFormatter;
+import dev.faultline.cli.terminal.RecoveryPhaseDurationFormatter;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.values.NumberFormats;
@@ -85,7 +85,7 @@ public final class CampaignSummary {
         + " · "
         + NumberFormats.span(simulated)
         + " simulated"
-        + RecoveryTimeFormatter.ifLong(simulated, recovery, NumberFormats::span);
+        + RecoveryPhaseDurationFormatter.ifLong(simulated, recovery, NumberFormats::span);
   }
 
   /** Prints the first findings in full and summarizes the rest. */

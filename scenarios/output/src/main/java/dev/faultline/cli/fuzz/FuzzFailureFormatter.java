@@ -2,7 +2,7 @@ package dev.faultline.cli.fuzz;
 
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.Hang;
-import dev.faultline.campaign.fuzz.BudgetExcess;
+import dev.faultline.campaign.fuzz.FaultBudgetExcess;
 import dev.faultline.check.Violation;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
@@ -30,7 +30,7 @@ public class FuzzFailureFormatter {
   /**
    * Formats the row that tells a failure beyond the fault budget from a bug, after a blank line.
    */
-  public static String of(BudgetExcess excess) {
+  public static String of(FaultBudgetExcess excess) {
     return "\n" + new Rows(INK).row("budget", excess.describe());
   }
 

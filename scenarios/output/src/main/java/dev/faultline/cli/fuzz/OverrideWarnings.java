@@ -1,7 +1,7 @@
 package dev.faultline.cli.fuzz;
 
+import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.campaign.swarm.Swarm;
-import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.form.RenamedScenarioKeys;
@@ -51,7 +51,7 @@ public final class OverrideWarnings {
     // Stated faults are not replaced, but join the generated ones.
     if (!override.startsWith("faults")
         && other.filter(it -> drawsAlike(it, with, drawn, swarm)).isPresent()) {
-      long own = UnmodifiedSeedSelector.next(1);
+      long own = BaseScenarioSeedSelector.next(1);
       LongFunction<Scenario> before = swarm.scenarios(other.orElseThrow());
       LongFunction<Scenario> after = swarm.scenarios(with);
       LongPredicate differs = seed -> !before.apply(seed).equals(after.apply(seed));

@@ -1,7 +1,7 @@
 package dev.faultline.cli.fuzz;
 
 import dev.faultline.campaign.Seeds;
-import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
+import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.values.Hash;
 import dev.faultline.values.SeedParser;
 import java.util.Optional;
@@ -68,7 +68,7 @@ public final class SeedsOption {
     try {
       return base.map(SeedParser::parse).orElse(1L);
     } catch (NumberFormatException e) {
-      return UnmodifiedSeedSelector.next(Hash.of(base.orElseThrow()) >>> 15);
+      return BaseScenarioSeedSelector.next(Hash.of(base.orElseThrow()) >>> 15);
     }
   }
 }

@@ -48,7 +48,7 @@ public final class ComparisonJson {
     json.writeStringProperty("protocol", side.run().scenario().system().protocol());
     json.writeStringProperty("verdict", ResultJson.word(result.verdict()));
     json.writeStringProperty("expected", ResultJson.words(side.run().scenario().expect()));
-    UngatedProblemsJson.write(json, side.run());
+    UncheckedProblemsJson.write(json, side.run());
     if (side.doesDifferentWork()) {
       JsonHelpers.strings(json, "differentWork", side.differentWork());
     }

@@ -23,8 +23,8 @@ final class FaultImpactJson {
         symptoms.writesLost().map(Symptoms.Counts::total));
 
     Consumer<FaultImpact> members = impact -> fault(json, impact);
-    for (FamilyFiles family : PluginLoader.providers(FamilyFiles.class)) {
-      members = members.andThen(family.faultMembers(json, result));
+    for (RunOutputPlugin plugin : PluginLoader.providers(RunOutputPlugin.class)) {
+      members = members.andThen(plugin.faultMembers(json, result));
     }
     JsonHelpers.objects(json, "faults", result.impacts(), members);
   }

@@ -72,7 +72,7 @@ public final class ResultJson {
     json.writeStringProperty("version", version);
     json.writeStringProperty("verdict", word(result.verdict()));
     json.writeStringProperty("expected", words(run.scenario().expect()));
-    UngatedProblemsJson.write(json, run);
+    UncheckedProblemsJson.write(json, run);
     json.writeStringProperty("fingerprint", FingerprintFormat.text(result.fingerprint()));
     json.writeNumberProperty("simulatedMillis", JsonValues.millis(result.end()));
     json.writeNumberProperty("recoveryMillis", JsonValues.millis(result.end() - result.measured()));
@@ -90,7 +90,8 @@ public final class ResultJson {
     }
     WarmUpAndServerLoadJson.write(json, result.readings());
     MeasurementsJson.sections(json, result.measurements(), MetricReportSection.Position.SERVERS);
-    PluginLoader.providers(FamilyFiles.class).forEach(family -> family.writeMembers(json, result));
+    PluginLoader.providers(RunOutputPlugin.class)
+        .forEach(family -> family.writeMembers(json, result));
     MeasurementsJson.write(json, result.measurements());
     FaultImpactJson.write(json, result);
     JsonHelpers.objects(json, "idleFaults", result.idleFaults(), this::idleFault);

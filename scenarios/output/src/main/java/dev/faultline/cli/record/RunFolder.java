@@ -208,8 +208,8 @@ public final class RunFolder {
     if (contents.service().isPresent() && run.result().hasHistory()) {
       HistoryFileWriter.write(fresh.resolve(HISTORY), run.result(), contents.service().get());
     }
-    for (FamilyFiles family : PluginLoader.providers(FamilyFiles.class)) {
-      family.writeFiles(fresh, contents);
+    for (RunOutputPlugin plugin : PluginLoader.providers(RunOutputPlugin.class)) {
+      plugin.writeFiles(fresh, contents);
     }
     if (contents.trace().isPresent()) {
       contents.trace().get().write(fresh.resolve(TRACE));

@@ -35,11 +35,11 @@ public interface TraceFormat {
 
     public TraceFormat format() {
       return switch (this) {
-        case TEXT -> new TextTrace();
-        case JSONL -> new JsonLinesTrace();
-        case MERMAID -> new MermaidTrace();
-        case SHIVIZ -> new ShivizTrace();
-        case PERFETTO -> new PerfettoTrace();
+        case TEXT -> new TextTraceFormat();
+        case JSONL -> new JsonLinesTraceFormat();
+        case MERMAID -> new MermaidTraceFormat();
+        case SHIVIZ -> new ShivizTraceFormat();
+        case PERFETTO -> new PerfettoTraceFormat();
       };
     }
   }

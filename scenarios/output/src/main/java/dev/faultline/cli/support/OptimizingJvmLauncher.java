@@ -46,18 +46,18 @@ public final class OptimizingJvmLauncher {
    * @return the command's exit code, or empty if the caller must run the command itself
    */
   public static OptionalInt delegate(
-      CliEnvironment environment, ScenarioSource source, List<String> arguments) {
+      CliEnvironment environment, SelectedScenario selected, List<String> arguments) {
     String options = System.getProperty(OPTIONS);
     if (isChild()
         || options == null
-        || !isLong(source.scenario())
-        || !isReadableAgain(source.file())) {
+        || !isLong(selected.scenario())
+        || !isReadableAgain(selected.file())) {
       return OptionalInt.empty();
     }
     Process child;
     try {
       ProcessBuilder builder = new ProcessBuilder(command(options, arguments)).inheritIO();
-      builder.environment().putAll(source.protocols().secrets().environment());
+      builder.environment().putAll(selected.protocols().secrets().environment());
       child = builder.start();
     } catch (IOException e) {
       // This JVM gives the same result, only later.

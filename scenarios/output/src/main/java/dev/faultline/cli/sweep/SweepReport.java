@@ -2,7 +2,7 @@ package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.cli.terminal.ClientLoadWarnings;
-import dev.faultline.reports.problems.UngatedProblem;
+import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.sweep.Axis;
@@ -100,7 +100,7 @@ public record SweepReport(
   }
 
   /** Returns the problems that no check covers, of all runs in order. */
-  List<UngatedProblem> problems() {
+  List<UncheckedProblem> problems() {
     return result.rows().flatMap(row -> row.run().problems().stream()).toList();
   }
 
@@ -109,7 +109,7 @@ public record SweepReport(
     String all = NumberFormats.count(result.rows().count(), "run");
     return problems().stream()
         .collect(
-            Collectors.groupingBy(UngatedProblem::kind, LinkedHashMap::new, Collectors.toList()))
+            Collectors.groupingBy(UncheckedProblem::kind, LinkedHashMap::new, Collectors.toList()))
         .values()
         .stream()
         .map(same ->

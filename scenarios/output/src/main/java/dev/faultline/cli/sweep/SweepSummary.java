@@ -2,7 +2,7 @@ package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.UngatedProblemPrinter;
+import dev.faultline.cli.terminal.UncheckedProblemPrinter;
 import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.SweepResult;
@@ -75,7 +75,7 @@ public final class SweepSummary {
               + NumberFormats.count(result.sweep().size(), "run")
               + " did not end as expected");
     }
-    UngatedProblemPrinter.write(rows, report.problemSentences(), report.problems());
+    UncheckedProblemPrinter.write(rows, report.problemSentences(), report.problems());
     report.notes().forEach(note -> rows.row("note", note));
     for (SweepResult.Row example : result.examples()) {
       rows.row(example.run().standing().word(), example.run().why())

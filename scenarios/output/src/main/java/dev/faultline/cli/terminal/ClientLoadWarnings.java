@@ -58,7 +58,7 @@ public class ClientLoadWarnings {
   /** Warns if the clients fell behind, unless a server or the session pool was the bottleneck. */
   public static Optional<String> warning(RunResult result) {
     if (result.readings().saturated().isPresent()
-        || SessionPoolFormatter.warning(result).isPresent()) {
+        || ClientSessionCountFormatter.warning(result).isPresent()) {
       return Optional.empty();
     }
     return warning(result.clientLoad())

@@ -20,7 +20,7 @@ public final class ComparisonSummary {
     RunResult first = sides.getFirst().run().result();
     Rows rows = new Rows(ink);
     rows.gap();
-    UngatedProblemPrinter.compared(
+    UncheckedProblemPrinter.compared(
         rows, sides.stream().map(Side::name).toList(), sides.stream().map(Side::run).toList());
     rows.row(
         "same for all",

@@ -7,7 +7,7 @@ import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Latency;
-import dev.faultline.reports.problems.UngatedProblems;
+import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.util.ArrayList;
@@ -200,7 +200,7 @@ public final class ComparisonTable {
     return coloured(run, run.uncheckedProblems(), word, ink);
   }
 
-  static String coloured(CompletedRun run, UngatedProblems problems, String word, Ink ink) {
+  static String coloured(CompletedRun run, UncheckedProblems problems, String word, Ink ink) {
     if (run.asExpected()) {
       return problems.isEmpty() ? ink.good(word) : ink.doubtful(word);
     }

@@ -67,7 +67,8 @@ public final class CounterfactualSummary {
     measures();
     rows.gap();
     rows.row("verdict", List.of(verdict(RECORDED, recorded), verdict(MODIFIED, modified)));
-    UngatedProblemPrinter.compared(rows, List.of(RECORDED, MODIFIED), List.of(recorded, modified));
+    UncheckedProblemPrinter.compared(
+        rows, List.of(RECORDED, MODIFIED), List.of(recorded, modified));
     fingerprints();
     parting.ifPresent(this::parting);
     new InjectedFaultPrinter(rows, recorded.result(), recorded.names()).write();

@@ -47,7 +47,7 @@ public final class ExplanationFormatter {
     text.stack(result);
     if (story.opening() == Story.Opening.FAULTS) {
       new InjectedFaultPrinter(text.rows, result, names).write();
-      PluginLoader.providers(FamilySummary.class)
+      PluginLoader.providers(RunSummaryPlugin.class)
           .forEach(family -> family.writeEvents(text.rows, result));
     }
     return text.rows.toString();

@@ -1,11 +1,11 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.comparison.Side;
+import dev.faultline.figures.FormattedMetricTable;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.figures.MetricValue;
-import dev.faultline.figures.Table;
 import dev.faultline.reports.MetricSpreadOverSeeds;
 import dev.faultline.reports.TabulatedMetrics;
 import dev.faultline.simulation.RunResult;
@@ -61,8 +61,8 @@ final class MetricsPrinter {
     byName.forEach(rows::row);
   }
 
-  private static void table(Rows rows, Table table, Ink ink) {
-    MetricTable<Table.Row> shown = new MetricTable<>(table.rows());
+  private static void table(Rows rows, FormattedMetricTable table, Ink ink) {
+    MetricTable<FormattedMetricTable.Row> shown = new MetricTable<>(table.rows());
     for (int i = 0; i < table.columns().size(); i++) {
       int column = i;
       shown.column(table.columns().get(i), row -> row.cells().get(column));
@@ -71,11 +71,11 @@ final class MetricsPrinter {
     table.note().ifPresent(note -> rows.row("", note));
   }
 
-  private static Table abridged(Table table) {
+  private static FormattedMetricTable abridged(FormattedMetricTable table) {
     int count = table.rows().size();
     return count <= SHOWN_SUBJECTS
         ? table
-        : new Table(
+        : new FormattedMetricTable(
             table.heading(),
             table.columns(),
             table.rows().subList(0, SHOWN_SUBJECTS),
@@ -99,7 +99,7 @@ final class MetricsPrinter {
       rows.items("figures", items);
     }
     zeros(rows, "zero", List.of(measured));
-    Table.bySubject(values).forEach(table -> table(rows, abridged(table), ink));
+    FormattedMetricTable.bySubject(values).forEach(table -> table(rows, abridged(table), ink));
     rows.sentences("lower bounds", caveats(values, MetricValue::isLowerBound));
     rows.sentences("not measured", caveats(values, value -> !value.isMeasured()));
     rows.sentences("notes", all.notes());

@@ -4,7 +4,7 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.ResultJson;
-import dev.faultline.cli.terminal.FamilySummary.Position;
+import dev.faultline.cli.terminal.RunSummaryPlugin.Position;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.figures.LazyMeasurements;
@@ -17,7 +17,7 @@ import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.WindowedThreshold;
 import dev.faultline.reports.WorstSloGateMeasurement;
-import dev.faultline.reports.problems.UngatedProblems;
+import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
@@ -42,7 +42,7 @@ public final class RunSummaryFormatter {
   private final Ink ink;
   private final CompletedRun run;
   private final RunResult result;
-  private final UngatedProblems problems;
+  private final UncheckedProblems problems;
   private final Rows rows;
 
   private RunSummaryFormatter(Ink ink, CompletedRun run) {
@@ -66,7 +66,7 @@ public final class RunSummaryFormatter {
     }
     new ViolationPrinter(rows, result.violations()).write();
     rows.gap();
-    UngatedProblemPrinter.write(rows, problems);
+    UncheckedProblemPrinter.write(rows, problems);
     familyRows(Position.AFTER_PROBLEMS);
     undecided();
     run.timeoutWarning().ifPresent(words -> rows.row("warning", words));
@@ -101,8 +101,8 @@ public final class RunSummaryFormatter {
   }
 
   private void familyRows(Position position) {
-    for (FamilySummary family : PluginLoader.providers(FamilySummary.class)) {
-      family.write(position, rows, run, ink);
+    for (RunSummaryPlugin plugin : PluginLoader.providers(RunSummaryPlugin.class)) {
+      plugin.write(position, rows, run, ink);
     }
   }
 
@@ -143,7 +143,7 @@ public final class RunSummaryFormatter {
             () ->
                 ClientLoadWarnings.warning(result).ifPresent(words -> rows.row("clients", words)));
     ClientLoadWarnings.closedLoop(result).ifPresent(words -> rows.row("clients", words));
-    SessionPoolFormatter.of(result).ifPresent(words -> rows.row("sessions", words));
+    ClientSessionCountFormatter.of(result).ifPresent(words -> rows.row("sessions", words));
     WarmUpFormatter.of(result).ifPresent(words -> rows.row("warm-up", words));
     result
         .latency()
@@ -165,8 +165,8 @@ public final class RunSummaryFormatter {
         run.scenario().thresholds().stream()
             .anyMatch(check -> WindowedThreshold.unscoped(check) instanceof LatencyThreshold);
     boolean hidesLosses =
-        PluginLoader.providers(FamilySummary.class).stream()
-            .anyMatch(family -> family.latencyHidesLosses(run));
+        PluginLoader.providers(RunSummaryPlugin.class).stream()
+            .anyMatch(plugin -> plugin.latencyHidesLosses(run));
     return hidesLosses || (hasGate && result.traffic().measured().unanswered().count() > 0)
         ? " · successes only"
         : "";
@@ -261,7 +261,7 @@ public final class RunSummaryFormatter {
       lines.add("none");
     }
     rows.row("checks", lines);
-    rows.sentences("note", GateCaveatFormatter.of(run));
+    rows.sentences("note", PassedGateCaveatFormatter.of(run));
     run.guaranteeShortfall().ifPresent(words -> rows.row("guarantees", words));
     rows.row(
         "worst span",

@@ -2,14 +2,14 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.reports.problems.UngatedProblems;
+import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
 
 /** Prints the first lines of a run's summary: the verdict, what it does not cover, and the run. */
-record RunSummaryHeader(CompletedRun run, UngatedProblems problems, Ink ink) {
+record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
   private static final String GAP = "  ";
   private static final String WIDE_GAP = "   ";
 
@@ -69,7 +69,8 @@ record RunSummaryHeader(CompletedRun run, UngatedProblems problems, Ink ink) {
     return length
         + " in "
         + wallTime
-        + RecoveryTimeFormatter.ifLong(planned, result.end() - planned, NumberFormats::duration)
+        + RecoveryPhaseDurationFormatter.ifLong(
+            planned, result.end() - planned, NumberFormats::duration)
         + " · "
         + NumberFormats.count(result.events(), "event");
   }

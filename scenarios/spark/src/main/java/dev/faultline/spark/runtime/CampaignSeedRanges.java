@@ -14,7 +14,7 @@ import dev.faultline.campaign.fuzz.FuzzResult;
 import dev.faultline.cli.shard.FatalSeed;
 import dev.faultline.cli.shard.RemoteExecutionCluster;
 import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.spark.shared.Tasks;
+import dev.faultline.spark.shared.RemoteTaskRunner;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ final class CampaignSeedRanges
   private long nextProgress = began;
 
   CampaignSeedRanges(
-      Tasks tasks,
+      RemoteTaskRunner tasks,
       FuzzPlan plan,
       FuzzListener listener,
       CliEnvironment environment,

@@ -5,7 +5,7 @@ import dev.faultline.cli.Version;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ShutdownHandler;
-import dev.faultline.spark.shared.Tasks;
+import dev.faultline.spark.shared.RemoteTaskRunner;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -20,7 +20,7 @@ public final class Driver {
    *
    * @param folder for temporary files
    */
-  public static void run(Tasks tasks, Path folder, String[] arguments) {
+  public static void run(RemoteTaskRunner tasks, Path folder, String[] arguments) {
     // Progress is shown as lines, because Spark and the failures share the terminal.
     System.setProperty("faultline.interactive", "false");
     System.setProperty("java.awt.headless", "true");
@@ -37,7 +37,7 @@ public final class Driver {
    * violation.
    */
   public static int executeAndClose(
-      Tasks tasks, Path folder, CliEnvironment environment, String... arguments) {
+      RemoteTaskRunner tasks, Path folder, CliEnvironment environment, String... arguments) {
     try (tasks) {
       return execute(tasks, folder, environment, arguments);
     } catch (Throwable thrown) {
@@ -48,7 +48,7 @@ public final class Driver {
   }
 
   private static int execute(
-      Tasks tasks, Path folder, CliEnvironment environment, String... arguments) {
+      RemoteTaskRunner tasks, Path folder, CliEnvironment environment, String... arguments) {
     if (arguments.length == 0 || !COMMANDS.contains(arguments[0])) {
       String got = arguments.length == 0 ? "nothing" : "'" + arguments[0] + "'";
       environment.complain("faultline: expected the command fuzz or sweep on Spark, got " + got);

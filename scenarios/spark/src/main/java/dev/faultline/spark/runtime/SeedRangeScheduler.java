@@ -1,7 +1,7 @@
 package dev.faultline.spark.runtime;
 
 import dev.faultline.campaign.Hang;
-import dev.faultline.spark.shared.Tasks;
+import dev.faultline.spark.shared.RemoteTaskRunner;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -83,9 +83,9 @@ final class SeedRangeScheduler implements AutoCloseable {
     }
   }
 
-  private record Arrival(Attempt attempt, Tasks.Reply reply) {}
+  private record Arrival(Attempt attempt, RemoteTaskRunner.Reply reply) {}
 
-  private final Tasks tasks;
+  private final RemoteTaskRunner tasks;
   private final Job job;
   private final long count;
   private final SeedRangeSizer sizer;
@@ -110,7 +110,7 @@ final class SeedRangeScheduler implements AutoCloseable {
    * @param time after which no further range is made
    */
   SeedRangeScheduler(
-      Tasks tasks, Job job, long count, SeedRangeSizer sizer, Optional<Duration> time) {
+      RemoteTaskRunner tasks, Job job, long count, SeedRangeSizer sizer, Optional<Duration> time) {
     this.tasks = tasks;
     this.job = job;
     this.count = count;
@@ -228,13 +228,13 @@ final class SeedRangeScheduler implements AutoCloseable {
     tasks.submit(
         attempts.stream()
             .map(each ->
-                new Tasks.Request(
+                new RemoteTaskRunner.Request(
                     job.work(each.range).toJson(), each.isolation != Isolation.SHARED_JVM))
             .toList(),
         (index, reply) -> arrivals.add(new Arrival(attempts.get(index), reply)));
   }
 
-  private void receive(Attempt attempt, Tasks.Reply reply) throws IOException {
+  private void receive(Attempt attempt, RemoteTaskRunner.Reply reply) throws IOException {
     switch (reply.status()) {
       case ANSWERED -> answered(attempt, WorkerResponse.parse(reply.text()));
       case JVM_LOST -> {

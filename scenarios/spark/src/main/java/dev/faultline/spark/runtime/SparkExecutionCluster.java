@@ -11,8 +11,8 @@ import dev.faultline.cli.sweep.SweepFolder;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.spark.shared.Archives;
-import dev.faultline.spark.shared.Tasks;
+import dev.faultline.spark.shared.RemoteTaskRunner;
+import dev.faultline.spark.shared.ZipArchives;
 import dev.faultline.sweep.Sweep;
 import java.io.File;
 import java.io.IOException;
@@ -43,7 +43,7 @@ import java.util.zip.ZipOutputStream;
 final class SparkExecutionCluster implements RemoteExecutionCluster {
   private static final long POLL_MILLIS = 100;
 
-  private final Tasks tasks;
+  private final RemoteTaskRunner tasks;
   private final Path folder;
   private final CliEnvironment environment;
   private final List<String> classPath = new ArrayList<>();
@@ -51,7 +51,7 @@ final class SparkExecutionCluster implements RemoteExecutionCluster {
   private int archives;
 
   /** Takes a folder for temporary files. */
-  SparkExecutionCluster(Tasks tasks, Path folder, CliEnvironment environment) {
+  SparkExecutionCluster(RemoteTaskRunner tasks, Path folder, CliEnvironment environment) {
     this.tasks = tasks;
     this.folder = folder;
     this.environment = environment;
@@ -84,11 +84,12 @@ final class SparkExecutionCluster implements RemoteExecutionCluster {
 
   /** Runs a request without work, so that an unusable cluster fails before anything is written. */
   private void awaitWorker() throws IOException {
-    BlockingQueue<Tasks.Reply> replies = new LinkedBlockingQueue<>();
+    BlockingQueue<RemoteTaskRunner.Reply> replies = new LinkedBlockingQueue<>();
     WorkerRequest none = new WorkerRequest(classPath, 1, Optional.empty(), List.of());
     tasks.submit(
-        List.of(new Tasks.Request(none.toJson(), false)), (index, reply) -> replies.add(reply));
-    Tasks.Reply reply = null;
+        List.of(new RemoteTaskRunner.Request(none.toJson(), false)),
+        (index, reply) -> replies.add(reply));
+    RemoteTaskRunner.Reply reply = null;
     try {
       while (reply == null) {
         reply = replies.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -162,7 +163,7 @@ final class SparkExecutionCluster implements RemoteExecutionCluster {
                         new WorkerRequest.SweepRun(
                             file(run), run.seed(), SweepFolder.isCharted(sweep, run)))
                     .toList());
-    failure = new SweepRanges(runs, environment, work).run(tasks, listener);
+    failure = new SweepRunRanges(runs, environment, work).run(tasks, listener);
   }
 
   private static String file(Sweep.Run run) {
@@ -176,9 +177,9 @@ final class SparkExecutionCluster implements RemoteExecutionCluster {
         new ScenarioWriter(protocols).printWithSecrets(scenario).getBytes(StandardCharsets.UTF_8));
   }
 
-  private void ship(Archives.Contents contents) throws IOException {
+  private void ship(ZipArchives.Contents contents) throws IOException {
     Path zip = folder.resolve("faultline-" + archives++ + ".zip");
-    Archives.write(zip, contents);
+    ZipArchives.write(zip, contents);
     tasks.ship(zip);
   }
 

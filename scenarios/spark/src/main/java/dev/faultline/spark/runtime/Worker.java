@@ -2,7 +2,7 @@ package dev.faultline.spark.runtime;
 
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ShutdownHandler;
-import dev.faultline.spark.shared.WorkerLines;
+import dev.faultline.spark.shared.WorkerLineProtocol;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The main class of a worker JVM. It runs each request on a thread; see {@link WorkerLines}. */
+/**
+ * The main class of a worker JVM. It runs each request on a thread; see {@link WorkerLineProtocol}.
+ */
 public final class Worker {
   private final PrintStream output =
       new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
@@ -45,7 +47,7 @@ public final class Worker {
   }
 
   private void serve(BufferedReader input) throws IOException {
-    print(WorkerLines.READY);
+    print(WorkerLineProtocol.READY);
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       String[] words = line.split(" ", 2);
       if (words.length == 1) {
@@ -63,9 +65,9 @@ public final class Worker {
     WorkerResponse answer = runner.run(WorkerRequest.parse(request), () -> !wanted.contains(id));
     // A cancelled range may have abandoned a run, and that run may never end.
     if (!wanted.remove(id) || answer.trouble().isPresent()) {
-      print(WorkerLines.UNUSABLE);
+      print(WorkerLineProtocol.UNUSABLE);
     }
-    print(WorkerLines.ANSWER + " " + id + " " + answer.toJson() + WorkerLines.END);
+    print(WorkerLineProtocol.ANSWER + " " + id + " " + answer.toJson() + WorkerLineProtocol.END);
   }
 
   /** Ends the JVM, because the executor would otherwise wait for the answer forever. */

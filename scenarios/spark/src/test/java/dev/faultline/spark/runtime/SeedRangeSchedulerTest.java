@@ -11,9 +11,9 @@ import dev.faultline.spark.runtime.SeedRangeScheduler.Done;
 import dev.faultline.spark.runtime.SeedRangeScheduler.Fatal;
 import dev.faultline.spark.runtime.SeedRangeScheduler.Outcome;
 import dev.faultline.spark.runtime.SeedRangeScheduler.Range;
-import dev.faultline.spark.shared.Tasks;
-import dev.faultline.spark.shared.Tasks.Reply;
-import dev.faultline.spark.shared.Tasks.Status;
+import dev.faultline.spark.shared.RemoteTaskRunner;
+import dev.faultline.spark.shared.RemoteTaskRunner.Reply;
+import dev.faultline.spark.shared.RemoteTaskRunner.Status;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -226,7 +226,7 @@ class SeedRangeSchedulerTest {
     }
   }
 
-  private final class FakeTasks implements Tasks {
+  private final class FakeTasks implements RemoteTaskRunner {
     @Override
     public void connect() {}
 

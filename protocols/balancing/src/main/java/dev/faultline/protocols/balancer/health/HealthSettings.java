@@ -24,7 +24,7 @@ public record HealthSettings(
             "Connection draining: the admin command remove drains a server, and add returns it to service; requires check.")
         Optional<DrainSettings> drain,
     @About("Passive health checks as in nginx, an alternative to outliers; disabled if omitted.")
-        Optional<PassiveSettings> passive)
+        Optional<PassiveHealthCheckSettings> passive)
     implements Varied {
   @Defaults
   public static final HealthSettings DEFAULT =
@@ -82,7 +82,7 @@ public record HealthSettings(
     return Stream.of(
             check.map(CheckSettings::timeToReturn),
             outliers.map(OutlierSettings::timeToReturn),
-            passive.map(PassiveSettings::failTimeout),
+            passive.map(PassiveHealthCheckSettings::failTimeout),
             slowStart.map(SlowStartSettings::window),
             drain.map(DrainSettings::expiry))
         .flatMap(Optional::stream)
@@ -121,6 +121,8 @@ public record HealthSettings(
             panic,
             Optional.empty(),
             drain,
-            Optional.of(new PassiveSettings(2, second, PassiveSettings.DEFAULT.on()))));
+            Optional.of(
+                new PassiveHealthCheckSettings(
+                    2, second, PassiveHealthCheckSettings.DEFAULT.on()))));
   }
 }

@@ -16,7 +16,7 @@ import java.util.List;
  */
 final class PassiveHealthChecker {
   private final Context<?> context;
-  private final PassiveSettings settings;
+  private final PassiveHealthCheckSettings settings;
   private final HostHealth health;
   private final List<Peer> peers;
   private final TimerQueue<Integer> readmissions;
@@ -40,7 +40,10 @@ final class PassiveHealthChecker {
   }
 
   PassiveHealthChecker(
-      Context<?> context, PassiveSettings settings, List<Host> hosts, HostHealth health) {
+      Context<?> context,
+      PassiveHealthCheckSettings settings,
+      List<Host> hosts,
+      HostHealth health) {
     this.context = context;
     this.settings = settings;
     this.health = health;

@@ -16,7 +16,7 @@ record BoundedLoadConsistentHash(PerList<Placement> rings, double factor) implem
     List<Host> hosts = pick.hosts();
     double bound = boundPerWeight(hosts);
     Placement ring = rings.of(hosts);
-    long key = KeyAffinity.position(pick);
+    long key = KeyHashPolicy.position(pick);
     int rank = pick.attempt() % hosts.size();
     IntPredicate hasRoom = index -> hosts.get(index).active() < bound * hosts.get(index).weight();
     // Some server always has room. A retry prefers a full server to the same server again.

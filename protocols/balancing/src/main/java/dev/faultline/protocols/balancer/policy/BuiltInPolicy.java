@@ -28,7 +28,7 @@ public interface BuiltInPolicy extends PolicyProvider {
   static List<BuiltInPolicy> all() {
     List<BuiltInPolicy> all = new ArrayList<>(List.of(StandardPolicy.values()));
     List.of(HashingPolicy.values()).forEach(policy -> all.add(policy.builtIn()));
-    all.addAll(List.of(OptInPolicy.values()));
+    all.addAll(List.of(NonFuzzedBuiltInPolicy.values()));
     return all;
   }
 }

@@ -56,14 +56,14 @@ public enum HashingPolicy {
     public Policy create(PolicySettings settings) {
       HashSettings hashing = settings.hashing().orElse(HashSettings.DEFAULT);
       return switch (policy) {
-        case RING -> new KeyAffinity(tables.of(Ring::new, hashing.points()));
-        case MAGLEV -> new KeyAffinity(tables.of(Maglev::new, hashing.tableSize()));
+        case RING -> new KeyHashPolicy(tables.of(Ring::new, hashing.points()));
+        case MAGLEV -> new KeyHashPolicy(tables.of(Maglev::new, hashing.tableSize()));
         case RENDEZVOUS ->
-            new KeyAffinity(tables.of((members, size) -> new Rendezvous(members), 0));
+            new KeyHashPolicy(tables.of((members, size) -> new Rendezvous(members), 0));
         case BOUNDED_LOADS ->
             new BoundedLoadConsistentHash(
                 tables.of(Ring::new, hashing.points()), hashing.balanceFactor());
-        case MODULO -> new KeyAffinity(new PerList<>(hosts -> new Modulo(hosts.size())));
+        case MODULO -> new KeyHashPolicy(new PerList<>(hosts -> new Modulo(hosts.size())));
         case STICKY -> new StickySessions(hashing.sessions());
       };
     }

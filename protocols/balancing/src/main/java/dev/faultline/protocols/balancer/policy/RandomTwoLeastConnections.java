@@ -2,7 +2,7 @@ package dev.faultline.protocols.balancer.policy;
 
 /**
  * nginx's {@code random two least_conn}: draws two distinct servers by weight, and picks the one
- * with fewer active requests per weight. {@link PowerOfChoices} may draw one server twice, which
+ * with fewer active requests per weight. {@link PowerOfDChoices} may draw one server twice, which
  * matters if there are few.
  */
 final class RandomTwoLeastConnections implements Policy {

@@ -29,7 +29,7 @@ public enum StandardPolicy implements BuiltInPolicy {
       case WEIGHTED_RANDOM -> new WeightedRandom();
       case WEIGHTED_ROUND_ROBIN -> new SmoothWeightedRoundRobin(Host::weight);
       case LEAST_REQUESTS -> new LeastRequests(settings.activeRequestBias());
-      case P2C -> new PowerOfChoices(settings.choices());
+      case P2C -> new PowerOfDChoices(settings.choices());
       case JOIN_IDLE_QUEUE -> new JoinIdleQueue();
       case LEAST_LOADED -> new LeastLoaded(settings.reportPeriod(), settings.reportChoices());
       case PEAK_EWMA -> new PeakEwma(settings.decay(), settings.failurePenalty());

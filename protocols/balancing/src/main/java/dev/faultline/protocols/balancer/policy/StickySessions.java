@@ -42,7 +42,7 @@ final class StickySessions implements Policy {
   private static Host retryHost(Host assigned, Pick pick) {
     List<Host> hosts = pick.hosts();
     int others = Math.max(1, hosts.size() - 1);
-    int distance = 1 + Math.floorMod(KeyAffinity.position(pick) + pick.attempt(), others);
+    int distance = 1 + Math.floorMod(KeyHashPolicy.position(pick) + pick.attempt(), others);
     return hosts.get((hosts.indexOf(assigned) + distance) % hosts.size());
   }
 }

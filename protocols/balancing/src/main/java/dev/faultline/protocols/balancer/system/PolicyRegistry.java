@@ -1,7 +1,7 @@
 package dev.faultline.protocols.balancer.system;
 
 import dev.faultline.protocols.balancer.policy.HashingPolicy;
-import dev.faultline.protocols.balancer.policy.OptInPolicy;
+import dev.faultline.protocols.balancer.policy.NonFuzzedBuiltInPolicy;
 import dev.faultline.protocols.balancer.policy.PolicyName;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
@@ -21,7 +21,7 @@ public final class PolicyRegistry {
     List.of(HashingPolicy.values()).forEach(policy -> byName.put(policy.word(), policy::provider));
     custom.forEach(this::add);
     // Added last, because a custom policy may already have one of these names.
-    List.of(OptInPolicy.values())
+    List.of(NonFuzzedBuiltInPolicy.values())
         .forEach(policy -> byName.putIfAbsent(policy.word(), () -> policy));
   }
 

@@ -113,7 +113,7 @@ class PoliciesTest {
   }
 
   private static Policy randomTwo() {
-    return OptInPolicy.RANDOM_TWO.create(BalancerConfig.DEFAULT);
+    return NonFuzzedBuiltInPolicy.RANDOM_TWO.create(BalancerConfig.DEFAULT);
   }
 
   @Test
@@ -145,7 +145,7 @@ class PoliciesTest {
   void theBusierOfTwoIsPickedOnlyWhenEveryChoiceFallsOnIt(int choices) {
     double busier = StrictMath.pow(0.5, choices);
 
-    new Pool(1, 1).active(3, 2).assertShares(new PowerOfChoices(choices), busier, 1 - busier);
+    new Pool(1, 1).active(3, 2).assertShares(new PowerOfDChoices(choices), busier, 1 - busier);
   }
 
   @Test

@@ -6,7 +6,7 @@ import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.BalancerRules;
 import dev.faultline.protocols.balancer.Route;
 import dev.faultline.protocols.balancer.policy.BuiltInPolicy;
-import dev.faultline.protocols.balancer.policy.OptInPolicy;
+import dev.faultline.protocols.balancer.policy.NonFuzzedBuiltInPolicy;
 import dev.faultline.protocols.balancer.policy.Pick;
 import dev.faultline.protocols.balancer.policy.Policy;
 import dev.faultline.protocols.balancer.policy.PolicyName;
@@ -65,7 +65,7 @@ class BuiltInPolicyTest {
 
   @Test
   void campaignsNeverSwitchToOrFromAnOptInPolicy() {
-    PolicyName optIn = new PolicyName(OptInPolicy.RANDOM_TWO.word());
+    PolicyName optIn = new PolicyName(NonFuzzedBuiltInPolicy.RANDOM_TWO.word());
     assertThat(optIn.variants(SERVERS)).containsExactly(optIn);
     assertThat(new PolicyName("p2c").variants(SERVERS)).hasSizeGreaterThan(1).doesNotContain(optIn);
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.BalancerRules;
 import dev.faultline.protocols.balancer.Route;
-import dev.faultline.protocols.balancer.policy.OptInPolicy;
+import dev.faultline.protocols.balancer.policy.NonFuzzedBuiltInPolicy;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.simulation.Recovery;
@@ -22,7 +22,7 @@ class RecoveryDeadlineTest {
 
   @Test
   void onlyAPolicyThatRemembersLatenciesGetsTimeToForgetThem() {
-    assertThat(recovery(OptInPolicy.RANDOM_TWO))
+    assertThat(recovery(NonFuzzedBuiltInPolicy.RANDOM_TWO))
         .isEqualTo(recovery(StandardPolicy.P2C))
         .isNotEqualTo(recovery(StandardPolicy.PEAK_EWMA));
   }

@@ -4,10 +4,10 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /**
- * @deprecated Use {@link PromptCommitInvariant}.
+ * @deprecated Use {@link CommitWithoutDelayInvariant}.
  */
 @Deprecated
-public final class CommitFollowsMajority extends PromptCommitInvariant {
+public final class CommitFollowsMajority extends CommitWithoutDelayInvariant {
   public CommitFollowsMajority(List<NodeId> initialMembers) {
     super(initialMembers);
   }

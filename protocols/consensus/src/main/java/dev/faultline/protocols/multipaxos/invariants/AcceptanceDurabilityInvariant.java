@@ -28,7 +28,7 @@ public class AcceptanceDurabilityInvariant extends ConsensusInvariant.RootCause 
         "multi-paxos/accepted-kept",
         "An acceptance counts toward a quorum. If the acceptor forgets it, a few crashes could"
             + " lose an acknowledged write.",
-        MultiPaxosAssertionExtractor::slotsAccepted,
+        MultiPaxosFactSummarizer::slotsAccepted,
         List.of(Accepted.class, Recovered.class));
   }
 

@@ -23,7 +23,7 @@ public class AckedWriteChosenInvariant extends ConsensusInvariant {
         "multi-paxos/acknowledged-chosen",
         "A client that was told \"done\" will not ask again. If its write is not what was"
             + " decided, it could be missing forever.",
-        MultiPaxosAssertionExtractor::clientOfSlot,
+        MultiPaxosFactSummarizer::clientOfSlot,
         List.of(Chosen.class, Acknowledged.class));
   }
 

@@ -28,7 +28,7 @@ public final class Agreement extends ConsensusInvariant {
         "multi-paxos/agreement",
         "All servers execute the same commands in the same order. If they do not, their data"
             + " drifts apart, and the answer depends on which server a client asks.",
-        MultiPaxosAssertionExtractor::valueOfSlot,
+        MultiPaxosFactSummarizer::valueOfSlot,
         List.of(Chosen.class, Executed.class));
   }
 

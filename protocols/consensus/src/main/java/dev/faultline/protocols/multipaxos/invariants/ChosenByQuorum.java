@@ -39,7 +39,7 @@ public final class ChosenByQuorum extends ConsensusInvariant {
         "multi-paxos/chosen-by-quorum",
         "A value is chosen once a quorum has accepted it under the same ballot. With fewer"
             + " acceptors, the others could still choose another value for the slot.",
-        MultiPaxosAssertionExtractor::ballotOfSlot,
+        MultiPaxosFactSummarizer::ballotOfSlot,
         List.of(Accepted.class, Chosen.class, Executed.class));
     this.configurations = configurations;
   }

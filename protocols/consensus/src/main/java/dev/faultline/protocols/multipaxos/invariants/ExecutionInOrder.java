@@ -25,7 +25,7 @@ public final class ExecutionInOrder extends ConsensusInvariant {
         "multi-paxos/execution-in-order",
         "Commands depend on earlier ones. A server that skips or repeats one can end up with"
             + " different data from the rest.",
-        MultiPaxosAssertionExtractor::slotsExecuted,
+        MultiPaxosFactSummarizer::slotsExecuted,
         List.of(Executed.class, InstalledSnapshot.class, Recovered.class));
   }
 

@@ -57,7 +57,7 @@ public class HighestAcceptedValueInvariant extends ConsensusInvariant.RootCause 
         "multi-paxos/highest-accepted",
         "An accepted value may already be chosen, so a new leader must propose it again. If it"
             + " proposes another, an acknowledged write could be replaced.",
-        MultiPaxosAssertionExtractor::valueOfSlot,
+        MultiPaxosFactSummarizer::valueOfSlot,
         List.of(Promised.class, Accepted.class, Proposed.class, Executed.class));
     this.configurations = configurations;
   }

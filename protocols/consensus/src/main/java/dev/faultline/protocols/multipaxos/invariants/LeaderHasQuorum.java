@@ -20,7 +20,7 @@ public final class LeaderHasQuorum extends LeadsWithQuorum {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return Optional.ofNullable(MultiPaxosAssertionExtractor.leaderOfBallot(fact, node));
+    return Optional.ofNullable(MultiPaxosFactSummarizer.leaderOfBallot(fact, node));
   }
 
   @Override

@@ -20,7 +20,7 @@ public class LeaderStickinessInvariant extends ConsensusInvariant.RootCause {
         "multi-paxos/leaders-heeded",
         "Replacing a healthy leader interrupts the service, and if it keeps happening, clients"
             + " get no responses.",
-        MultiPaxosAssertionExtractor::leaderOfBallot,
+        MultiPaxosFactSummarizer::leaderOfBallot,
         // Observes BecameLeader only because a check that sees no facts counts as undecided.
         List.of(BecameLeader.class, HeededRival.class));
   }

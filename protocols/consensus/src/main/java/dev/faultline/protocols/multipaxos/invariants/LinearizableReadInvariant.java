@@ -52,7 +52,7 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
     super(
         "multi-paxos/reads-current",
         StaleReadCheck.REASON,
-        MultiPaxosAssertionExtractor::reads,
+        MultiPaxosFactSummarizer::reads,
         List.of(
             Recovered.class,
             BecameLeader.class,

@@ -29,7 +29,7 @@ public class MonotonicPromiseInvariant extends ConsensusInvariant {
         "multi-paxos/promises-grow",
         "An acceptor must keep its promises across restarts. If it follows an earlier leader"
             + " again, that leader can choose a value that later leaders do not know of.",
-        MultiPaxosAssertionExtractor::ballotOfServer,
+        MultiPaxosFactSummarizer::ballotOfServer,
         List.of(Promised.class, Accepted.class, Recovered.class));
   }
 

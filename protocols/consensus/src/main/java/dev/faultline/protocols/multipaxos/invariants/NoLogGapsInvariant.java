@@ -30,7 +30,7 @@ public class NoLogGapsInvariant extends ConsensusInvariant {
         "multi-paxos/holes-are-filled",
         "Servers execute slots in order. An empty slot blocks all later ones, and the clients"
             + " that wait for them.",
-        MultiPaxosAssertionExtractor::slotsOfBallot,
+        MultiPaxosFactSummarizer::slotsOfBallot,
         List.of(
             BecameLeader.class,
             Proposed.class,

@@ -26,7 +26,7 @@ public final class OneValuePerBallot extends ConsensusInvariant {
         "multi-paxos/one-value-per-ballot",
         "Votes are counted by ballot. If one ballot carries two values, their votes add up,"
             + " and servers could consider both chosen.",
-        MultiPaxosAssertionExtractor::valueOfBallot,
+        MultiPaxosFactSummarizer::valueOfBallot,
         List.of(Proposed.class));
   }
 

@@ -32,7 +32,7 @@ public class ProposalWindowInvariant extends ConsensusInvariant.RootCause {
         "multi-paxos/deciders-known",
         "Membership can change while the system runs. A leader that proposes too far ahead may"
             + " count servers that are no longer voters.",
-        MultiPaxosAssertionExtractor::slotsKnown,
+        MultiPaxosFactSummarizer::slotsKnown,
         List.of(Recovered.class, InstalledSnapshot.class, Executed.class, Proposed.class));
     this.window = window;
   }

@@ -38,7 +38,7 @@ public final class QuorumsIntersect extends ConsensusInvariant {
         "multi-paxos/quorums-intersect",
         "The quorum that chose a value and the quorum that elects a new leader must share a"
             + " server, which reports the value. Otherwise an acknowledged write could be replaced.",
-        MultiPaxosAssertionExtractor::valueOfSlot,
+        MultiPaxosFactSummarizer::valueOfSlot,
         List.of(Promised.class, Proposed.class, Accepted.class, Chosen.class));
   }
 

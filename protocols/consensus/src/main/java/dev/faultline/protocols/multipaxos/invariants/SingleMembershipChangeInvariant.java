@@ -47,7 +47,7 @@ public class SingleMembershipChangeInvariant extends ConsensusInvariant.RootCaus
         "multi-paxos/one-change-at-a-time",
         "Overlapping membership changes can undo each other: an added server can be dropped,"
             + " or a removed one can return.",
-        MultiPaxosAssertionExtractor::changeOfMembers,
+        MultiPaxosFactSummarizer::changeOfMembers,
         List.of(Executed.class, Proposed.class));
     this.window = window;
   }

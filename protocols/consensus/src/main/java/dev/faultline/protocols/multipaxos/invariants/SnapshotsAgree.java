@@ -26,7 +26,7 @@ public final class SnapshotsAgree extends ConsensusInvariant {
         "multi-paxos/snapshots-agree",
         "Servers that executed the same commands must have the same data. If they differ, the"
             + " answer depends on which server a client asks.",
-        MultiPaxosAssertionExtractor::stateAfterSlot,
+        MultiPaxosFactSummarizer::stateAfterSlot,
         List.of(TookSnapshot.class, InstalledSnapshot.class));
   }
 

@@ -23,7 +23,7 @@ public final class Validity extends ConsensusInvariant {
     super(
         "multi-paxos/validity",
         "A command that no leader proposed is made up or damaged, and servers could execute it.",
-        MultiPaxosAssertionExtractor::valueOfSlot,
+        MultiPaxosFactSummarizer::valueOfSlot,
         List.of(Proposed.class, Accepted.class));
   }
 

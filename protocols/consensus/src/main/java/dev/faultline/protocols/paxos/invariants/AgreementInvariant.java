@@ -20,7 +20,7 @@ final class AgreementInvariant extends ConsensusInvariant {
         protocol + "/agreement",
         "All servers must learn the same decision. If they learn different values, the answer"
             + " depends on which one a client asks.",
-        PaxosAssertionExtractor::valueOfKey,
+        PaxosFactSummarizer::valueOfKey,
         List.of(Learned.class));
   }
 

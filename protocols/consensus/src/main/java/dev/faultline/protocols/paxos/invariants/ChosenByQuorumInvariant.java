@@ -19,7 +19,7 @@ final class ChosenByQuorumInvariant extends ConsensusInvariant {
         protocol + "/chosen-by-quorum",
         "A value is chosen once a quorum has accepted it in the same ballot. With fewer"
             + " acceptors, the others could still choose another value.",
-        PaxosAssertionExtractor::ballotOfKey,
+        PaxosFactSummarizer::ballotOfKey,
         List.of(ProposalAccepted.class, Learned.class));
     this.acceptances = new AcceptedProposalTracker(quorums);
   }

@@ -33,7 +33,7 @@ final class ChosenValueStabilityInvariant extends ConsensusInvariant {
         protocol + "/chosen-stays",
         "Once a quorum has accepted a value, a client may have learned that it is chosen. A"
             + " later proposal of another value could be chosen too.",
-        PaxosAssertionExtractor::valueOfKey,
+        PaxosFactSummarizer::valueOfKey,
         List.of(Issued.class, ProposalAccepted.class));
     this.acceptances = new AcceptedProposalTracker(quorums);
   }

@@ -40,7 +40,7 @@ final class HighestAcceptedValueInvariant extends ConsensusInvariant.RootCause {
         protocol + "/highest-accepted",
         "An accepted value may already be chosen, so a later proposer must adopt it. If it"
             + " proposes another, two values could be chosen.",
-        PaxosAssertionExtractor::valueOfKey,
+        PaxosFactSummarizer::valueOfKey,
         List.of(Promised.class, Issued.class));
     this.quorums = quorums;
   }

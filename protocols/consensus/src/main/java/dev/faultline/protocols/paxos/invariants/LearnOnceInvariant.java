@@ -22,7 +22,7 @@ final class LearnOnceInvariant extends ConsensusInvariant {
         protocol + "/integrity",
         "A decision is final. A server that decides the same question again could come to"
             + " another answer.",
-        PaxosAssertionExtractor::valueOfKey,
+        PaxosFactSummarizer::valueOfKey,
         List.of(Started.class, Learned.class));
   }
 

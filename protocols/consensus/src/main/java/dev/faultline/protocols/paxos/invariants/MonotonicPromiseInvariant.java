@@ -37,7 +37,7 @@ final class MonotonicPromiseInvariant extends ConsensusInvariant {
         protocol + "/promises-grow",
         "An acceptor must keep its promises across restarts. If it forgets what it accepted,"
             + " another value can be chosen after a client has learned the first.",
-        PaxosAssertionExtractor::stateOfAcceptor,
+        PaxosFactSummarizer::stateOfAcceptor,
         List.of(Promised.class, ProposalAccepted.class));
   }
 

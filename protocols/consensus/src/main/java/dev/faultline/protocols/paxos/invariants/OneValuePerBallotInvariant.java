@@ -26,7 +26,7 @@ final class OneValuePerBallotInvariant extends ConsensusInvariant {
         protocol + "/one-value-per-ballot",
         "Votes are counted by ballot. If one ballot carries two values, their votes add up,"
             + " and servers could consider both chosen.",
-        PaxosAssertionExtractor::valueOfBallot,
+        PaxosFactSummarizer::valueOfBallot,
         List.of(Issued.class));
   }
 

@@ -35,7 +35,7 @@ final class QuorumIntersectionInvariant extends ConsensusInvariant {
         protocol + "/quorums-intersect",
         "The quorum that chose a value and the quorum of the next ballot must share an"
             + " acceptor, which reports the value. Otherwise two values could be chosen.",
-        PaxosAssertionExtractor::valueOfKey,
+        PaxosFactSummarizer::valueOfKey,
         List.of(Promised.class, Issued.class, ProposalAccepted.class, Learned.class));
   }
 

@@ -22,7 +22,7 @@ final class ValidityInvariant extends ConsensusInvariant {
         protocol + "/validity",
         "A value that no client proposed is invented, and clients would mistake it for a real"
             + " one.",
-        PaxosAssertionExtractor::requestedValueOfKey,
+        PaxosFactSummarizer::requestedValueOfKey,
         List.of(Proposed.class, Issued.class, Learned.class));
   }
 

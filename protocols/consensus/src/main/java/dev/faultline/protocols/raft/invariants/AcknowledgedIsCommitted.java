@@ -27,7 +27,7 @@ public final class AcknowledgedIsCommitted extends ConsensusInvariant {
         "raft/acknowledged-committed",
         "A client that was told \"done\" will not ask again. If its write is not safely stored"
             + " by then, a crash can still lose it.",
-        RaftAssertionExtractor::clientOfEntry,
+        RaftFactSummarizer::clientOfEntry,
         List.of(Applied.class, Committed.class, Acknowledged.class));
   }
 

@@ -19,7 +19,7 @@ public final class CommitOwnTerm extends ConsensusInvariant {
         "raft/commit-own-term",
         "Replica counts prove nothing for an entry of an earlier term: a server without it"
             + " could still be elected and overwrite it, and an acknowledged write would be lost.",
-        RaftAssertionExtractor::termOfEntry,
+        RaftFactSummarizer::termOfEntry,
         List.of(Committed.class));
   }
 

@@ -43,7 +43,7 @@ public final class ElectedByMajority extends ConsensusInvariant.RootCause {
         "raft/elected-by-majority",
         "Any two majorities share a server, which keeps rivals from being elected at the same"
             + " time. A leader without a majority can have a rival.",
-        RaftAssertionExtractor::leaderOfTerm,
+        RaftFactSummarizer::leaderOfTerm,
         List.of(
             FoundBlankDisk.class,
             Recovered.class,

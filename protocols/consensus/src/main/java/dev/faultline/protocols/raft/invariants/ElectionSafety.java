@@ -22,7 +22,7 @@ public final class ElectionSafety extends ConsensusInvariant {
         "raft/election-safety",
         "Two leaders of the same term can both accept writes, and one of them could overwrite"
             + " what the other has confirmed to a client.",
-        RaftAssertionExtractor::leaderOfTerm,
+        RaftFactSummarizer::leaderOfTerm,
         List.of(BecameLeader.class));
   }
 

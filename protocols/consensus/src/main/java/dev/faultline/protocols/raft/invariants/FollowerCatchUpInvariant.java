@@ -34,12 +34,12 @@ public class FollowerCatchUpInvariant extends ConsensusInvariant.RootCause {
 
   private static @Nullable Claim extractClaim(Fact fact, NodeId node) {
     return switch (fact) {
-      case KeptOwnEntry kept -> RaftAssertionExtractor.termOfEntry(fact, node);
-      case Appended appended -> RaftAssertionExtractor.termOfEntry(fact, node);
-      case SnapshotInstalled installed -> RaftAssertionExtractor.termOfEntry(fact, node);
-      case LeftBehind left -> RaftAssertionExtractor.endOfLog(fact, node);
-      case Matched matched -> RaftAssertionExtractor.endOfLog(fact, node);
-      default -> RaftAssertionExtractor.termOfServer(fact, node);
+      case KeptOwnEntry kept -> RaftFactSummarizer.termOfEntry(fact, node);
+      case Appended appended -> RaftFactSummarizer.termOfEntry(fact, node);
+      case SnapshotInstalled installed -> RaftFactSummarizer.termOfEntry(fact, node);
+      case LeftBehind left -> RaftFactSummarizer.endOfLog(fact, node);
+      case Matched matched -> RaftFactSummarizer.endOfLog(fact, node);
+      default -> RaftFactSummarizer.termOfServer(fact, node);
     };
   }
 

@@ -27,7 +27,7 @@ public class LatestConfigurationInvariant extends ConsensusInvariant {
         "raft/members-from-log",
         "Servers that disagree about who belongs to the system also disagree about what a"
             + " majority is, and two groups could decide differently.",
-        RaftAssertionExtractor::membersOfServer,
+        RaftFactSummarizer::membersOfServer,
         List.of(Configured.class, Recovered.class, SnapshotInstalled.class));
   }
 

@@ -27,7 +27,7 @@ public final class LeaderAppendOnly extends ConsensusInvariant {
         "raft/leader-append-only",
         "Followers copy the leader's log. An entry that the leader removes may already be"
             + " replicated, and acknowledged to a client.",
-        RaftAssertionExtractor::endOfLog,
+        RaftFactSummarizer::endOfLog,
         List.of(
             BecameLeader.class,
             BecameFollower.class,

@@ -66,8 +66,8 @@ public final class LeaderCompleteness extends ConsensusInvariant {
    * show who stored the entry and who elected a leader without it.
    */
   private static @Nullable Claim extractClaim(Fact fact, NodeId node) {
-    Claim entry = RaftAssertionExtractor.termOfEntry(fact, node);
-    return entry != null ? entry : RaftAssertionExtractor.leaderOfTerm(fact, node);
+    Claim entry = RaftFactSummarizer.termOfEntry(fact, node);
+    return entry != null ? entry : RaftFactSummarizer.leaderOfTerm(fact, node);
   }
 
   @Override

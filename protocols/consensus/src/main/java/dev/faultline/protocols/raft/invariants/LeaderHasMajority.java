@@ -19,7 +19,7 @@ public final class LeaderHasMajority extends LeadsWithQuorum {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return Optional.ofNullable(RaftAssertionExtractor.leaderOfTerm(fact, node));
+    return Optional.ofNullable(RaftFactSummarizer.leaderOfTerm(fact, node));
   }
 
   @Override

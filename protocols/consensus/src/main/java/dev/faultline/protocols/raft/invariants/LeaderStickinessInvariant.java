@@ -20,7 +20,7 @@ public class LeaderStickinessInvariant extends ConsensusInvariant.RootCause {
         "raft/leaders-heeded",
         "Replacing a healthy leader interrupts the service, and if it keeps happening, clients"
             + " get no responses.",
-        RaftAssertionExtractor::leaderOfTerm,
+        RaftFactSummarizer::leaderOfTerm,
         // Observes BecameLeader only because a check that sees no facts counts as undecided.
         List.of(BecameLeader.class, HeededRival.class));
   }

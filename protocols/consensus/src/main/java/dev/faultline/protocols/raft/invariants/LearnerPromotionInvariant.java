@@ -43,7 +43,7 @@ public class LearnerPromotionInvariant extends ConsensusInvariant.RootCause {
         "raft/voters-caught-up",
         "A server that lacks much of the log cannot confirm new entries yet. If it counts as a"
             + " voter already, one more failure can stop all writes.",
-        RaftAssertionExtractor::endOfLog,
+        RaftFactSummarizer::endOfLog,
         List.of(
             Recovered.class, Configured.class, BecameLeader.class, Matched.class, CaughtUp.class));
   }

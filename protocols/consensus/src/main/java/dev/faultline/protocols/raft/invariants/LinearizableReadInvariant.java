@@ -37,7 +37,7 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
     super(
         "raft/reads-current",
         StaleReadCheck.REASON,
-        RaftAssertionExtractor::reads,
+        RaftFactSummarizer::reads,
         List.of(
             BecameLeader.class,
             Committed.class,

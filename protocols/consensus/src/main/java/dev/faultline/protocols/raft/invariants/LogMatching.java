@@ -21,7 +21,7 @@ public final class LogMatching extends ConsensusInvariant {
         "raft/log-matching",
         "Servers compare only the last entries of their logs to see that everything before is"
             + " the same. If that can be wrong, they go on with different data and do not notice.",
-        RaftAssertionExtractor::commandOfPosition,
+        RaftFactSummarizer::commandOfPosition,
         List.of(Appended.class));
   }
 

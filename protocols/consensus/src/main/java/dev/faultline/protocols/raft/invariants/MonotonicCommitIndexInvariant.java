@@ -23,7 +23,7 @@ public class MonotonicCommitIndexInvariant extends ConsensusInvariant {
     super(
         "raft/commit-grows",
         "A committed entry stays committed: the server may have applied it already.",
-        RaftAssertionExtractor::commitIndex,
+        RaftFactSummarizer::commitIndex,
         List.of(Committed.class, Recovered.class));
   }
 

@@ -25,7 +25,7 @@ public class MonotonicMatchIndexInvariant extends ConsensusInvariant {
         "raft/match-grows",
         "The match index tells the leader how much a follower has stored. If it decreases, the"
             + " leader waits for replicas that already exist, and so do its clients.",
-        RaftAssertionExtractor::matchIndexInTerm,
+        RaftFactSummarizer::matchIndexInTerm,
         List.of(Matched.class, Configured.class));
   }
 

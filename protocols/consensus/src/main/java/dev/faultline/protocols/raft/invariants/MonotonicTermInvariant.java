@@ -37,7 +37,7 @@ public class MonotonicTermInvariant extends ConsensusInvariant {
         "raft/term-grows",
         "The term tells a server which election it has voted in. If it goes back to an earlier"
             + " one, it could vote there a second time.",
-        RaftAssertionExtractor::termOfServer,
+        RaftFactSummarizer::termOfServer,
         List.of(
             BecameFollower.class,
             BecameCandidate.class,

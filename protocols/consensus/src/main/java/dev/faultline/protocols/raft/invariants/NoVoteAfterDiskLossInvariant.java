@@ -35,7 +35,7 @@ public class NoVoteAfterDiskLossInvariant extends ConsensusInvariant.RootCause {
         "raft/members-take-part",
         "A server that lost its disk has forgotten whom it voted for and what it had stored. If"
             + " it goes on as before, the others rely on copies that are gone.",
-        RaftAssertionExtractor::disk,
+        RaftFactSummarizer::disk,
         List.of(FoundBlankDisk.class, Appended.class, SnapshotInstalled.class, Voted.class));
   }
 

@@ -24,7 +24,7 @@ public final class OneVotePerTerm extends ConsensusInvariant.RootCause {
         "raft/one-vote-per-term",
         "A server that votes twice can help two rivals to win the same election, and both would"
             + " accept writes.",
-        RaftAssertionExtractor::leaderOfTerm,
+        RaftFactSummarizer::leaderOfTerm,
         List.of(Voted.class, FoundBlankDisk.class));
   }
 

@@ -67,7 +67,7 @@ public class OnlyVotersCampaignInvariant extends ConsensusInvariant {
         "raft/voters-stand",
         "A non-voter may not know what the others decided. If it starts an election, it can"
             + " depose a healthy leader.",
-        RaftAssertionExtractor::rightToCampaign,
+        RaftFactSummarizer::rightToCampaign,
         List.of(
             FoundBlankDisk.class,
             Recovered.class,

@@ -51,7 +51,7 @@ public class SingleMembershipChangeInvariant extends ConsensusInvariant {
         "raft/one-change-at-a-time",
         "The old and the new members must not be able to decide without each other: two groups"
             + " could confirm different writes.",
-        RaftAssertionExtractor::changeInTerm,
+        RaftFactSummarizer::changeInTerm,
         List.of(
             BecameLeader.class,
             BecameFollower.class,

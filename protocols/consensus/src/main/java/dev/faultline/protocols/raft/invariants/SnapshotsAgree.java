@@ -23,7 +23,7 @@ public final class SnapshotsAgree extends ConsensusInvariant {
         "raft/snapshots-agree",
         "Servers that applied the same entries must have the same data. If they differ, the"
             + " answer depends on which server a client asks.",
-        RaftAssertionExtractor::stateAfterEntry,
+        RaftFactSummarizer::stateAfterEntry,
         List.of(SnapshotTaken.class, SnapshotInstalled.class, SnapshotLoaded.class));
   }
 

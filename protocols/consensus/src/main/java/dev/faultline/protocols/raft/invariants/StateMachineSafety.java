@@ -43,7 +43,7 @@ public final class StateMachineSafety extends ConsensusInvariant {
         "raft/state-machine-safety",
         "All servers execute the same entries in the same order. If they do not, their data"
             + " drifts apart, and the answer depends on which server a client asks.",
-        RaftAssertionExtractor::commandOfEntry,
+        RaftFactSummarizer::commandOfEntry,
         List.of(Applied.class, Recovered.class, SnapshotLoaded.class, SnapshotInstalled.class));
   }
 

@@ -106,7 +106,7 @@ public final class StoredByMajority extends ConsensusInvariant.RootCause {
         "raft/stored-by-majority",
         "A write is confirmed when most servers have it on disk. If one was counted that does"
             + " not have it, a few crashes could lose the write.",
-        RaftAssertionExtractor::endOfLog,
+        RaftFactSummarizer::endOfLog,
         List.of(
             Appended.class,
             FoundBlankDisk.class,

@@ -17,6 +17,7 @@ import dev.faultline.protocols.raft.RaftNode;
 import dev.faultline.protocols.raft.RaftRules;
 import dev.faultline.protocols.raft.invariants.AcknowledgedIsCommitted;
 import dev.faultline.protocols.raft.invariants.CommitOwnTerm;
+import dev.faultline.protocols.raft.invariants.CommitWithoutDelayInvariant;
 import dev.faultline.protocols.raft.invariants.ElectedByMajority;
 import dev.faultline.protocols.raft.invariants.ElectionSafety;
 import dev.faultline.protocols.raft.invariants.ExecutedOnce;
@@ -35,7 +36,6 @@ import dev.faultline.protocols.raft.invariants.MonotonicTermInvariant;
 import dev.faultline.protocols.raft.invariants.NoVoteAfterDiskLossInvariant;
 import dev.faultline.protocols.raft.invariants.OneVotePerTerm;
 import dev.faultline.protocols.raft.invariants.OnlyVotersCampaignInvariant;
-import dev.faultline.protocols.raft.invariants.PromptCommitInvariant;
 import dev.faultline.protocols.raft.invariants.SingleMembershipChangeInvariant;
 import dev.faultline.protocols.raft.invariants.SnapshotsAgree;
 import dev.faultline.protocols.raft.invariants.StateMachineSafety;
@@ -140,7 +140,7 @@ record RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules)
       invariants.add(new MonotonicMatchIndexInvariant());
     }
     if (servers.size() > 2) {
-      invariants.add(new PromptCommitInvariant(servers));
+      invariants.add(new CommitWithoutDelayInvariant(servers));
     }
     return List.copyOf(invariants);
   }

@@ -457,7 +457,7 @@ class InvariantsTest {
   class CommitFollowsMajorityRule {
     private final InvariantHarness harness =
         new InvariantHarness(
-            new PromptCommitInvariant(Stream.of("n1", "n2", "n3").map(NodeId::of).toList()));
+            new CommitWithoutDelayInvariant(Stream.of("n1", "n2", "n3").map(NodeId::of).toList()));
     private final BecameLeader elected = new BecameLeader(4, 2, 3);
     private final Matched second = new Matched(4, NodeId.of("n2"), 3);
     private final Matched third = new Matched(4, NodeId.of("n3"), 4);

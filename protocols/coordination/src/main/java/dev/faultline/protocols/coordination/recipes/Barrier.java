@@ -22,7 +22,7 @@ public final class Barrier {
   private final EntryPath barrier;
   private final int parties;
   private final Runnable passed;
-  private final EphemeralEntry ephemeral;
+  private final EphemeralZnode ephemeral;
 
   /** Clients meet at the same barrier only if both {@code name} and {@code parties} are equal. */
   public Barrier(
@@ -32,7 +32,7 @@ public final class Barrier {
     this.barrier = ALL.child(name + "-for-" + parties);
     this.parties = parties;
     this.passed = passed;
-    this.ephemeral = new EphemeralEntry(connection);
+    this.ephemeral = new EphemeralZnode(connection);
   }
 
   /** Returns the parent of the entries of the clients that wait at a barrier. */

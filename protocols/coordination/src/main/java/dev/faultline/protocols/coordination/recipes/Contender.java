@@ -20,7 +20,7 @@ public final class Contender {
   private final CoordinationRules rules;
   private final EntryPath line;
   private final Listener listener;
-  private final EphemeralEntry ephemeral;
+  private final EphemeralZnode ephemeral;
 
   /** The entry with which it waits, or null. It tells stale watches of earlier entries apart. */
   private @Nullable Made waiting;
@@ -48,7 +48,7 @@ public final class Contender {
     this.rules = rules;
     this.line = line;
     this.listener = listener;
-    this.ephemeral = new EphemeralEntry(connection);
+    this.ephemeral = new EphemeralZnode(connection);
   }
 
   /** Joins the end of the queue, initially or after being deposed. */

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 public class GroupMembershipRecipe {
   private final Connection connection;
   private final EntryPath group;
-  private EphemeralEntry ephemeral;
+  private EphemeralZnode ephemeral;
   private boolean shouldBeMember;
   private boolean busy;
   private Runnable onReconciled = () -> {};
@@ -22,7 +22,7 @@ public class GroupMembershipRecipe {
   public GroupMembershipRecipe(Connection connection, EntryPath group) {
     this.connection = connection;
     this.group = group;
-    this.ephemeral = new EphemeralEntry(connection);
+    this.ephemeral = new EphemeralZnode(connection);
   }
 
   /** Joins or leaves the group, and runs {@code then} unless another call supersedes this one. */
@@ -43,8 +43,8 @@ public class GroupMembershipRecipe {
     } else if (shouldBeMember) {
       ephemeral.create(group, made -> reconcile(), this::reconcile);
     } else {
-      EphemeralEntry old = ephemeral;
-      ephemeral = new EphemeralEntry(connection);
+      EphemeralZnode old = ephemeral;
+      ephemeral = new EphemeralZnode(connection);
       old.leave(this::reconcile);
     }
   }

@@ -39,7 +39,7 @@ final class RevisionOrderLinearizer {
   RevisionOrderLinearizer(List<AppliedTreeChange> changes, List<DataTreeOperationSpec> calls) {
     this.changes = changes;
     this.calls = calls;
-    this.tree = new VersionedDataTree(PrefilledEntries.infer(changes, calls));
+    this.tree = new VersionedDataTree(PreloadedZnodes.infer(changes, calls));
   }
 
   /** Explains the first call for which there is no revision. */

@@ -27,7 +27,7 @@ final class VersionedDataTree {
     private final NavigableMap<Long, EntryPath> childChanges = new TreeMap<>();
   }
 
-  private final PrefilledEntries prefilled;
+  private final PreloadedZnodes preloaded;
 
   /** Never iterated. */
   private final Map<EntryPath, PathHistory> paths = new HashMap<>();
@@ -37,8 +37,8 @@ final class VersionedDataTree {
 
   private int latest;
 
-  VersionedDataTree(PrefilledEntries prefilled) {
-    this.prefilled = prefilled;
+  VersionedDataTree(PreloadedZnodes preloaded) {
+    this.preloaded = preloaded;
   }
 
   int latestRevision() {
@@ -85,7 +85,7 @@ final class VersionedDataTree {
     if (version != null) {
       return version.getValue();
     }
-    return path.isRoot() || prefilled.contains(path)
+    return path.isRoot() || preloaded.contains(path)
         ? Optional.of(new Entry("", 0, false))
         : Optional.empty();
   }
@@ -94,7 +94,7 @@ final class VersionedDataTree {
     Set<EntryPath> candidates = new TreeSet<>(at(path).children);
     candidates.addAll(at(path).childChanges.tailMap(revision, false).values());
     if (path.isRoot()) {
-      prefilled.paths().forEach(candidates::add);
+      preloaded.paths().forEach(candidates::add);
     }
     return candidates.stream()
         .flatMap(child ->

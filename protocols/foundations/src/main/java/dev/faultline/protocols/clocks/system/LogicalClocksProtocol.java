@@ -12,12 +12,12 @@ import dev.faultline.protocols.clocks.ClockMessage;
 import dev.faultline.protocols.clocks.ClockMessage.PeerMessage;
 import dev.faultline.protocols.clocks.ClockMessage.Reply;
 import dev.faultline.protocols.clocks.ClockMessage.Request;
-import dev.faultline.protocols.clocks.ClockOperation;
 import dev.faultline.protocols.clocks.ClocksConfig;
 import dev.faultline.protocols.clocks.LogicalClockRules;
 import dev.faultline.protocols.clocks.LogicalClockServer;
+import dev.faultline.protocols.clocks.TimestampOperation;
 import dev.faultline.protocols.clocks.Timestamps;
-import dev.faultline.protocols.clocks.TimestampsService;
+import dev.faultline.protocols.clocks.TimestampsWorkloadService;
 import dev.faultline.protocols.clocks.causality.CausalityChecker;
 import dev.faultline.protocols.clocks.causality.LogicalClockMetricCollector;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
@@ -54,7 +54,7 @@ public final class LogicalClocksProtocol extends DeclaredProtocol<ClocksConfig> 
             ProtocolSpec.named(
                     NAME,
                     "Lamport, vector and hybrid logical clocks beside wall clocks, checked against the true causality of the run.")
-                .services(TimestampsService.NAME)
+                .services(TimestampsWorkloadService.NAME)
                 .tiers(new Tier(Tier.SERVERS.name(), 'n', 3, MIN_SERVERS))));
   }
 
@@ -118,9 +118,9 @@ public final class LogicalClocksProtocol extends DeclaredProtocol<ClocksConfig> 
     return new Cluster(spec, servers, config);
   }
 
-  private static Client<ClockMessage, ClockOperation, Timestamps> client(
+  private static Client<ClockMessage, TimestampOperation, Timestamps> client(
       Context<ClockMessage> context, List<NodeId> servers, ClocksConfig config) {
-    return new RpcClient<ClockMessage, ClockOperation, Timestamps>(
+    return new RpcClient<ClockMessage, TimestampOperation, Timestamps>(
             context,
             servers,
             config.clientRetry(),

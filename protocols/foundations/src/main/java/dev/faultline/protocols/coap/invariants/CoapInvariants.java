@@ -2,7 +2,7 @@ package dev.faultline.protocols.coap.invariants;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.InvariantGroup;
+import dev.faultline.check.InvariantGroupSettings;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -19,7 +19,8 @@ import java.util.Optional;
 
 /** The invariants of CoAP, whose evidence is about one message of one client. */
 public final class CoapInvariants {
-  static final InvariantGroup GROUP = InvariantGroup.of("coap", CoapInvariants::claim);
+  static final InvariantGroupSettings GROUP =
+      InvariantGroupSettings.of("coap", CoapInvariants::claim);
 
   private CoapInvariants() {}
 

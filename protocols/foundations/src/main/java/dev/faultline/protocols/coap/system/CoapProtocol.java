@@ -10,7 +10,7 @@ import dev.faultline.protocols.coap.CoapFact.OutOfMessageIds;
 import dev.faultline.protocols.coap.CoapMessage;
 import dev.faultline.protocols.coap.CoapRules;
 import dev.faultline.protocols.coap.CoapServer;
-import dev.faultline.protocols.coap.ReadingsService;
+import dev.faultline.protocols.coap.ReadingsWorkloadService;
 import dev.faultline.protocols.coap.invariants.CoapInvariants;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeclaredProtocol;
@@ -40,7 +40,7 @@ public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
         ProtocolSpec.named(
                 NAME,
                 "Confirmable messages of the Constrained Application Protocol: retransmission with exponential backoff, and deduplication by message ID (RFC 7252).")
-            .services(ReadingsService.NAME)
+            .services(ReadingsWorkloadService.NAME)
             .flaws(CoapFlaw.values(), CoapFlaw::flaw, CoapFlaw::factory));
   }
 

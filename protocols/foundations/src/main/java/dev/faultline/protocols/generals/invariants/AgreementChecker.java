@@ -6,6 +6,7 @@ import dev.faultline.check.PropertyStatus;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.generals.AgreementId;
+import dev.faultline.protocols.generals.AttackOrRetreat;
 import dev.faultline.protocols.generals.GeneralsConfig;
 import dev.faultline.protocols.generals.GeneralsFact.Decided;
 import dev.faultline.protocols.generals.GeneralsFact.Joined;
@@ -13,7 +14,6 @@ import dev.faultline.protocols.generals.GeneralsFact.Learned;
 import dev.faultline.protocols.generals.GeneralsFact.Proposed;
 import dev.faultline.protocols.generals.GeneralsFact.Received;
 import dev.faultline.protocols.generals.GeneralsFact.Started;
-import dev.faultline.protocols.generals.Order;
 import dev.faultline.protocols.kit.CheckedProperty;
 import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.trace.BecameTraitor;
@@ -98,7 +98,7 @@ public final class AgreementChecker extends PropertyChecker {
 
   private static final class Execution {
     private final Counts phase;
-    private final Order proposed;
+    private final AttackOrRetreat proposed;
     private final Sighting proposal;
     private final Sighting[] decisions;
     private int joined;
@@ -107,15 +107,15 @@ public final class AgreementChecker extends PropertyChecker {
     private boolean isLearned;
     private boolean isWaived;
 
-    Execution(Counts phase, Order proposed, Sighting proposal, int generals) {
+    Execution(Counts phase, AttackOrRetreat proposed, Sighting proposal, int generals) {
       this.phase = phase;
       this.proposed = proposed;
       this.proposal = proposal;
       this.decisions = new Sighting[generals];
     }
 
-    int decidedTo(Order order) {
-      return order == Order.ATTACK ? attackers : decided & ~attackers;
+    int decidedTo(AttackOrRetreat order) {
+      return order == AttackOrRetreat.ATTACK ? attackers : decided & ~attackers;
     }
   }
 
@@ -198,7 +198,7 @@ public final class AgreementChecker extends PropertyChecker {
     execution.phase.withDecision += execution.decided == 0 ? 1 : 0;
     execution.decisions[general] = seen;
     execution.decided |= 1 << general;
-    execution.attackers |= decided.order() == Order.ATTACK ? 1 << general : 0;
+    execution.attackers |= decided.order() == AttackOrRetreat.ATTACK ? 1 << general : 0;
     int faulty = faulty(execution);
     if (faulty != traitors && isBeyondBound(faulty)) {
       execution.phase.waived += execution.isWaived ? 0 : 1;
@@ -210,7 +210,8 @@ public final class AgreementChecker extends PropertyChecker {
   }
 
   /** The interactive consistency conditions of §1. With a loyal commander, IC2 implies IC1. */
-  private void checkConsistency(Execution execution, Order order, int faulty, Sighting seen) {
+  private void checkConsistency(
+      Execution execution, AttackOrRetreat order, int faulty, Sighting seen) {
     int opponents = execution.decidedTo(order.opposite()) & ~faulty & ~COMMANDER;
     if ((faulty & COMMANDER) == 0 && failsUnless(validity, order == execution.proposed)) {
       violated(

@@ -5,11 +5,11 @@ import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.protocols.generals.AgreementId;
+import dev.faultline.protocols.generals.AttackOrRetreat;
 import dev.faultline.protocols.generals.GeneralsConfig;
 import dev.faultline.protocols.generals.GeneralsFact.Decided;
 import dev.faultline.protocols.generals.GeneralsFact.Learned;
 import dev.faultline.protocols.generals.GeneralsFact.Proposed;
-import dev.faultline.protocols.generals.Order;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
@@ -33,7 +33,7 @@ final class AgreementMetricCollector implements MetricCollector {
 
   // Neither map is iterated.
   private final Map<AgreementId, Tally> unfinished = new HashMap<>();
-  private final Map<AgreementId, Order> unanswered = new HashMap<>();
+  private final Map<AgreementId, AttackOrRetreat> unanswered = new HashMap<>();
   private long agreements;
   private long messages;
   private long results;

@@ -1,13 +1,13 @@
 package dev.faultline.protocols.generals.system;
 
 import dev.faultline.fault.Forgery;
+import dev.faultline.protocols.generals.AttackOrRetreat;
 import dev.faultline.protocols.generals.GeneralsMessage;
 import dev.faultline.protocols.generals.GeneralsMessage.Begin;
 import dev.faultline.protocols.generals.GeneralsMessage.Propose;
 import dev.faultline.protocols.generals.GeneralsMessage.Relay;
 import dev.faultline.protocols.generals.GeneralsMessage.Reply;
 import dev.faultline.protocols.generals.MessageRelayPaths;
-import dev.faultline.protocols.generals.Order;
 import dev.faultline.protocols.generals.Signatures;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
@@ -25,7 +25,7 @@ final class ForgedMessageGenerator {
   /** The latest message with each path and order, for replays; never iterated. */
   private final Map<Content, Relay> saved = new HashMap<>();
 
-  private record Content(List<NodeId> path, Order order) {}
+  private record Content(List<NodeId> path, AttackOrRetreat order) {}
 
   /** A forgery that applies only to messages between generals. */
   private interface RelayForgery {
@@ -90,7 +90,7 @@ final class ForgedMessageGenerator {
 
   /** Traitors in the path sign again; in place of a loyal general's signature the old one stays. */
   private Relay oppositeVia(List<NodeId> path, Relay original, List<NodeId> traitors) {
-    Order order = original.order().opposite();
+    AttackOrRetreat order = original.order().opposite();
     if (original.signatures().isEmpty()) {
       return new Relay(original.id(), order, path, List.of());
     }

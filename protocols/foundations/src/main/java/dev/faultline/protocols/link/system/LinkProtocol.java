@@ -19,7 +19,7 @@ import dev.faultline.protocols.link.LinkFact.FrameLate;
 import dev.faultline.protocols.link.LinkFact.FrameTimedOut;
 import dev.faultline.protocols.link.LinkFact.MessageConfirmed;
 import dev.faultline.protocols.link.LinkMessage;
-import dev.faultline.protocols.link.LinkService;
+import dev.faultline.protocols.link.LinkWorkloadService;
 import dev.faultline.protocols.link.SlidingWindowReceiver;
 import dev.faultline.protocols.link.SlidingWindowRules;
 import dev.faultline.protocols.link.SlidingWindowSender;
@@ -83,7 +83,7 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
             ProtocolSpec.named(
                     NAME,
                     "A reliable link from checksums, acknowledgements and retransmission: stop-and-wait, go-back-N or selective repeat.")
-                .services(LinkService.NAME)
+                .services(LinkWorkloadService.NAME)
                 .tiers(new Tier("servers", 'n', 1, 1))));
   }
 

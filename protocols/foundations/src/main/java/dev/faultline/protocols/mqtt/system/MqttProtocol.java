@@ -5,7 +5,7 @@ import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.mqtt.MqttConfig;
 import dev.faultline.protocols.mqtt.MqttRules;
 import dev.faultline.protocols.mqtt.MqttSetup;
-import dev.faultline.protocols.mqtt.TelemetryService;
+import dev.faultline.protocols.mqtt.TelemetryWorkloadService;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RunSettings;
@@ -28,7 +28,7 @@ public final class MqttProtocol extends DeclaredProtocol<MqttConfig> {
             ProtocolSpec.named(
                     NAME,
                     "Publish and subscribe through a broker, with QoS 0, 1 and 2, sessions and keep-alive (OASIS MQTT 3.1.1).")
-                .services(TelemetryService.NAME)
+                .services(TelemetryWorkloadService.NAME)
                 .tiers(SUBSCRIBERS, BROKERS)
                 .tierAlias(Tier.SERVERS.name(), BROKERS)));
   }

@@ -7,13 +7,13 @@ import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.protocols.generals.AgreementId;
+import dev.faultline.protocols.generals.AttackOrRetreat;
 import dev.faultline.protocols.generals.GeneralsConfig;
 import dev.faultline.protocols.generals.GeneralsFact.Decided;
 import dev.faultline.protocols.generals.GeneralsFact.Joined;
 import dev.faultline.protocols.generals.GeneralsFact.Learned;
 import dev.faultline.protocols.generals.GeneralsFact.Proposed;
 import dev.faultline.protocols.generals.GeneralsFact.Started;
-import dev.faultline.protocols.generals.Order;
 import dev.faultline.simulation.Tier;
 import dev.faultline.trace.BecameTraitor;
 import dev.faultline.trace.Crashed;
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 /** Four generals run OM(1), and have all joined an agreement on attack. */
 class AgreementCheckerTest {
   private static final AgreementId ID = new AgreementId(NodeId.of("c1"), 0, 1);
-  private static final Decided ATTACKS = new Decided(ID, Order.ATTACK, 2);
-  private static final Decided RETREATS = new Decided(ID, Order.RETREAT, 2);
+  private static final Decided ATTACKS = new Decided(ID, AttackOrRetreat.ATTACK, 2);
+  private static final Decided RETREATS = new Decided(ID, AttackOrRetreat.RETREAT, 2);
 
   private final InvariantRunner invariantRunner =
       new InvariantRunner(
@@ -35,7 +35,7 @@ class AgreementCheckerTest {
 
   @BeforeEach
   void begin() {
-    report(new Proposed(ID, Order.ATTACK), "c1");
+    report(new Proposed(ID, AttackOrRetreat.ATTACK), "c1");
     report(new Joined(ID), "n1", "n2", "n3", "n4");
   }
 
@@ -86,7 +86,7 @@ class AgreementCheckerTest {
   void aClientBelievesATraitor() {
     report(new BecameTraitor(), "n2");
     report(RETREATS, "n2");
-    report(new Learned(ID, Order.RETREAT), "c1");
+    report(new Learned(ID, AttackOrRetreat.RETREAT), "c1");
     assertViolated("generals/client-result");
   }
 
@@ -108,22 +108,22 @@ class AgreementCheckerTest {
 
   @Test
   void aRelayIsMissing() {
-    report(new Decided(ID, Order.ATTACK, 1), "n2");
+    report(new Decided(ID, AttackOrRetreat.ATTACK, 1), "n2");
     assertViolated("generals/message-count");
   }
 
   @Test
   void theCommanderAloneShowsNoAgreement() {
-    report(new Decided(ID, Order.ATTACK, 3), "n1");
+    report(new Decided(ID, AttackOrRetreat.ATTACK, 3), "n1");
     assertThat(agreement().verdict()).isEqualTo(Verdict.UNDECIDED);
   }
 
   @Test
   void aWaiverCountsEachAgreementOnce() {
     AgreementId second = new AgreementId(ID.client(), 0, 2);
-    report(new Proposed(second, Order.ATTACK), "c1");
+    report(new Proposed(second, AttackOrRetreat.ATTACK), "c1");
     report(new Joined(second), "n1", "n2", "n3", "n4");
-    report(new Decided(second, Order.ATTACK, 2), "n2");
+    report(new Decided(second, AttackOrRetreat.ATTACK, 2), "n2");
     report(ATTACKS, "n2");
     report(new Crashed(), "n1", "n2");
     report(RETREATS, "n3", "n4");

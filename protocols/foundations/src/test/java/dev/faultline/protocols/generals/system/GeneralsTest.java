@@ -14,6 +14,7 @@ import dev.faultline.protocols.generals.AgreementId;
 import dev.faultline.protocols.generals.AgreementService;
 import dev.faultline.protocols.generals.AgreementService.Attack;
 import dev.faultline.protocols.generals.AgreementService.Retreat;
+import dev.faultline.protocols.generals.AttackOrRetreat;
 import dev.faultline.protocols.generals.ByzantineAgreementRules;
 import dev.faultline.protocols.generals.ByzantineGeneral;
 import dev.faultline.protocols.generals.GeneralsConfig;
@@ -23,7 +24,6 @@ import dev.faultline.protocols.generals.GeneralsFact.Learned;
 import dev.faultline.protocols.generals.GeneralsFact.Proposed;
 import dev.faultline.protocols.generals.GeneralsMessage;
 import dev.faultline.protocols.generals.GeneralsMessage.Relay;
-import dev.faultline.protocols.generals.Order;
 import dev.faultline.protocols.generals.Signatures;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunSettings;
@@ -185,7 +185,7 @@ class GeneralsTest {
 
     assertThat(run(Algorithm.SIGNED, 3, 1, new Attack(), padded).decisions())
         .extracting(Decided::order)
-        .containsOnly(Order.ATTACK);
+        .containsOnly(AttackOrRetreat.ATTACK);
   }
 
   @Test
@@ -193,14 +193,15 @@ class GeneralsTest {
     Effect padded = traitor(1, List.of(Lie.of("padded", general(3))));
     assertThat(run(Algorithm.SIGNED, 4, 2, new Attack(), padded, traitor(2, List.of())).decisions())
         .extracting(Decided::order)
-        .containsOnly(Order.ATTACK);
+        .containsOnly(AttackOrRetreat.ATTACK);
   }
 
   @Test
   void anOrderThatWasOvertakenByItsRelayIsStillRelayedInTheSecondRound() {
     Signatures signatures = new Signatures(new ByzantineAgreementRules());
     AgreementId id = new AgreementId(NodeId.of("c1"), 0, 1);
-    Relay command = signatures.sign(new Relay(id, Order.ATTACK, List.of(), List.of()), general(1));
+    Relay command =
+        signatures.sign(new Relay(id, AttackOrRetreat.ATTACK, List.of(), List.of()), general(1));
     FakeContext<GeneralsMessage> context = new FakeContext<>("n2");
     ByzantineGeneral lieutenant =
         new ByzantineGeneral(
@@ -220,19 +221,20 @@ class GeneralsTest {
   @Test
   void noForgeryHasAValidSignatureOfALoyalGeneral() {
     Signatures signatures = new Signatures(new ByzantineAgreementRules());
-    BiFunction<Integer, Order, Relay> relayed =
+    BiFunction<Integer, AttackOrRetreat, Relay> relayed =
         (number, order) -> {
           Relay unsigned =
               new Relay(new AgreementId(NodeId.of("c1"), 0, number), order, List.of(), List.of());
           return signatures.sign(signatures.sign(unsigned, general(1)), general(2));
         };
-    Relay attack = relayed.apply(2, Order.ATTACK);
+    Relay attack = relayed.apply(2, AttackOrRetreat.ATTACK);
     List<NodeId> traitors = List.of(general(2));
 
     new ForgedMessageGenerator(Tier.SERVERS.numbered(4), signatures)
         .byName()
         .forEach((name, forgery) -> {
-          forgery.forge(relayed.apply(1, Order.RETREAT), general(2), general(3), traitors);
+          forgery.forge(
+              relayed.apply(1, AttackOrRetreat.RETREAT), general(2), general(3), traitors);
           assertThat(forgery.forge(attack, general(2), general(3), traitors))
               .as(name)
               .filteredOn(forged -> !forged.equals(attack))
@@ -258,12 +260,15 @@ class GeneralsTest {
     AgreementMetricCollector meter = new AgreementMetricCollector(GeneralsConfig.DEFAULT, 2, 1, 5);
     for (int time = 0; time <= 5; time++) {
       AgreementId id = new AgreementId(NodeId.of("c1"), 0, time);
-      meter.on(new Proposed(id, Order.ATTACK), id.client(), time);
-      meter.on(new Decided(id, Order.ATTACK, 3), general(1), time);
+      meter.on(new Proposed(id, AttackOrRetreat.ATTACK), id.client(), time);
+      meter.on(new Decided(id, AttackOrRetreat.ATTACK, 3), general(1), time);
       if (time != 4) {
-        meter.on(new Decided(id, Order.ATTACK, time), general(2), time);
+        meter.on(new Decided(id, AttackOrRetreat.ATTACK, time), general(2), time);
       }
-      meter.on(new Learned(id, time < 2 ? Order.RETREAT : Order.ATTACK), id.client(), time);
+      meter.on(
+          new Learned(id, time < 2 ? AttackOrRetreat.RETREAT : AttackOrRetreat.ATTACK),
+          id.client(),
+          time);
     }
 
     List<Metric> figures = meter.metrics();

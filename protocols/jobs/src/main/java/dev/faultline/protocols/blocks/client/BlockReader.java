@@ -2,9 +2,9 @@ package dev.faultline.protocols.blocks.client;
 
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockFact.BlockRead;
-import dev.faultline.protocols.blocks.Call;
-import dev.faultline.protocols.blocks.CallResult.Located;
 import dev.faultline.protocols.blocks.LocatedBlock;
+import dev.faultline.protocols.blocks.NameNodeCall;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Located;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +60,7 @@ final class BlockReader extends SequentialAsyncSteps {
         client
             .nameNode()
             .call(
-                new Call.Locate(id),
+                new NameNodeCall.Locate(id),
                 result -> {
                   if (result instanceof Located(List<LocatedBlock> blocks)) {
                     readFrom(blocks.getFirst().block(), blocks.getFirst().locations());

@@ -5,10 +5,10 @@ import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockFact.BlockAcknowledged;
 import dev.faultline.protocols.blocks.BlockFact.PipelineFailed;
 import dev.faultline.protocols.blocks.BlockFact.PipelineRecovered;
-import dev.faultline.protocols.blocks.Call;
-import dev.faultline.protocols.blocks.CallResult.AdditionalNode;
-import dev.faultline.protocols.blocks.CallResult.Allocated;
-import dev.faultline.protocols.blocks.Status;
+import dev.faultline.protocols.blocks.FileOperationStatus;
+import dev.faultline.protocols.blocks.NameNodeCall;
+import dev.faultline.protocols.blocks.NameNodeCallResult.AdditionalNode;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Allocated;
 import dev.faultline.protocols.blocks.config.HdfsConfig;
 import dev.faultline.protocols.blocks.transfer.BlockTransferClient;
 import dev.faultline.values.NodeId;
@@ -32,7 +32,7 @@ final class BlockWriter extends SequentialAsyncSteps {
   private final long lease;
   private final Part part;
   private final List<NodeId> excluded;
-  private final Consumer<Status> done;
+  private final Consumer<FileOperationStatus> done;
   private final List<NodeId> pipeline = new ArrayList<>();
   private int abandoned;
   private boolean recovering;
@@ -45,7 +45,11 @@ final class BlockWriter extends SequentialAsyncSteps {
    * Creates a writer that adds failed nodes to {@code excluded}, which the blocks of a file share.
    */
   BlockWriter(
-      ClientContext client, long lease, Part part, List<NodeId> excluded, Consumer<Status> done) {
+      ClientContext client,
+      long lease,
+      Part part,
+      List<NodeId> excluded,
+      Consumer<FileOperationStatus> done) {
     this.client = client;
     this.config = client.cluster().hdfs();
     this.lease = lease;
@@ -56,7 +60,7 @@ final class BlockWriter extends SequentialAsyncSteps {
 
   BlockWriter allocate() {
     requestStamp(
-        new Call.Allocate(lease, part.length(), excluded),
+        new NameNodeCall.Allocate(lease, part.length(), excluded),
         block -> {
           pipeline.clear();
           pipeline.addAll(block.pipeline());
@@ -71,7 +75,7 @@ final class BlockWriter extends SequentialAsyncSteps {
 
   private void stream(Allocated block) {
     if (pipeline.size() < config.minReplication()) {
-      done.accept(Status.TOO_FEW_DATA_NODES);
+      done.accept(FileOperationStatus.TOO_FEW_DATA_NODES);
       return;
     }
     Block data = new Block(block.block(), block.stamp(), part.length(), part.digest());
@@ -103,7 +107,7 @@ final class BlockWriter extends SequentialAsyncSteps {
     } else if (abandoned++ < config.writeRetries()) {
       allocate();
     } else {
-      done.accept(Status.TOO_FEW_DATA_NODES);
+      done.accept(FileOperationStatus.TOO_FEW_DATA_NODES);
     }
   }
 
@@ -116,13 +120,13 @@ final class BlockWriter extends SequentialAsyncSteps {
   private void recover(Allocated block) {
     recovering = true;
     if (pipeline.isEmpty()) {
-      done.accept(Status.TOO_FEW_DATA_NODES);
+      done.accept(FileOperationStatus.TOO_FEW_DATA_NODES);
     } else if (needsReplacement(block)) {
       await(
           client
               .nameNode()
               .call(
-                  new Call.GetAdditionalNode(block.block(), pipeline, excluded),
+                  new NameNodeCall.GetAdditionalNode(block.block(), pipeline, excluded),
                   result -> {
                     if (result instanceof AdditionalNode(NodeId node)) {
                       block
@@ -175,7 +179,7 @@ final class BlockWriter extends SequentialAsyncSteps {
     if (config.replacementBestEffort()) {
       resume(List.of());
     } else {
-      done.accept(Status.TOO_FEW_DATA_NODES);
+      done.accept(FileOperationStatus.TOO_FEW_DATA_NODES);
     }
   }
 
@@ -185,7 +189,7 @@ final class BlockWriter extends SequentialAsyncSteps {
       sent = 0;
     }
     requestStamp(
-        new Call.UpdatePipeline(lease),
+        new NameNodeCall.UpdatePipeline(lease),
         block -> {
           client
               .node()
@@ -201,16 +205,16 @@ final class BlockWriter extends SequentialAsyncSteps {
         client
             .nameNode()
             .call(
-                new Call.Commit(lease, block, pipeline, part.last()),
+                new NameNodeCall.Commit(lease, block, pipeline, part.last()),
                 result -> {
-                  if (result.status() == Status.OK) {
+                  if (result.status() == FileOperationStatus.OK) {
                     client.node().report(new BlockAcknowledged(block, pipeline));
                   }
                   done.accept(result.status());
                 }));
   }
 
-  private void requestStamp(Call call, Consumer<Allocated> next) {
+  private void requestStamp(NameNodeCall call, Consumer<Allocated> next) {
     await(
         client
             .nameNode()

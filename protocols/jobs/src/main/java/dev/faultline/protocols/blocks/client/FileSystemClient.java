@@ -16,13 +16,13 @@ import dev.faultline.protocols.blocks.BlockMessage.ToClient;
 import dev.faultline.protocols.blocks.BlockMessage.WriteAck;
 import dev.faultline.protocols.blocks.BlockMessage.WriteBlock;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
-import dev.faultline.protocols.blocks.Call;
-import dev.faultline.protocols.blocks.CallResult.Listing;
-import dev.faultline.protocols.blocks.CallResult.Located;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.FileStatus;
 import dev.faultline.protocols.blocks.LocatedBlock;
+import dev.faultline.protocols.blocks.NameNodeCall;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Listing;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Located;
 import dev.faultline.protocols.blocks.ReplicaDistanceOrder;
-import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.transfer.BlockTransferClient;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.NodeId;
@@ -82,46 +82,50 @@ public final class FileSystemClient implements Node<BlockMessage> {
   }
 
   /** Creates an empty file atomically, unless the path exists. */
-  public FlowHandle create(String path, Consumer<Status> done) {
-    return mutate(new Call.Create(path, false), done);
+  public FlowHandle create(String path, Consumer<FileOperationStatus> done) {
+    return mutate(new NameNodeCall.Create(path, false), done);
   }
 
   /**
    * Creates a file unless the path exists, and writes it. A failure can leave the first blocks. An
    * empty file has the digest 0.
    */
-  public FlowHandle write(String path, long length, long digest, Consumer<Status> done) {
+  public FlowHandle write(
+      String path, long length, long digest, Consumer<FileOperationStatus> done) {
     return length == 0
         ? create(path, done)
-        : new LeasedFileWriter(client, length, digest, done).open(new Call.Create(path, true));
+        : new LeasedFileWriter(client, length, digest, done)
+            .open(new NameNodeCall.Create(path, true));
   }
 
   /** Appends at least one byte to a file; atomically, up to the size of a block. */
-  public FlowHandle append(String path, long length, long digest, Consumer<Status> done) {
+  public FlowHandle append(
+      String path, long length, long digest, Consumer<FileOperationStatus> done) {
     Require.atLeast(1, "the length of an append", length);
-    return new LeasedFileWriter(client, length, digest, done).open(new Call.Reopen(path));
+    return new LeasedFileWriter(client, length, digest, done).open(new NameNodeCall.Reopen(path));
   }
 
   /** Moves a file or directory atomically. */
-  public FlowHandle rename(String from, String to, boolean overwrite, Consumer<Status> done) {
-    return mutate(new Call.Rename(from, to, overwrite), done);
+  public FlowHandle rename(
+      String from, String to, boolean overwrite, Consumer<FileOperationStatus> done) {
+    return mutate(new NameNodeCall.Rename(from, to, overwrite), done);
   }
 
   /** Deletes a file, or a directory with all its files. */
-  public FlowHandle delete(String path, Consumer<Status> done) {
-    return mutate(new Call.Delete(path), done);
+  public FlowHandle delete(String path, Consumer<FileOperationStatus> done) {
+    return mutate(new NameNodeCall.Delete(path), done);
   }
 
   /** Lists a file, or all files below a directory, ordered by path. */
   public FlowHandle list(String path, Consumer<List<FileStatus>> done) {
     return nameNode.call(
-        new Call.ListFiles(path), result -> done.accept(((Listing) result).files()));
+        new NameNodeCall.ListFiles(path), result -> done.accept(((Listing) result).files()));
   }
 
   /** Locates the blocks of a file, if it exists. */
   public FlowHandle open(String path, Consumer<Optional<List<LocatedBlock>>> done) {
     return nameNode.call(
-        new Call.Open(path),
+        new NameNodeCall.Open(path),
         result ->
             done.accept(
                 result instanceof Located located
@@ -152,7 +156,7 @@ public final class FileSystemClient implements Node<BlockMessage> {
         .readFrom(block.block(), block.locations());
   }
 
-  private FlowHandle mutate(Call.Mutation mutation, Consumer<Status> done) {
+  private FlowHandle mutate(NameNodeCall.Mutation mutation, Consumer<FileOperationStatus> done) {
     return nameNode.call(mutation, result -> done.accept(result.status()));
   }
 

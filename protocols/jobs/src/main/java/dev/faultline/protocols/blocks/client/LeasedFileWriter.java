@@ -1,9 +1,9 @@
 package dev.faultline.protocols.blocks.client;
 
-import dev.faultline.protocols.blocks.Call;
-import dev.faultline.protocols.blocks.CallResult.Leased;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.MetadataFact.WriteAcknowledged;
-import dev.faultline.protocols.blocks.Status;
+import dev.faultline.protocols.blocks.NameNodeCall;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Leased;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -18,19 +18,20 @@ final class LeasedFileWriter extends SequentialAsyncSteps {
   private final ClientContext client;
   private final long length;
   private final long digest;
-  private final Consumer<Status> done;
+  private final Consumer<FileOperationStatus> done;
   private final List<NodeId> excluded = new ArrayList<>();
   private long lease;
   private long written;
 
-  LeasedFileWriter(ClientContext client, long length, long digest, Consumer<Status> done) {
+  LeasedFileWriter(
+      ClientContext client, long length, long digest, Consumer<FileOperationStatus> done) {
     this.client = client;
     this.length = length;
     this.digest = digest;
     this.done = done;
   }
 
-  LeasedFileWriter open(Call.Mutation opening) {
+  LeasedFileWriter open(NameNodeCall.Mutation opening) {
     await(
         client
             .nameNode()
@@ -60,8 +61,11 @@ final class LeasedFileWriter extends SequentialAsyncSteps {
                 part,
                 excluded,
                 status -> {
-                  if (status != Status.OK) {
-                    await(client.nameNode().call(new Call.Close(lease), closed -> finish(status)));
+                  if (status != FileOperationStatus.OK) {
+                    await(
+                        client
+                            .nameNode()
+                            .call(new NameNodeCall.Close(lease), closed -> finish(status)));
                     return;
                   }
                   written += part.length();
@@ -79,7 +83,7 @@ final class LeasedFileWriter extends SequentialAsyncSteps {
     return Math.min(length - written, client.cluster().blockBytes());
   }
 
-  private void finish(Status status) {
+  private void finish(FileOperationStatus status) {
     client.nameNode().stopRenewing(lease);
     done.accept(status);
   }

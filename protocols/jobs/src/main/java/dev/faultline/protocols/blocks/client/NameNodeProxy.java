@@ -7,8 +7,8 @@ import dev.faultline.protocols.blocks.BlockMessage.NameNodeRequest;
 import dev.faultline.protocols.blocks.BlockMessage.NameNodeResponse;
 import dev.faultline.protocols.blocks.BlockMessage.RenewLease;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
-import dev.faultline.protocols.blocks.Call;
-import dev.faultline.protocols.blocks.CallResult;
+import dev.faultline.protocols.blocks.NameNodeCall;
+import dev.faultline.protocols.blocks.NameNodeCallResult;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.replicated.Session;
@@ -48,7 +48,7 @@ final class NameNodeProxy {
     return cluster.nameNodes().get(presumedActive);
   }
 
-  FlowHandle call(Call call, Consumer<CallResult> done) {
+  FlowHandle call(NameNodeCall call, Consumer<NameNodeCallResult> done) {
     OpenCall started = new OpenCall(new RequestId(session, ++lastNumber), call, done);
     open.put(lastNumber, started);
     started.sendTo(presumedActive);
@@ -93,12 +93,12 @@ final class NameNodeProxy {
 
   private final class OpenCall implements FlowHandle {
     private final RequestId id;
-    private final Call call;
-    private final Consumer<CallResult> done;
+    private final NameNodeCall call;
+    private final Consumer<NameNodeCallResult> done;
     private int receiver;
     private int rejections;
 
-    OpenCall(RequestId id, Call call, Consumer<CallResult> done) {
+    OpenCall(RequestId id, NameNodeCall call, Consumer<NameNodeCallResult> done) {
       this.id = id;
       this.call = call;
       this.done = done;

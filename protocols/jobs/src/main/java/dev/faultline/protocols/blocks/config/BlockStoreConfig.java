@@ -3,7 +3,7 @@ package dev.faultline.protocols.blocks.config;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
-import dev.faultline.protocols.blocks.placement.FailTogether;
+import dev.faultline.protocols.blocks.placement.CorrelatedFailureSize;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
@@ -37,7 +37,7 @@ public record BlockStoreConfig(
         Optional<DataSize> appendSize,
     @About(
             "The number or share of data nodes whose simultaneous loss the loss figures assume; by default dfs.replication. It injects no fault.")
-        Optional<FailTogether> failTogether)
+        Optional<CorrelatedFailureSize> failTogether)
     implements RandomizableConfig {
 
   /** The file that has the preloaded blocks. */

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.blocks.config;
 
 import dev.faultline.network.Bandwidth;
-import dev.faultline.protocols.blocks.placement.Placement;
+import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.values.About;
 import dev.faultline.values.Alias;
@@ -18,7 +18,7 @@ public record StorageConfig(
     @About("The settings of HDFS, with its keys and defaults.") HdfsConfig hdfs,
     @About(
             "Where replicas go: to random nodes, to two racks as in HDFS, or to the nodes of one copyset.")
-        Placement placement,
+        PlacementPolicyKind placement,
     @About(
             "With copysets, how many other data nodes share blocks with a node; by default one less than dfs.replication.")
         Optional<Integer> scatterWidth,
@@ -49,7 +49,7 @@ public record StorageConfig(
   public static final StorageConfig DEFAULT =
       new StorageConfig(
           HdfsConfig.DEFAULT,
-          Placement.RACK_AWARE,
+          PlacementPolicyKind.RACK_AWARE,
           Optional.empty(),
           Bandwidth.parse("100MB/s"),
           Optional.empty(),
@@ -90,7 +90,7 @@ public record StorageConfig(
               + ", got "
               + hdfs.replication());
     }
-    if (placement == Placement.COPYSETS) {
+    if (placement == PlacementPolicyKind.COPYSETS) {
       Require.between(
           "scatterWidth", effectiveScatterWidth(), hdfs.replication() - 1, dataNodes - 1);
     }
@@ -100,7 +100,7 @@ public record StorageConfig(
   public Stream<InactiveSetting> inactiveSettings() {
     return Stream.of(
             InactiveSetting.unless(
-                placement == Placement.COPYSETS, "placement: copysets", "scatterWidth"),
+                placement == PlacementPolicyKind.COPYSETS, "placement: copysets", "scatterWidth"),
             InactiveSetting.unless(
                 hdfs.avoidStaleForReads() || hdfs.avoidStaleForWrites(),
                 "dfs.namenode.avoid.read.stale.datanode or dfs.namenode.avoid.write.stale.datanode",

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.blocks.config;
 
 import dev.faultline.network.Bandwidth;
-import dev.faultline.protocols.blocks.placement.Placement;
+import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import dev.faultline.random.SeededRandom;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +21,9 @@ public record StorageConfigGenerator(Duration timeScale, int dataNodes, SeededRa
 
   public StorageConfig draw() {
     HdfsConfig hdfs = hdfs();
-    Placement placement = random.at("placement").pick(List.of(Placement.values()));
-    boolean scatters = placement == Placement.COPYSETS && hdfs.replication() > 1;
+    PlacementPolicyKind placement =
+        random.at("placement").pick(List.of(PlacementPolicyKind.values()));
+    boolean scatters = placement == PlacementPolicyKind.COPYSETS && hdfs.replication() > 1;
     int scatterWidth =
         Math.min(dataNodes - 1, (hdfs.replication() - 1) * random.at("permutations").between(1, 2));
     return new StorageConfig(

@@ -7,8 +7,8 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockMessage;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.LocatedBlock;
-import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
 import dev.faultline.protocols.blocks.client.SequentialAsyncSteps;
 import dev.faultline.protocols.blocks.config.BlockStoreConfig;
@@ -120,7 +120,7 @@ public final class FileClient
           content,
           status ->
               await(
-                  status == Status.OK
+                  status == FileOperationStatus.OK
                       ? fileSystem.rename(temporary, path, true, this::finish)
                       : fileSystem.delete(temporary, deleted -> finish(status))));
     }
@@ -130,7 +130,8 @@ public final class FileClient
           path,
           file ->
               file.ifPresentOrElse(
-                  blocks -> readNext(blocks.iterator()), () -> finish(Status.NOT_FOUND)));
+                  blocks -> readNext(blocks.iterator()),
+                  () -> finish(FileOperationStatus.NOT_FOUND)));
     }
 
     private void readNext(Iterator<LocatedBlock> blocks) {
@@ -151,7 +152,7 @@ public final class FileClient
       readNext(remaining);
     }
 
-    private void finish(Status status) {
+    private void finish(FileOperationStatus status) {
       complete(
           switch (status) {
             case OK -> new Outcome.Ok<>(new FileResult.Changed());

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.blocks.flawed;
 
 import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
-import dev.faultline.protocols.blocks.placement.Placement;
+import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Flaw;
 
@@ -18,8 +18,10 @@ public final class BlockFlaws {
         () ->
             new BlockStoreSafetyRules() {
               @Override
-              public Placement placement(Placement configured) {
-                return configured == Placement.COPYSETS ? Placement.RANDOM : configured;
+              public PlacementPolicyKind placement(PlacementPolicyKind configured) {
+                return configured == PlacementPolicyKind.COPYSETS
+                    ? PlacementPolicyKind.RANDOM
+                    : configured;
               }
             });
     spec.flaw(

@@ -28,7 +28,7 @@ final class BlockScannerInvariant extends NamedInvariant {
 
   BlockScannerInvariant() {
     super(
-        BlockAssertionExtractor.GROUP,
+        BlockFactSummarizer.GROUP,
         "scrubbing",
         "A damaged replica that nobody reads still counts as live. Unless the scanner finds it, the block has fewer replicas than it seems.",
         List.of(

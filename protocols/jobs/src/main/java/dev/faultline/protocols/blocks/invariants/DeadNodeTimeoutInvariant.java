@@ -28,7 +28,7 @@ final class DeadNodeTimeoutInvariant extends NamedInvariant {
 
   DeadNodeTimeoutInvariant(HdfsConfig hdfs) {
     super(
-        BlockAssertionExtractor.GROUP,
+        BlockFactSummarizer.GROUP,
         "dead-nodes",
         "A node that is declared dead too early has all its blocks copied needlessly. One that is declared late, or is still used, delays writes and repair.",
         List.of(

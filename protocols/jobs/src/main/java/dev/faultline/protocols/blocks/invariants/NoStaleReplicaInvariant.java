@@ -13,7 +13,7 @@ import java.util.List;
 final class NoStaleReplicaInvariant extends NamedInvariant {
   NoStaleReplicaInvariant() {
     super(
-        BlockAssertionExtractor.GROUP,
+        BlockFactSummarizer.GROUP,
         "no-stale-replica",
         "A replica that missed a write has an older generation stamp. Whoever reads or copies it loses acknowledged data.",
         List.of(ReplicaServed.class, BlockRead.class));

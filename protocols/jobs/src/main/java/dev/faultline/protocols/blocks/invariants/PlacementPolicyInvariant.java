@@ -11,8 +11,8 @@ import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.config.StorageConfig;
 import dev.faultline.protocols.blocks.placement.CopysetPolicy;
 import dev.faultline.protocols.blocks.placement.DataNodeSets;
-import dev.faultline.protocols.blocks.placement.Placement;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
+import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import dev.faultline.protocols.blocks.placement.RackTopology;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -33,7 +33,7 @@ final class PlacementPolicyInvariant extends NamedInvariant {
 
   PlacementPolicyInvariant(BlockStoreClusterSetup cluster) {
     super(
-        BlockAssertionExtractor.GROUP,
+        BlockFactSummarizer.GROUP,
         "placement",
         "The placement policy decides which simultaneous failures lose data. Each block that is placed otherwise adds such a combination.",
         List.of(TopologyLoaded.class, TargetsChosen.class, ExcessChosen.class));
@@ -43,7 +43,7 @@ final class PlacementPolicyInvariant extends NamedInvariant {
 
   static boolean lacksSecondRack(
       BlockStoreClusterSetup cluster, RackTopology racks, int[] holders) {
-    return cluster.config().placement() != Placement.RANDOM
+    return cluster.config().placement() != PlacementPolicyKind.RANDOM
         && racks.rackCount() > 1
         && holders.length > 1
         && racks.countInRackOf(holders[0], holders) == holders.length;
@@ -111,14 +111,14 @@ final class PlacementPolicyInvariant extends NamedInvariant {
 
   private Optional<String> problemWithPolicy(
       TargetsChosen choice, int[] holders, IntPredicate free) {
-    Placement placement = cluster.config().placement();
+    PlacementPolicyKind placement = cluster.config().placement();
     boolean isNew = choice.existing().isEmpty();
-    if (placement != Placement.RANDOM
+    if (placement != PlacementPolicyKind.RANDOM
         && isNew
         && choice.writer().map(cluster::indexOf).filter(free::test).isPresent()) {
       return Optional.of("without a replica on its writer's node");
     }
-    if (placement == Placement.RACK_AWARE
+    if (placement == PlacementPolicyKind.RACK_AWARE
         && isNew
         && holders.length == 3
         && !racks().sameRack(holders[1], holders[2])) {

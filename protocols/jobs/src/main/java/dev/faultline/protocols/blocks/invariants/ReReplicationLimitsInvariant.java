@@ -28,7 +28,7 @@ final class ReReplicationLimitsInvariant extends NamedInvariant {
 
   ReReplicationLimitsInvariant(StorageConfig config) {
     super(
-        BlockAssertionExtractor.GROUP,
+        BlockFactSummarizer.GROUP,
         "repair-limits",
         "The limits on re-replication leave bandwidth for clients. A store that exceeds them also reports too short a repair time.",
         List.of(

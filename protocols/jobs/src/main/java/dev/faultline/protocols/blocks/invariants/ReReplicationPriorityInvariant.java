@@ -38,7 +38,7 @@ final class ReReplicationPriorityInvariant extends NamedInvariant {
 
   ReReplicationPriorityInvariant(StorageConfig config) {
     super(
-        BlockAssertionExtractor.GROUP,
+        BlockFactSummarizer.GROUP,
         "repair-order",
         "Blocks with the fewest replicas are closest to being lost, so each round must fill its quota with them first.",
         List.of(

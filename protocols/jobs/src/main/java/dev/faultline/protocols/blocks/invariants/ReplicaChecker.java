@@ -50,7 +50,7 @@ final class ReplicaChecker extends PropertyChecker {
   }
 
   private CheckedProperty declare(String name, String reason) {
-    return property("block-store/" + name, reason).mayBeIdle().claims(BlockAssertionExtractor::of);
+    return property("block-store/" + name, reason).mayBeIdle().claims(BlockFactSummarizer::of);
   }
 
   @Override

@@ -25,7 +25,7 @@ final class SafeModeInvariant extends NamedInvariant {
 
   SafeModeInvariant(HdfsConfig hdfs) {
     super(
-        BlockAssertionExtractor.GROUP,
+        BlockFactSummarizer.GROUP,
         "safe-mode",
         "A restarted name node knows no replicas. If it acts before the block reports have arrived, it copies blocks that need no repair.",
         List.of(

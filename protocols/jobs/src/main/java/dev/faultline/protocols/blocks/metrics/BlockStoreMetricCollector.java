@@ -14,8 +14,8 @@ import dev.faultline.protocols.blocks.BlockFact.ReplicationNeeded;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.history.BlockHistory;
 import dev.faultline.protocols.blocks.history.BlockStoreHistory;
+import dev.faultline.protocols.blocks.placement.CorrelatedFailureSize;
 import dev.faultline.protocols.blocks.placement.DataNodeSets;
-import dev.faultline.protocols.blocks.placement.FailTogether;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Wiped;
@@ -46,7 +46,9 @@ public final class BlockStoreMetricCollector implements LostWritesMetricCollecto
   private boolean sawDamage;
 
   public BlockStoreMetricCollector(
-      BlockStoreClusterSetup cluster, Optional<FailTogether> failTogether, long durationNanos) {
+      BlockStoreClusterSetup cluster,
+      Optional<CorrelatedFailureSize> failTogether,
+      long durationNanos) {
     int replication = cluster.hdfs().replication();
     this.cluster = cluster;
     this.failures =

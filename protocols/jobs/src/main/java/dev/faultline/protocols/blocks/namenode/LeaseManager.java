@@ -1,10 +1,10 @@
 package dev.faultline.protocols.blocks.namenode;
 
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
-import dev.faultline.protocols.blocks.Call;
 import dev.faultline.protocols.blocks.Edit;
 import dev.faultline.protocols.blocks.MetadataFact.LeaseExpired;
 import dev.faultline.protocols.blocks.MetadataFact.LeaseRenewed;
+import dev.faultline.protocols.blocks.NameNodeCall;
 import dev.faultline.protocols.blocks.journal.EditLog;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -54,7 +54,7 @@ final class LeaseManager {
     if (renewed != null && cluster.rules().hasLeaseExpired(now - renewed, limit)) {
       renewedAt.remove(lease);
       state.context().report(new LeaseExpired(lease, now, hard));
-      log.append(new Edit(Optional.empty(), 0, new Call.Close(lease)));
+      log.append(new Edit(Optional.empty(), 0, new NameNodeCall.Close(lease)));
       log.sync(() -> {});
     }
   }

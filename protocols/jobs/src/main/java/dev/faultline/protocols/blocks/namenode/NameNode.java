@@ -19,12 +19,12 @@ import dev.faultline.protocols.blocks.BlockMessage.ReportResponse;
 import dev.faultline.protocols.blocks.BlockMessage.ToEditLog;
 import dev.faultline.protocols.blocks.BlockMessage.ToNameNode;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
-import dev.faultline.protocols.blocks.CallResult;
-import dev.faultline.protocols.blocks.CallResult.Leased;
 import dev.faultline.protocols.blocks.DiskStateAtStart;
 import dev.faultline.protocols.blocks.Edit;
 import dev.faultline.protocols.blocks.InitialBlockPlacement;
 import dev.faultline.protocols.blocks.MetadataFact.EditApplied;
+import dev.faultline.protocols.blocks.NameNodeCallResult;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Leased;
 import dev.faultline.protocols.blocks.journal.EditLog;
 import dev.faultline.protocols.blocks.namespace.Namespace;
 import dev.faultline.protocols.kit.PeriodicTimer;
@@ -143,7 +143,7 @@ public final class NameNode implements Node<BlockMessage> {
   private final class EditLogEvents implements EditLog.Listener {
     @Override
     public void apply(Edit edit) {
-      Optional<CallResult> result = namespace.apply(edit);
+      Optional<NameNodeCallResult> result = namespace.apply(edit);
       context.report(new EditApplied(namespace.txid(), edit, result));
       if (active != null && result.orElse(null) instanceof Leased(long lease)) {
         active.leases().renew(lease);

@@ -4,20 +4,20 @@ import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockMessage.NameNodeRequest;
 import dev.faultline.protocols.blocks.BlockMessage.NameNodeResponse;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
-import dev.faultline.protocols.blocks.Call;
-import dev.faultline.protocols.blocks.CallResult;
-import dev.faultline.protocols.blocks.CallResult.AdditionalNode;
-import dev.faultline.protocols.blocks.CallResult.Allocated;
-import dev.faultline.protocols.blocks.CallResult.Done;
-import dev.faultline.protocols.blocks.CallResult.Listing;
-import dev.faultline.protocols.blocks.CallResult.Located;
 import dev.faultline.protocols.blocks.Edit;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.LocatedBlock;
 import dev.faultline.protocols.blocks.MetadataFact.CallAnswered;
 import dev.faultline.protocols.blocks.MetadataFact.MutationAccepted;
 import dev.faultline.protocols.blocks.MetadataFact.QueryReceived;
+import dev.faultline.protocols.blocks.NameNodeCall;
+import dev.faultline.protocols.blocks.NameNodeCallResult;
+import dev.faultline.protocols.blocks.NameNodeCallResult.AdditionalNode;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Allocated;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Done;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Listing;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Located;
 import dev.faultline.protocols.blocks.ReplicaDistanceOrder;
-import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.journal.EditLog;
 import dev.faultline.protocols.blocks.namespace.Namespace;
 import dev.faultline.protocols.kit.RequestId;
@@ -56,19 +56,20 @@ final class NameNodeRpcHandler {
 
   void handle(NodeId client, NameNodeRequest request) {
     RequestId id = request.id();
-    if ((safeMode.isOn() && request.call() instanceof Call.Mutation) || !inProgress.add(id)) {
+    if ((safeMode.isOn() && request.call() instanceof NameNodeCall.Mutation)
+        || !inProgress.add(id)) {
       return;
     }
     switch (request.call()) {
-      case Call.Query query -> {
+      case NameNodeCall.Query query -> {
         state.context().report(new QueryReceived(id));
         // A deposed name node fails this sync, and so serves no outdated namespace.
         log.sync(() ->
             respond(client, request, Optional.of(execute(client, query)).filter(this::isComplete)));
       }
-      case Call.Mutation mutation -> {
+      case NameNodeCall.Mutation mutation -> {
         state.context().report(new MutationAccepted());
-        if (mutation instanceof Call.Reopen(String path)) {
+        if (mutation instanceof NameNodeCall.Reopen(String path)) {
           leases.checkSoftLimit(path);
         }
         log.append(new Edit(Optional.of(id), request.oldestOpen(), mutation));
@@ -81,7 +82,8 @@ final class NameNodeRpcHandler {
     }
   }
 
-  private void respond(NodeId client, NameNodeRequest request, Optional<CallResult> result) {
+  private void respond(
+      NodeId client, NameNodeRequest request, Optional<NameNodeCallResult> result) {
     inProgress.remove(request.id());
     if (result.isPresent()) {
       state
@@ -91,34 +93,34 @@ final class NameNodeRpcHandler {
     }
   }
 
-  private CallResult execute(NodeId client, Call.Query query) {
+  private NameNodeCallResult execute(NodeId client, NameNodeCall.Query query) {
     return switch (query) {
-      case Call.Open open -> locate(client, namespace.blocksOf(open.path()));
-      case Call.Locate locate ->
+      case NameNodeCall.Open open -> locate(client, namespace.blocksOf(open.path()));
+      case NameNodeCall.Locate locate ->
           locate(
               client,
               Optional.ofNullable(namespace.versions().committed(locate.block())).map(List::of));
-      case Call.ListFiles list -> new Listing(namespace.list(list.path()));
-      case Call.GetAdditionalNode request -> {
+      case NameNodeCall.ListFiles list -> new Listing(namespace.list(list.path()));
+      case NameNodeCall.GetAdditionalNode request -> {
         List<NodeId> added =
             chooseTargets(client, request.block(), 1, request.pipeline(), request.excluded());
         yield added.isEmpty()
-            ? new Done(Status.TOO_FEW_DATA_NODES)
+            ? new Done(FileOperationStatus.TOO_FEW_DATA_NODES)
             : new AdditionalNode(added.getFirst());
       }
     };
   }
 
   /** In safe mode, a block without locations may only be unreported. */
-  private boolean isComplete(CallResult result) {
+  private boolean isComplete(NameNodeCallResult result) {
     return !(safeMode.isOn()
         && result instanceof Located located
         && located.blocks().stream().anyMatch(block -> block.locations().isEmpty()));
   }
 
-  private CallResult locate(NodeId reader, Optional<List<Block>> blocks) {
+  private NameNodeCallResult locate(NodeId reader, Optional<List<Block>> blocks) {
     return blocks.isEmpty()
-        ? new Done(Status.NOT_FOUND)
+        ? new Done(FileOperationStatus.NOT_FOUND)
         : new Located(
             blocks.get().stream()
                 .map(block -> new LocatedBlock(block, nearestFirst(reader, block)))
@@ -134,8 +136,10 @@ final class NameNodeRpcHandler {
     return nodes;
   }
 
-  private CallResult withPipeline(NodeId writer, Call.Mutation mutation, CallResult result) {
-    if (!(mutation instanceof Call.Allocate request && result instanceof Allocated allocated)) {
+  private NameNodeCallResult withPipeline(
+      NodeId writer, NameNodeCall.Mutation mutation, NameNodeCallResult result) {
+    if (!(mutation instanceof NameNodeCall.Allocate request
+        && result instanceof Allocated allocated)) {
       return result;
     }
     List<NodeId> pipeline =

@@ -2,7 +2,7 @@ package dev.faultline.protocols.blocks.namespace;
 
 import dev.faultline.graph.IntList;
 import dev.faultline.protocols.blocks.Block;
-import dev.faultline.protocols.blocks.CallResult.Allocated;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Allocated;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -2,14 +2,14 @@ package dev.faultline.protocols.blocks.namespace;
 
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
-import dev.faultline.protocols.blocks.Call;
-import dev.faultline.protocols.blocks.CallResult;
-import dev.faultline.protocols.blocks.CallResult.Allocated;
-import dev.faultline.protocols.blocks.CallResult.Done;
-import dev.faultline.protocols.blocks.CallResult.Leased;
 import dev.faultline.protocols.blocks.Edit;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.FileStatus;
-import dev.faultline.protocols.blocks.Status;
+import dev.faultline.protocols.blocks.NameNodeCall;
+import dev.faultline.protocols.blocks.NameNodeCallResult;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Allocated;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Done;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Leased;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import java.util.TreeMap;
  * issue them.
  */
 public final class Namespace {
-  private static final CallResult OK = new Done(Status.OK);
+  private static final NameNodeCallResult OK = new Done(FileOperationStatus.OK);
 
   /** Is told of changes to blocks, after they are made. */
   public interface Listener {
@@ -80,7 +80,7 @@ public final class Namespace {
   }
 
   /** Returns the result of a mutation that has been applied and may still be retried. */
-  public Optional<CallResult> resultOf(RequestId id) {
+  public Optional<NameNodeCallResult> resultOf(RequestId id) {
     return retries.result(id);
   }
 
@@ -99,56 +99,58 @@ public final class Namespace {
   }
 
   /** Applies the next edit, and returns its result unless it is a duplicate. */
-  public Optional<CallResult> apply(Edit edit) {
+  public Optional<NameNodeCallResult> apply(Edit edit) {
     txid++;
     if (edit.request().filter(retries::isFinished).isPresent()) {
       return Optional.empty();
     }
-    CallResult result =
+    NameNodeCallResult result =
         switch (edit.mutation()) {
-          case Call.Create create -> create(create);
-          case Call.Reopen reopen -> reopen(reopen.path());
-          case Call.Rename rename -> rename(rename);
-          case Call.Delete delete -> delete(delete.path());
-          case Call.UnderLease write -> write(write);
+          case NameNodeCall.Create create -> create(create);
+          case NameNodeCall.Reopen reopen -> reopen(reopen.path());
+          case NameNodeCall.Rename rename -> rename(rename);
+          case NameNodeCall.Delete delete -> delete(delete.path());
+          case NameNodeCall.UnderLease write -> write(write);
         };
     edit.request().ifPresent(id -> retries.add(id, edit.oldestOpen(), result));
     return Optional.of(result);
   }
 
-  private CallResult create(Call.Create create) {
+  private NameNodeCallResult create(NameNodeCall.Create create) {
     if (!isFree(create.path())) {
-      return new Done(Status.ALREADY_EXISTS);
+      return new Done(FileOperationStatus.ALREADY_EXISTS);
     }
     INode file = new INode();
     files.put(create.path(), file);
     return create.open() ? grantLease(file) : OK;
   }
 
-  private CallResult reopen(String path) {
+  private NameNodeCallResult reopen(String path) {
     INode file = files.get(path);
     if (file == null) {
-      return new Done(Status.NOT_FOUND);
+      return new Done(FileOperationStatus.NOT_FOUND);
     }
-    return file.lease == INode.NO_LEASE ? grantLease(file) : new Done(Status.LEASE_HELD);
+    return file.lease == INode.NO_LEASE
+        ? grantLease(file)
+        : new Done(FileOperationStatus.LEASE_HELD);
   }
 
-  private CallResult grantLease(INode file) {
+  private NameNodeCallResult grantLease(INode file) {
     file.lease = txid;
     leased.put(file.lease, file);
     return new Leased(file.lease);
   }
 
-  private CallResult rename(Call.Rename rename) {
+  private NameNodeCallResult rename(NameNodeCall.Rename rename) {
     SortedMap<String, INode> moved = new TreeMap<>(subtree(rename.from()));
     if (moved.isEmpty()) {
-      return new Done(Status.NOT_FOUND);
+      return new Done(FileOperationStatus.NOT_FOUND);
     }
     if (rename.overwrite() && files.containsKey(rename.to()) && !moved.containsKey(rename.to())) {
       delete(rename.to());
     }
     if (!isFree(rename.to())) {
-      return new Done(Status.ALREADY_EXISTS);
+      return new Done(FileOperationStatus.ALREADY_EXISTS);
     }
     subtree(rename.from()).clear();
     moved.forEach(
@@ -156,10 +158,10 @@ public final class Namespace {
     return OK;
   }
 
-  private CallResult delete(String path) {
+  private NameNodeCallResult delete(String path) {
     SortedMap<String, INode> deleted = subtree(path);
     if (deleted.isEmpty()) {
-      return new Done(Status.NOT_FOUND);
+      return new Done(FileOperationStatus.NOT_FOUND);
     }
     for (INode file : deleted.values()) {
       close(file);
@@ -169,23 +171,23 @@ public final class Namespace {
     return OK;
   }
 
-  private CallResult write(Call.UnderLease write) {
+  private NameNodeCallResult write(NameNodeCall.UnderLease write) {
     INode file = leased.get(write.lease());
     if (file == null) {
-      return new Done(Status.LEASE_EXPIRED);
+      return new Done(FileOperationStatus.LEASE_EXPIRED);
     }
     return switch (write) {
-      case Call.Allocate allocate -> allocate(file, allocate.bytes());
-      case Call.UpdatePipeline update ->
+      case NameNodeCall.Allocate allocate -> allocate(file, allocate.bytes());
+      case NameNodeCall.UpdatePipeline update ->
           file.allocation == null
-              ? new Done(Status.LEASE_EXPIRED)
+              ? new Done(FileOperationStatus.LEASE_EXPIRED)
               : issueStamp(file, file.allocation.block(), file.allocation.base());
-      case Call.Commit commit -> commit(file, commit);
-      case Call.Close close -> close(file);
+      case NameNodeCall.Commit commit -> commit(file, commit);
+      case NameNodeCall.Close close -> close(file);
     };
   }
 
-  private CallResult allocate(INode file, long bytes) {
+  private NameNodeCallResult allocate(INode file, long bytes) {
     abandonAllocation(file);
     Optional<Block> base =
         file.blocks.isEmpty()
@@ -198,15 +200,15 @@ public final class Namespace {
     return issueStamp(file, id, base);
   }
 
-  private CallResult issueStamp(INode file, int block, Optional<Block> base) {
+  private NameNodeCallResult issueStamp(INode file, int block, Optional<Block> base) {
     file.allocation = new Allocated(block, txid, base, List.of());
     return file.allocation;
   }
 
-  private CallResult commit(INode file, Call.Commit commit) {
+  private NameNodeCallResult commit(INode file, NameNodeCall.Commit commit) {
     Allocated allocation = file.allocation;
     if (allocation == null || allocation.stamp() != commit.block().stamp()) {
-      return new Done(Status.LEASE_EXPIRED);
+      return new Done(FileOperationStatus.LEASE_EXPIRED);
     }
     file.allocation = null;
     file.commit(commit.block(), allocation.base());
@@ -215,7 +217,7 @@ public final class Namespace {
     return commit.close() ? close(file) : OK;
   }
 
-  private CallResult close(INode file) {
+  private NameNodeCallResult close(INode file) {
     abandonAllocation(file);
     leased.remove(file.lease);
     file.lease = INode.NO_LEASE;

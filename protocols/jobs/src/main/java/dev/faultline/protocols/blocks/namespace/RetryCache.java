@@ -1,6 +1,6 @@
 package dev.faultline.protocols.blocks.namespace;
 
-import dev.faultline.protocols.blocks.CallResult;
+import dev.faultline.protocols.blocks.NameNodeCallResult;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.replicated.Session;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
 final class RetryCache {
 
   private static final class Results {
-    final SortedMap<Long, CallResult> byNumber = new TreeMap<>();
+    final SortedMap<Long, NameNodeCallResult> byNumber = new TreeMap<>();
     long oldestOpen;
   }
 
@@ -29,12 +29,12 @@ final class RetryCache {
         && (id.number() < results.oldestOpen || results.byNumber.containsKey(id.number()));
   }
 
-  Optional<CallResult> result(RequestId id) {
+  Optional<NameNodeCallResult> result(RequestId id) {
     return Optional.ofNullable(sessions.get(id.session()))
         .map(results -> results.byNumber.get(id.number()));
   }
 
-  void add(RequestId id, long oldestOpen, CallResult result) {
+  void add(RequestId id, long oldestOpen, NameNodeCallResult result) {
     Results results = sessions.computeIfAbsent(id.session(), session -> new Results());
     results.byNumber.put(id.number(), result);
     results.oldestOpen = Math.max(results.oldestOpen, oldestOpen);

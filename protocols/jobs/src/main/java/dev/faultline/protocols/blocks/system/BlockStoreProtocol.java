@@ -7,7 +7,7 @@ import dev.faultline.protocols.blocks.config.BlockStoreConfig;
 import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.blocks.files.FileService;
 import dev.faultline.protocols.blocks.flawed.BlockFlaws;
-import dev.faultline.protocols.blocks.placement.Placement;
+import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Deployment;
@@ -68,7 +68,9 @@ public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
     return Stream.of(
             config.storage().inactiveSettings(),
             InactiveSetting.unless(
-                config.storage().placement() == Placement.COPYSETS, "placement: copysets", "A16"),
+                config.storage().placement() == PlacementPolicyKind.COPYSETS,
+                "placement: copysets",
+                "A16"),
             InactiveSetting.unless(appends, "append in workload.mix", "appendSize", "J03"),
             InactiveSetting.unless(
                 performs(run, "write") || (appends && config.appendSize().isEmpty()),

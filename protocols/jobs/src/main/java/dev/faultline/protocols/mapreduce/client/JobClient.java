@@ -9,7 +9,7 @@ import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.kit.RpcClient;
 import dev.faultline.protocols.mapreduce.JobOutcome;
 import dev.faultline.protocols.mapreduce.JobPaths;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.JobSubmitted;
 import dev.faultline.protocols.mapreduce.MapReduceFact.OutputRead;
 import dev.faultline.protocols.mapreduce.MapReduceMessage;
@@ -32,7 +32,7 @@ public final class JobClient implements Client<MapReduceMessage, Submit, JobOutp
   private final FileSystemClient files;
   private @Nullable FlowHandle listing;
 
-  public JobClient(Context<MapReduceMessage> context, MapReduceCluster cluster) {
+  public JobClient(Context<MapReduceMessage> context, MapReduceClusterSetup cluster) {
     this.context = context;
     this.files = new FileSystemClient(context.embed(Storage::new), cluster.storage());
     this.manager =

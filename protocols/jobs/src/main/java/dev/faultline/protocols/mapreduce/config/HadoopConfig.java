@@ -1,8 +1,8 @@
 package dev.faultline.protocols.mapreduce.config;
 
 import dev.faultline.protocols.blocks.config.HadoopFraction;
-import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.Stage;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.NotSimulated;
@@ -124,7 +124,7 @@ public record HadoopConfig(
 
   /** Returns the number of failures of one task of a stage that fails the job. */
   public int maxAttempts(Stage stage) {
-    return stage.dependency() == Dependency.SHUFFLE ? reduceAttempts : mapAttempts;
+    return stage.dependency() == StageDependency.SHUFFLE ? reduceAttempts : mapAttempts;
   }
 
   @Override

@@ -1,9 +1,9 @@
 package dev.faultline.protocols.mapreduce.config;
 
 import dev.faultline.protocols.blocks.config.StorageConfig;
-import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.JobPlan;
 import dev.faultline.protocols.mapreduce.job.JobSettings;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import dev.faultline.protocols.mapreduce.speculation.SpeculationSettings;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.InactiveSetting;
@@ -89,7 +89,7 @@ public record MapReduceConfig(
   /** Returns the settings that have no effect on a job. */
   public List<InactiveSetting> inactiveSettings(JobPlan plan) {
     boolean shuffles =
-        plan.stages().stream().anyMatch(stage -> stage.dependency() == Dependency.SHUFFLE);
+        plan.stages().stream().anyMatch(stage -> stage.dependency() == StageDependency.SHUFFLE);
     return Stream.of(
             job.inactive(),
             speculation.inactive(),

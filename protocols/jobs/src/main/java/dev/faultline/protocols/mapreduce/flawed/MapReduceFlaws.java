@@ -1,8 +1,8 @@
 package dev.faultline.protocols.mapreduce.flawed;
 
 import dev.faultline.flow.FlowHandle;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.FileStatus;
-import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.mapreduce.AttemptId;
@@ -53,7 +53,10 @@ public final class MapReduceFlaws {
             new MapReduceRules() {
               @Override
               public FlowHandle commitTask(
-                  FileSystemClient files, AttemptId attempt, int partition, Consumer<Status> done) {
+                  FileSystemClient files,
+                  AttemptId attempt,
+                  int partition,
+                  Consumer<FileOperationStatus> done) {
                 String target =
                     JobPaths.partition(JobPaths.output(attempt.master().job()), partition);
                 return files.list(
@@ -64,9 +67,12 @@ public final class MapReduceFlaws {
   }
 
   private static void moveEach(
-      FileSystemClient files, List<FileStatus> remaining, String target, Consumer<Status> done) {
+      FileSystemClient files,
+      List<FileStatus> remaining,
+      String target,
+      Consumer<FileOperationStatus> done) {
     if (remaining.isEmpty()) {
-      done.accept(Status.OK);
+      done.accept(FileOperationStatus.OK);
     } else {
       String path = remaining.getFirst().path();
       files.rename(

@@ -35,7 +35,7 @@ final class AtomicOutputCommitInvariant extends NamedInvariant {
 
   AtomicOutputCommitInvariant(JobPlan plan) {
     super(
-        JobAssertionExtractor.GROUP,
+        JobFactSummarizer.GROUP,
         "atomic-commit",
         "Output that becomes visible in several steps is left incomplete by a crash between them, or mixed with that of another attempt.",
         List.of(MetadataFact.EditApplied.class, CommitGranted.class, AttemptEnded.class));
@@ -56,7 +56,7 @@ final class AtomicOutputCommitInvariant extends NamedInvariant {
     }
   }
 
-  private void onChange(OutputChange change, Verdicts verdicts) {
+  private void onChange(CommittedOutputChange change, Verdicts verdicts) {
     Set<String> partitions = partitionsByJob.computeIfAbsent(change.job(), job -> new HashSet<>());
     switch (change.kind()) {
       case TASK_COMMIT -> {

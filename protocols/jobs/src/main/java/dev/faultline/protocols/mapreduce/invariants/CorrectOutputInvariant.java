@@ -6,16 +6,16 @@ import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.FileStatus;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.JobPaths;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptComputed;
 import dev.faultline.protocols.mapreduce.MapReduceFact.OutputRead;
-import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.JobFunctionException;
 import dev.faultline.protocols.mapreduce.job.JobPlan;
 import dev.faultline.protocols.mapreduce.job.JobRecordFormatter;
 import dev.faultline.protocols.mapreduce.job.KeyValue;
 import dev.faultline.protocols.mapreduce.job.SequentialJobOracle;
 import dev.faultline.protocols.mapreduce.job.Stage;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -28,13 +28,13 @@ final class CorrectOutputInvariant extends NamedInvariant {
 
   private static final String EXAMPLE = ". Example: ";
 
-  private final MapReduceCluster cluster;
+  private final MapReduceClusterSetup cluster;
   private final JobPlan plan;
   private final SequentialJobOracle reference;
 
-  CorrectOutputInvariant(MapReduceCluster cluster) {
+  CorrectOutputInvariant(MapReduceClusterSetup cluster) {
     super(
-        JobAssertionExtractor.GROUP,
+        JobFactSummarizer.GROUP,
         "correct-output",
         "Users write a job as if it ran sequentially. Its result must not depend on which attempts ran, failed or finished first.",
         List.of(AttemptComputed.class, OutputRead.class));
@@ -69,9 +69,9 @@ final class CorrectOutputInvariant extends NamedInvariant {
     Stage stage = plan.stageOf(attempt.task());
     int inputs = 0;
     for (Stage parent : stage.parents()) {
-      inputs += stage.dependency() == Dependency.SHUFFLE ? parent.tasks() : 1;
+      inputs += stage.dependency() == StageDependency.SHUFFLE ? parent.tasks() : 1;
     }
-    if (stage.dependency() == Dependency.INPUT
+    if (stage.dependency() == StageDependency.INPUT
         && computed.blockDigest() != cluster.inputDigest(plan.partitionOf(attempt.task()))) {
       violated(verdicts, "%s read other data than its block of the input", attempt);
     } else if (computed.fetchedOutputs() != inputs) {

@@ -2,12 +2,12 @@ package dev.faultline.protocols.mapreduce.invariants;
 
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.network.Locality;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
 import dev.faultline.protocols.mapreduce.TaskLocality;
 import dev.faultline.protocols.mapreduce.invariants.JobMasterStateModel.TaskView;
-import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.Stage;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -20,10 +20,10 @@ final class DataLocalityInvariant implements JobMasterDecisionCheck {
   /** Limits the search for a nearer task, which would otherwise be quadratic in large jobs. */
   private static final int MAX_COMPARED = 32;
 
-  private final MapReduceCluster cluster;
+  private final MapReduceClusterSetup cluster;
   private final Function<NodeId, Locality> rackOf;
 
-  DataLocalityInvariant(MapReduceCluster cluster, Function<NodeId, Locality> rackOf) {
+  DataLocalityInvariant(MapReduceClusterSetup cluster, Function<NodeId, Locality> rackOf) {
     this.cluster = cluster;
     this.rackOf = rackOf;
   }
@@ -51,7 +51,7 @@ final class DataLocalityInvariant implements JobMasterDecisionCheck {
     // All maps become runnable together, so a nearer one has waited at least as long.
     Stage stage = task.stage.plan;
     boolean nearerWaits =
-        stage.dependency() == Dependency.INPUT
+        stage.dependency() == StageDependency.INPUT
             && task.stage.unscheduled.stream()
                 .limit(MAX_COMPARED)
                 .anyMatch(other ->

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
 import dev.faultline.check.ViolationMessage;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptEnded;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
 import dev.faultline.protocols.mapreduce.MapReduceFact.JobFailed;
@@ -10,7 +10,7 @@ import dev.faultline.protocols.mapreduce.MapReduceFact.WorkerLost;
 import dev.faultline.protocols.mapreduce.MapReduceFact.WorkerSilent;
 import dev.faultline.protocols.mapreduce.config.HadoopConfig;
 import dev.faultline.protocols.mapreduce.invariants.JobMasterStateModel.TaskView;
-import dev.faultline.protocols.mapreduce.job.Dependency;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Durations;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class FailureHandlingInvariant implements JobMasterDecisionCheck {
   private final HadoopConfig hadoop;
 
-  FailureHandlingInvariant(MapReduceCluster cluster) {
+  FailureHandlingInvariant(MapReduceClusterSetup cluster) {
     this.hadoop = cluster.hadoop();
   }
 
@@ -122,7 +122,7 @@ final class FailureHandlingInvariant implements JobMasterDecisionCheck {
       case TIMED_OUT -> reachesTaskTimeout(ended.silentNanos());
       case SUPERSEDED, WORKER_LOST -> master.obsoleteAttempts.contains(ended.attempt());
       case INPUT_LOST ->
-          task.stage.plan.dependency() == Dependency.NARROW && !master.hasInput(task);
+          task.stage.plan.dependency() == StageDependency.NARROW && !master.hasInput(task);
       case SUCCEEDED -> !task.complete;
       case FAILED, PREEMPTED, JOB_ENDED -> true;
     };
@@ -130,7 +130,7 @@ final class FailureHandlingInvariant implements JobMasterDecisionCheck {
 
   private boolean isExhausted(TaskView task) {
     return task.failures
-        >= (task.stage.plan.dependency() == Dependency.SHUFFLE
+        >= (task.stage.plan.dependency() == StageDependency.SHUFFLE
             ? hadoop.reduceAttempts()
             : hadoop.mapAttempts());
   }

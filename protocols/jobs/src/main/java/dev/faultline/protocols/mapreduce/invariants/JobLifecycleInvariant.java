@@ -36,7 +36,7 @@ final class JobLifecycleInvariant extends NamedInvariant {
 
   JobLifecycleInvariant(HadoopConfig hadoop) {
     super(
-        JobAssertionExtractor.GROUP,
+        JobFactSummarizer.GROUP,
         "job-lifecycle",
         "A job that runs twice, changes its outcome or fails before its limits are reached misleads the client that submitted it.",
         List.of(

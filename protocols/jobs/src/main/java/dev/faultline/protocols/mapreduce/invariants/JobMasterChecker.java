@@ -5,7 +5,7 @@ import dev.faultline.network.Locality;
 import dev.faultline.protocols.blocks.BlockFact;
 import dev.faultline.protocols.kit.CheckedProperty;
 import dev.faultline.protocols.kit.PropertyChecker;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptEnded;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
 import dev.faultline.protocols.mapreduce.MapReduceFact.FetchFailed;
@@ -50,12 +50,12 @@ final class JobMasterChecker extends PropertyChecker {
 
   private record Check(JobMasterDecisionCheck rule, CheckedProperty property) {}
 
-  private final MapReduceCluster cluster;
+  private final MapReduceClusterSetup cluster;
   private final List<Check> checks = new ArrayList<>();
   private final Map<NodeId, JobMasterStateModel> byHost = new LinkedHashMap<>();
   private List<Locality> workerLocations = List.of();
 
-  JobMasterChecker(MapReduceCluster cluster) {
+  JobMasterChecker(MapReduceClusterSetup cluster) {
     super(OBSERVED);
     this.cluster = cluster;
     declare(
@@ -84,7 +84,7 @@ final class JobMasterChecker extends PropertyChecker {
                 .mayBeIdle()
                 .claims((fact, node) ->
                     OBSERVED.contains(fact.getClass())
-                        ? JobAssertionExtractor.of(fact)
+                        ? JobFactSummarizer.of(fact)
                         : Optional.empty())));
   }
 

@@ -12,9 +12,9 @@ import dev.faultline.protocols.mapreduce.MapReduceFact.TaskRecovered;
 import dev.faultline.protocols.mapreduce.MapReduceFact.WorkerLost;
 import dev.faultline.protocols.mapreduce.MapReduceFact.WorkerRegistered;
 import dev.faultline.protocols.mapreduce.MasterId;
-import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.JobPlan;
 import dev.faultline.protocols.mapreduce.job.Stage;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import dev.faultline.protocols.mapreduce.speculation.StragglerSearch;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -80,7 +80,7 @@ final class JobMasterStateModel {
     }
 
     boolean awaitsShuffle() {
-      return plan.dependency() == Dependency.SHUFFLE && completeInputs < inputs;
+      return plan.dependency() == StageDependency.SHUFFLE && completeInputs < inputs;
     }
 
     int backups() {
@@ -131,7 +131,7 @@ final class JobMasterStateModel {
   }
 
   boolean hasInput(TaskView task) {
-    return task.stage.plan.dependency() == Dependency.NARROW
+    return task.stage.plan.dependency() == StageDependency.NARROW
         ? task.stage.plan.parents().stream()
             .allMatch(parent -> task(parent, task.partition).complete)
         : !task.stage.awaitsShuffle();

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,7 +10,7 @@ public final class MapReduceInvariants {
   private MapReduceInvariants() {}
 
   /** Creates them for one run. */
-  public static List<Invariant> all(MapReduceCluster cluster) {
+  public static List<Invariant> all(MapReduceClusterSetup cluster) {
     return Stream.concat(
             Stream.of(
                 new CorrectOutputInvariant(cluster),

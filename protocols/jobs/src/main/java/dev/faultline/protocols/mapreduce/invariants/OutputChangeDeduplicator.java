@@ -7,11 +7,11 @@ import java.util.Optional;
 final class OutputChangeDeduplicator {
   private int lastTxid;
 
-  Optional<OutputChange> next(MetadataFact.EditApplied edit) {
+  Optional<CommittedOutputChange> next(MetadataFact.EditApplied edit) {
     if (edit.txid() <= lastTxid) {
       return Optional.empty();
     }
     lastTxid = edit.txid();
-    return OutputChange.of(edit);
+    return CommittedOutputChange.of(edit);
   }
 }

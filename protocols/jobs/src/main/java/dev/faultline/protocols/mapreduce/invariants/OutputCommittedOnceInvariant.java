@@ -26,7 +26,7 @@ final class OutputCommittedOnceInvariant extends NamedInvariant {
 
   OutputCommittedOnceInvariant() {
     super(
-        JobAssertionExtractor.GROUP,
+        JobFactSummarizer.GROUP,
         "committed-once",
         "Other jobs read an output as soon as it is committed. If it is replaced or deleted later, they see missing, duplicate or mixed records.",
         List.of(MetadataFact.EditApplied.class, JobFinished.class));
@@ -41,7 +41,7 @@ final class OutputCommittedOnceInvariant extends NamedInvariant {
     }
   }
 
-  private void onChange(OutputChange change, Verdicts verdicts) {
+  private void onChange(CommittedOutputChange change, Verdicts verdicts) {
     Sighting earlier = visible.get(change.job());
     switch (change.kind()) {
       case TASK_COMMIT -> {}

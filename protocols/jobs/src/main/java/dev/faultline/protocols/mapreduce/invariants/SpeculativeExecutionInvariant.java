@@ -1,13 +1,13 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
 import dev.faultline.check.ViolationMessage;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
 import dev.faultline.protocols.mapreduce.MapReduceFact.SlotLeftFree;
 import dev.faultline.protocols.mapreduce.MapReduceFact.StageSearched;
 import dev.faultline.protocols.mapreduce.invariants.JobMasterStateModel.StageView;
 import dev.faultline.protocols.mapreduce.invariants.JobMasterStateModel.TaskView;
-import dev.faultline.protocols.mapreduce.job.Dependency;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import dev.faultline.protocols.mapreduce.speculation.SpeculationPolicy;
 import dev.faultline.protocols.mapreduce.speculation.SpeculationSettings;
 import dev.faultline.protocols.mapreduce.speculation.StragglerSearch;
@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Backups start when and where the policy of speculation calls for them. */
 final class SpeculativeExecutionInvariant implements JobMasterDecisionCheck {
   private final SpeculationSettings settings;
-  private final MapReduceCluster cluster;
+  private final MapReduceClusterSetup cluster;
 
-  SpeculativeExecutionInvariant(MapReduceCluster cluster) {
+  SpeculativeExecutionInvariant(MapReduceClusterSetup cluster) {
     this.cluster = cluster;
     this.settings = cluster.config().speculation();
   }
@@ -33,7 +33,7 @@ final class SpeculativeExecutionInvariant implements JobMasterDecisionCheck {
   @Override
   public @Nullable ViolationMessage objection(
       AttemptScheduled backup, TaskView task, JobMasterStateModel master) {
-    Dependency dependency = task.stage.plan.dependency();
+    StageDependency dependency = task.stage.plan.dependency();
     if (!speculates(task.stage)) {
       return ViolationMessage.withSignature(
           "speculation is off for its stage",
@@ -52,7 +52,7 @@ final class SpeculativeExecutionInvariant implements JobMasterDecisionCheck {
           "it is a speculative attempt, and the original attempt runs on the same worker");
     }
     if (!master.hasInput(task)
-        || (dependency != Dependency.NARROW && !task.stage.unscheduled.isEmpty())) {
+        || (dependency != StageDependency.NARROW && !task.stage.unscheduled.isEmpty())) {
       return ViolationMessage.withSignature(
           "it is a backup in a stage that waits for input or slots",
           "it is a speculative attempt in a stage that still waits for input or slots");
@@ -92,7 +92,7 @@ final class SpeculativeExecutionInvariant implements JobMasterDecisionCheck {
 
   private boolean omitsBackup(SlotLeftFree slot, StageView stage, JobMasterStateModel master) {
     if (!speculates(stage)
-        || stage.plan.dependency() == Dependency.NARROW
+        || stage.plan.dependency() == StageDependency.NARROW
         || stage.awaitsShuffle()
         || stage.runningTasks == 0
         || stage.runningTasks + stage.completeTasks < stage.plan.tasks()
@@ -117,7 +117,9 @@ final class SpeculativeExecutionInvariant implements JobMasterDecisionCheck {
 
   private boolean speculates(StageView stage) {
     return settings.policy() != SpeculationPolicy.NONE
-        && (stage.plan.dependency() == Dependency.SHUFFLE ? settings.reduces() : settings.maps());
+        && (stage.plan.dependency() == StageDependency.SHUFFLE
+            ? settings.reduces()
+            : settings.maps());
   }
 
   private @Nullable ViolationMessage objectionOfHadoop(long clockNanos, StageView stage) {

@@ -2,14 +2,14 @@ package dev.faultline.protocols.mapreduce.invariants;
 
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.mapreduce.AttemptOutcome;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptEnded;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
 import dev.faultline.protocols.mapreduce.MapReduceFact.SlotLeftFree;
 import dev.faultline.protocols.mapreduce.invariants.JobMasterStateModel.StageView;
 import dev.faultline.protocols.mapreduce.invariants.JobMasterStateModel.TaskView;
-import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.Stage;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import dev.faultline.trace.Fact;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +20,9 @@ final class TaskSchedulingInvariant implements JobMasterDecisionCheck {
   /** Absorbs the rounding of a share times a count. */
   private static final double EPSILON = 1e-9;
 
-  private final MapReduceCluster cluster;
+  private final MapReduceClusterSetup cluster;
 
-  TaskSchedulingInvariant(MapReduceCluster cluster) {
+  TaskSchedulingInvariant(MapReduceClusterSetup cluster) {
     this.cluster = cluster;
   }
 
@@ -44,7 +44,7 @@ final class TaskSchedulingInvariant implements JobMasterDecisionCheck {
     if (!isNeeded(task, master)) {
       return ViolationMessage.of("no incomplete task reads its output");
     }
-    if (task.stage.plan.dependency() == Dependency.NARROW) {
+    if (task.stage.plan.dependency() == StageDependency.NARROW) {
       return master.hasInput(task)
           ? null
           : ViolationMessage.withSignature(
@@ -61,7 +61,7 @@ final class TaskSchedulingInvariant implements JobMasterDecisionCheck {
     for (Stage child : cluster.plan().children(task.stage.plan)) {
       StageView readers = master.stages.get(child.index());
       boolean complete =
-          child.dependency() == Dependency.NARROW
+          child.dependency() == StageDependency.NARROW
               ? master.task(child, task.partition).complete
               : readers.completeTasks == child.tasks();
       if (!complete || readers.lastSuccess > task.lostAtSuccess) {

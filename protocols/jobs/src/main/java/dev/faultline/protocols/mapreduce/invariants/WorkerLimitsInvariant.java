@@ -5,15 +5,15 @@ import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
 import dev.faultline.protocols.mapreduce.AttemptId;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptComputed;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptStarted;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptStopped;
 import dev.faultline.protocols.mapreduce.MapReduceFact.FetchEnded;
 import dev.faultline.protocols.mapreduce.MapReduceFact.FetchRepeated;
 import dev.faultline.protocols.mapreduce.MapReduceFact.FetchStarted;
-import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.Stage;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Durations;
@@ -33,12 +33,12 @@ final class WorkerLimitsInvariant extends NamedInvariant {
     }
   }
 
-  private final MapReduceCluster cluster;
+  private final MapReduceClusterSetup cluster;
   private final List<List<Slot>> slotsByWorker = new ArrayList<>();
 
-  WorkerLimitsInvariant(MapReduceCluster cluster) {
+  WorkerLimitsInvariant(MapReduceClusterSetup cluster) {
     super(
-        JobAssertionExtractor.GROUP,
+        JobFactSummarizer.GROUP,
         "worker-limits",
         "A worker that exceeds its slots or parallel copies, or transfers the wrong amount of data, makes the measured time of a job wrong.",
         List.of(
@@ -127,7 +127,7 @@ final class WorkerLimitsInvariant extends NamedInvariant {
   private void checkBytes(Slot slot, Verdicts verdicts) {
     Stage stage = cluster.plan().stageOf(slot.attempt.task());
     // Each output's share is rounded up to a whole byte.
-    if (stage.dependency() != Dependency.INPUT
+    if (stage.dependency() != StageDependency.INPUT
         && Math.abs(slot.fetchedBytes - stage.inputBytes()) > stage.firstTask()) {
       violated(
           verdicts,

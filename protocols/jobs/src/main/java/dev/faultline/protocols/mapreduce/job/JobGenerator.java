@@ -58,7 +58,7 @@ public final class JobGenerator {
         stage.name(),
         stage.from(),
         stage.narrow(),
-        stage.dependency() == Dependency.SHUFFLE
+        stage.dependency() == StageDependency.SHUFFLE
             ? Optional.of(random.at("blocks").between(1, 8))
             : Optional.empty(),
         stage.function(),

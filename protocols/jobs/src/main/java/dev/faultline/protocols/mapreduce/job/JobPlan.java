@@ -87,7 +87,7 @@ public final class JobPlan {
    */
   public TaskOutput run(Stage stage, List<KeyValue> input) {
     RecordBuffer output = new RecordBuffer();
-    if (stage.dependency() == Dependency.SHUFFLE) {
+    if (stage.dependency() == StageDependency.SHUFFLE) {
       reduce(stage.function(), input, output);
     } else {
       for (KeyValue record : input) {

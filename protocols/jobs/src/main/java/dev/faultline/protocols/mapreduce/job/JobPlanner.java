@@ -112,10 +112,10 @@ final class JobPlanner {
         throw invalid(stage, "from", "expected each name once, got " + from);
       }
     }
-    if (stage.dependency() == Dependency.INPUT && from.size() > 1) {
+    if (stage.dependency() == StageDependency.INPUT && from.size() > 1) {
       throw invalid(stage, "from", "expected either [input] or names of stages, got " + from);
     }
-    if (stage.dependency() != Dependency.SHUFFLE && stage.tasks().isPresent()) {
+    if (stage.dependency() != StageDependency.SHUFFLE && stage.tasks().isPresent()) {
       throw invalid(
           stage,
           "tasks",
@@ -159,7 +159,7 @@ final class JobPlanner {
   }
 
   private List<Stage> parents(StageSettings stage) {
-    if (stage.dependency() == Dependency.INPUT) {
+    if (stage.dependency() == StageDependency.INPUT) {
       return List.of();
     }
     int start = visiting.indexOf(stage.name());

@@ -67,7 +67,8 @@ public record JobSettings(
     boolean usesFunction = stages.stream().anyMatch(stage -> stage.function().isEmpty());
     boolean usesReduces =
         stages.stream()
-            .anyMatch(stage -> stage.dependency() == Dependency.SHUFFLE && stage.tasks().isEmpty());
+            .anyMatch(
+                stage -> stage.dependency() == StageDependency.SHUFFLE && stage.tasks().isEmpty());
     return Stream.of(
             InactiveSetting.unless(false, "a job without stages", "job.map", "job.reduce"),
             InactiveSetting.unless(usesFunction, "a stage that names no function", "job.function"),

@@ -50,7 +50,7 @@ public final class SequentialJobOracle {
   public List<KeyValue> output(int task) {
     while (outputs.size() <= task) {
       Stage stage = plan.stageOf(outputs.size());
-      outputs.addAll(stage.dependency() == Dependency.SHUFFLE ? reduce(stage) : map(stage));
+      outputs.addAll(stage.dependency() == StageDependency.SHUFFLE ? reduce(stage) : map(stage));
     }
     return outputs.get(task);
   }
@@ -64,7 +64,7 @@ public final class SequentialJobOracle {
     for (int partition = 0; partition < stage.tasks(); partition++) {
       RecordBuffer output = new RecordBuffer();
       Consumer<KeyValue> map = record -> stage.function().map(record.key(), record.value(), output);
-      if (stage.dependency() == Dependency.INPUT) {
+      if (stage.dependency() == StageDependency.INPUT) {
         stage.read(inputDigests.applyAsLong(partition)).forEach(map);
       }
       for (Stage parent : stage.parents()) {
@@ -100,7 +100,7 @@ public final class SequentialJobOracle {
   /** Searches the keys of a task for one whose result depends on the order of its values. */
   public Optional<OrderDependence> orderDependence(int task) {
     Stage stage = plan.stageOf(task);
-    if (stage.dependency() != Dependency.SHUFFLE) {
+    if (stage.dependency() != StageDependency.SHUFFLE) {
       return Optional.empty();
     }
     return valuesByKey(stage).entrySet().stream()

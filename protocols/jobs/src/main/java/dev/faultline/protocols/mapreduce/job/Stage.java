@@ -18,7 +18,7 @@ public final class Stage {
   private final int firstTask;
   private final int tasks;
   private final String name;
-  private final Dependency dependency;
+  private final StageDependency dependency;
   private final List<Stage> parents;
   private final MapReduceJob function;
   private final Input input;
@@ -69,7 +69,7 @@ public final class Stage {
     return tasks;
   }
 
-  public Dependency dependency() {
+  public StageDependency dependency() {
     return dependency;
   }
 
@@ -93,7 +93,7 @@ public final class Stage {
 
   /** Returns how much one task fetches from one task of a parent. */
   public long bytesFrom(Stage parent) {
-    return dependency == Dependency.SHUFFLE
+    return dependency == StageDependency.SHUFFLE
         ? Math.ceilDiv(parent.outputBytes, tasks)
         : parent.outputBytes;
   }
@@ -129,7 +129,7 @@ public final class Stage {
    * reducers, because a user's may legally emit its values in the order of arrival.
    */
   public long digest(List<KeyValue> records) {
-    boolean ordered = dependency == Dependency.SHUFFLE && function instanceof BuiltInJob;
+    boolean ordered = dependency == StageDependency.SHUFFLE && function instanceof BuiltInJob;
     long digest = 1;
     for (KeyValue record : records) {
       long hash = Hash.combine(Hash.of(record.key()), Hash.of(record.value()));

@@ -44,10 +44,10 @@ public record StageSettings(
     }
   }
 
-  Dependency dependency() {
+  StageDependency dependency() {
     if (from.contains(INPUT)) {
-      return Dependency.INPUT;
+      return StageDependency.INPUT;
     }
-    return narrow ? Dependency.NARROW : Dependency.SHUFFLE;
+    return narrow ? StageDependency.NARROW : StageDependency.SHUFFLE;
   }
 }

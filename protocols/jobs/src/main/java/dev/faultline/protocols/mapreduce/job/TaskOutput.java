@@ -21,7 +21,7 @@ public final class TaskOutput {
   }
 
   private static long[] partition(Stage child, List<KeyValue> records) {
-    long[] pairs = new long[child.dependency() == Dependency.SHUFFLE ? records.size() : 0];
+    long[] pairs = new long[child.dependency() == StageDependency.SHUFFLE ? records.size() : 0];
     Arrays.setAll(
         pairs,
         i ->
@@ -41,7 +41,7 @@ public final class TaskOutput {
 
   /** Appends the records that a task of a child stage reads from this output. */
   public void addTo(List<KeyValue> input, Stage child, int partition) {
-    if (child.dependency() == Dependency.NARROW) {
+    if (child.dependency() == StageDependency.NARROW) {
       input.addAll(records);
       return;
     }

@@ -5,7 +5,7 @@ import dev.faultline.node.Timer;
 import dev.faultline.protocols.kit.DurableServer;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.mapreduce.JobOutcome;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.JobAccepted;
 import dev.faultline.protocols.mapreduce.MapReduceFact.JobFinished;
 import dev.faultline.protocols.mapreduce.MapReduceFact.MasterLost;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class ResourceManager extends DurableServer<MapReduceMessage, JobRecord> {
   private static final int COMPACT_EVERY = 16;
 
-  private final MapReduceCluster cluster;
+  private final MapReduceClusterSetup cluster;
   private final Timer monitor;
 
   /** The unfinished jobs by number. The first has the cluster. */
@@ -53,7 +53,7 @@ public final class ResourceManager extends DurableServer<MapReduceMessage, JobRe
 
   private long masterHeardAt;
 
-  public ResourceManager(Context<MapReduceMessage> context, MapReduceCluster cluster) {
+  public ResourceManager(Context<MapReduceMessage> context, MapReduceClusterSetup cluster) {
     super(context, COMPACT_EVERY);
     this.cluster = cluster;
     this.monitor = context.timer("master liveness", this::checkMaster);

@@ -5,7 +5,7 @@ import dev.faultline.protocols.blocks.LocatedBlock;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.AttemptOutcome;
 import dev.faultline.protocols.mapreduce.AttemptStatus;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptEnded;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
 import dev.faultline.protocols.mapreduce.MapReduceFact.CommitGranted;
@@ -35,12 +35,12 @@ final class JobExecution {
   private static final int RECOVERY_HEARTBEATS = 2;
 
   private final Context<MapReduceMessage> context;
-  private final MapReduceCluster cluster;
+  private final MapReduceClusterSetup cluster;
   private final MasterId master;
   private final TaskGraph graph;
   private final WorkerRegistry workers;
   private final Speculator speculator;
-  private final Scheduler scheduler;
+  private final TaskScheduler scheduler;
   private boolean recovering = true;
   private int heartbeats;
   private boolean failed;
@@ -48,7 +48,7 @@ final class JobExecution {
 
   JobExecution(
       Context<MapReduceMessage> context,
-      MapReduceCluster cluster,
+      MapReduceClusterSetup cluster,
       MasterId master,
       List<LocatedBlock> input) {
     int workerCount = cluster.workers().size();
@@ -64,7 +64,7 @@ final class JobExecution {
             workerCount,
             workerCount * cluster.config().slots(),
             search -> context.report(new StageSearched(master, search)));
-    this.scheduler = new Scheduler(cluster, graph, workers, speculator);
+    this.scheduler = new TaskScheduler(cluster, graph, workers, speculator);
   }
 
   void start(List<Integer> committedPartitions) {
@@ -146,7 +146,7 @@ final class JobExecution {
     }
   }
 
-  private void recover(Task task, @Nullable WorkerState holder) {
+  private void recover(TaskState task, @Nullable WorkerState holder) {
     if (!task.complete) {
       context.report(
           new TaskRecovered(
@@ -179,7 +179,7 @@ final class JobExecution {
   private void fillSlots(WorkerState worker, long now) {
     boolean mayShuffle = true;
     while (worker.attempts.size() < cluster.config().slots()) {
-      Task task = scheduler.choose(worker.index, mayShuffle, now);
+      TaskState task = scheduler.choose(worker.index, mayShuffle, now);
       if (task == null) {
         if (reportsFreeSlot && mayShuffle) {
           reportsFreeSlot = false;
@@ -192,7 +192,7 @@ final class JobExecution {
     }
   }
 
-  private void launch(Task task, WorkerState worker, long now) {
+  private void launch(TaskState task, WorkerState worker, long now) {
     AttemptId id = new AttemptId(master, task.id, ++task.attempts);
     long waited = task.queued == null ? 0 : now - task.queued.since;
     context.report(
@@ -222,7 +222,7 @@ final class JobExecution {
   }
 
   private void succeed(TaskAttemptState attempt, long now) {
-    Task task = attempt.task;
+    TaskState task = attempt.task;
     speculator.succeeded(attempt.progress, now);
     graph.complete(task, task.stage == graph.output() ? null : attempt.worker);
     end(attempt, AttemptOutcome.SUCCEEDED);
@@ -238,7 +238,7 @@ final class JobExecution {
   private void end(TaskAttemptState attempt, AttemptOutcome outcome) {
     long now = context.nanoTime();
     context.report(new AttemptEnded(attempt.id, outcome, attempt.worker.silentNanos(now), now));
-    Task task = attempt.task;
+    TaskState task = attempt.task;
     task.running.remove(attempt);
     task.stage.running.remove(attempt);
     attempt.worker.attempts.remove(attempt);
@@ -253,7 +253,7 @@ final class JobExecution {
     graph.updateQueue(task);
   }
 
-  private void countFailure(Task task) {
+  private void countFailure(TaskState task) {
     if (++task.failures >= cluster.hadoop().maxAttempts(task.stage.plan) && !failed) {
       failed = true;
       context.report(new JobFailed(master, task.id));
@@ -261,7 +261,7 @@ final class JobExecution {
   }
 
   private void onFetchFailure(OutputLocation location) {
-    Task task = graph.task(location.task());
+    TaskState task = graph.task(location.task());
     if (task.location().equals(location)
         && cluster
             .rules()
@@ -280,7 +280,7 @@ final class JobExecution {
     List.copyOf(worker.outputs).forEach(task -> loseOutput(task, 0));
   }
 
-  private void loseOutput(Task task, int fetchFailures) {
+  private void loseOutput(TaskState task, int fetchFailures) {
     context.report(
         new OutputLost(master, task.id, Objects.requireNonNull(task.holder).node, fetchFailures));
     if (fetchFailures > 0) {

@@ -2,13 +2,13 @@ package dev.faultline.protocols.mapreduce.master;
 
 import dev.faultline.flow.FlowHandle;
 import dev.faultline.node.Context;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.FileStatus;
 import dev.faultline.protocols.blocks.LocatedBlock;
-import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
 import dev.faultline.protocols.mapreduce.JobOutcome;
 import dev.faultline.protocols.mapreduce.JobPaths;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.InputLocated;
 import dev.faultline.protocols.mapreduce.MapReduceFact.JobCommitted;
 import dev.faultline.protocols.mapreduce.MapReduceFact.MasterStarted;
@@ -34,7 +34,7 @@ final class JobMaster {
   }
 
   private final Context<MapReduceMessage> context;
-  private final MapReduceCluster cluster;
+  private final MapReduceClusterSetup cluster;
   private final FileSystemClient files;
   private final MasterId id;
   private State state = State.STARTING;
@@ -44,7 +44,7 @@ final class JobMaster {
 
   JobMaster(
       Context<MapReduceMessage> context,
-      MapReduceCluster cluster,
+      MapReduceClusterSetup cluster,
       FileSystemClient files,
       MasterId id) {
     this.context = context;
@@ -114,7 +114,9 @@ final class JobMaster {
       state = State.COMMITTING;
       // The rename can fail only because another master has made it already.
       fileOperation =
-          cluster.rules().commitJob(files, id.job(), status -> onCommitted(status == Status.OK));
+          cluster
+              .rules()
+              .commitJob(files, id.job(), status -> onCommitted(status == FileOperationStatus.OK));
     }
   }
 

@@ -4,7 +4,7 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
 import dev.faultline.protocols.kit.DurableServer;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceMessage;
 import dev.faultline.protocols.mapreduce.MapReduceMessage.HostAvailable;
 import dev.faultline.protocols.mapreduce.MapReduceMessage.LaunchMaster;
@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 public final class JobMasterHost extends DurableServer<MapReduceMessage, MasterId> {
   private static final int COMPACT_EVERY = 16;
 
-  private final MapReduceCluster cluster;
+  private final MapReduceClusterSetup cluster;
   private final FileSystemClient files;
   private final Timer heartbeat;
   private MasterId latest = MasterId.NONE;
   private boolean launching;
   private @Nullable JobMaster master;
 
-  public JobMasterHost(Context<MapReduceMessage> context, MapReduceCluster cluster) {
+  public JobMasterHost(Context<MapReduceMessage> context, MapReduceClusterSetup cluster) {
     super(context, COMPACT_EVERY);
     this.cluster = cluster;
     this.files = new FileSystemClient(context.embed(Storage::new), cluster.storage());

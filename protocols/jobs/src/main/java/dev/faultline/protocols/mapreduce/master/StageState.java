@@ -2,8 +2,8 @@ package dev.faultline.protocols.mapreduce.master;
 
 import dev.faultline.protocols.blocks.placement.RackTopology;
 import dev.faultline.protocols.mapreduce.OutputLocation;
-import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.Stage;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,7 +14,7 @@ final class StageState {
   final Stage plan;
   final List<StageState> parents;
   final List<StageState> children = new ArrayList<>();
-  final List<Task> tasks = new ArrayList<>();
+  final List<TaskState> tasks = new ArrayList<>();
   final TaskQueue queue;
 
   /** In the order in which they were scheduled. */
@@ -36,16 +36,16 @@ final class StageState {
     this.queue = new TaskQueue(racks);
     this.inputs = plan.parents().stream().mapToInt(Stage::tasks).sum();
     for (int partition = 0; partition < plan.tasks(); partition++) {
-      tasks.add(new Task(this, partition));
+      tasks.add(new TaskState(this, partition));
     }
   }
 
-  Task task(int partition) {
+  TaskState task(int partition) {
     return tasks.get(partition);
   }
 
   boolean shuffles() {
-    return plan.dependency() == Dependency.SHUFFLE;
+    return plan.dependency() == StageDependency.SHUFFLE;
   }
 
   /**

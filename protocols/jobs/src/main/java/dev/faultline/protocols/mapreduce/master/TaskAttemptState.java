@@ -12,7 +12,7 @@ import java.util.Optional;
 /** A master's state of a running attempt. */
 final class TaskAttemptState {
   final AttemptId id;
-  final Task task;
+  final TaskState task;
   final WorkerState worker;
   final AttemptProgress progress;
   private final Optional<LocatedBlock> block;
@@ -23,7 +23,7 @@ final class TaskAttemptState {
 
   TaskAttemptState(
       AttemptId id,
-      Task task,
+      TaskState task,
       WorkerState worker,
       AttemptProgress progress,
       Optional<LocatedBlock> block) {

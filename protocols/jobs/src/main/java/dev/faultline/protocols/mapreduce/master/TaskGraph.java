@@ -4,7 +4,7 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.LocatedBlock;
 import dev.faultline.protocols.blocks.placement.RackTopology;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.OutputLocation;
 import dev.faultline.protocols.mapreduce.TaskLocality;
 import dev.faultline.protocols.mapreduce.job.Stage;
@@ -24,9 +24,9 @@ final class TaskGraph {
   private final RackTopology racks;
   private final List<LocatedBlock> input;
   private final List<StageState> stages = new ArrayList<>();
-  private final List<Task> tasks = new ArrayList<>();
+  private final List<TaskState> tasks = new ArrayList<>();
 
-  TaskGraph(Context<?> context, MapReduceCluster cluster, List<LocatedBlock> input) {
+  TaskGraph(Context<?> context, MapReduceClusterSetup cluster, List<LocatedBlock> input) {
     this.context = context;
     this.storage = cluster.storage();
     this.racks = storage.layout(context).policy().racks();
@@ -51,7 +51,7 @@ final class TaskGraph {
     return stages.getLast();
   }
 
-  Task task(int id) {
+  TaskState task(int id) {
     return tasks.get(id);
   }
 
@@ -62,7 +62,7 @@ final class TaskGraph {
     output().tasks.forEach(this::require);
   }
 
-  private void require(Task task) {
+  private void require(TaskState task) {
     if (task.complete || task.needed) {
       return;
     }
@@ -79,7 +79,7 @@ final class TaskGraph {
   }
 
   /** Records a task's output, which is on a worker or else committed. */
-  void complete(Task task, @Nullable WorkerState holder) {
+  void complete(TaskState task, @Nullable WorkerState holder) {
     if (task.needed) {
       task.needed = false;
       task.stage.neededTasks--;
@@ -95,7 +95,7 @@ final class TaskGraph {
   }
 
   /** Forgets a task's output, and runs the task again if a needed task reads it. */
-  void loseOutput(Task task) {
+  void loseOutput(TaskState task) {
     Objects.requireNonNull(task.holder).outputs.remove(task);
     task.complete = false;
     task.holder = null;
@@ -107,7 +107,7 @@ final class TaskGraph {
     }
   }
 
-  private void propagate(Task task, int change) {
+  private void propagate(TaskState task, int change) {
     task.stage.completeTasks += change;
     for (StageState child : task.stage.children) {
       child.completeInputs += change;
@@ -123,7 +123,7 @@ final class TaskGraph {
    * Queues or dequeues a task after a change. One that reads a shuffle may start before its input
    * is complete.
    */
-  void updateQueue(Task task) {
+  void updateQueue(TaskState task) {
     boolean waits =
         task.needed && task.running.isEmpty() && (task.stage.shuffles() || task.hasInput());
     if (waits && task.queued == null) {
@@ -134,7 +134,7 @@ final class TaskGraph {
   }
 
   /** Returns the attempts that read a task's output and still lack input. */
-  List<TaskAttemptState> readers(Task task) {
+  List<TaskAttemptState> readers(TaskState task) {
     return task.stage.children.stream()
         .flatMap(child ->
             (child.shuffles() ? child.running : child.task(task.partition).running).stream())
@@ -142,11 +142,11 @@ final class TaskGraph {
         .toList();
   }
 
-  Optional<LocatedBlock> block(Task task) {
+  Optional<LocatedBlock> block(TaskState task) {
     return task.stage.parents.isEmpty() ? Optional.of(input.get(task.partition)) : Optional.empty();
   }
 
-  TaskLocality locality(Task task, int worker) {
+  TaskLocality locality(TaskState task, int worker) {
     TaskLocality nearest =
         task.stage.shuffles() ? TaskLocality.NO_PREFERENCE : TaskLocality.OFF_RACK;
     for (int preferred : preferredWorkers(task)) {
@@ -160,7 +160,7 @@ final class TaskGraph {
     return nearest;
   }
 
-  private int[] preferredWorkers(Task task) {
+  private int[] preferredWorkers(TaskState task) {
     return switch (task.stage.plan.dependency()) {
       case INPUT ->
           input.get(task.partition).locations().stream().mapToInt(storage::indexOf).toArray();

@@ -18,10 +18,10 @@ final class TaskQueue {
    * an index.
    */
   static final class Entry {
-    final Task task;
+    final TaskState task;
     final long since;
 
-    private Entry(Task task, long since) {
+    private Entry(TaskState task, long since) {
       this.task = task;
       this.since = since;
     }
@@ -45,7 +45,7 @@ final class TaskQueue {
     return size;
   }
 
-  void add(Task task, int[] preferredWorkers, long now) {
+  void add(TaskState task, int[] preferredWorkers, long now) {
     Entry entry = new Entry(task, now);
     task.queued = entry;
     size++;
@@ -59,7 +59,7 @@ final class TaskQueue {
     }
   }
 
-  void remove(Task task) {
+  void remove(TaskState task) {
     task.queued = null;
     size--;
   }

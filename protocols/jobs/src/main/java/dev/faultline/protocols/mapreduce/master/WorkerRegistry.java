@@ -1,7 +1,7 @@
 package dev.faultline.protocols.mapreduce.master;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.WorkerLost;
 import dev.faultline.protocols.mapreduce.MapReduceFact.WorkerRegistered;
 import dev.faultline.protocols.mapreduce.MapReduceMessage;
@@ -15,13 +15,14 @@ import java.util.Queue;
 /** The workers of a master: which are registered, and which need a new assignment. */
 final class WorkerRegistry {
   private final Context<MapReduceMessage> context;
-  private final MapReduceCluster cluster;
+  private final MapReduceClusterSetup cluster;
   private final MasterId master;
   private final List<WorkerState> all = new ArrayList<>();
   private final Queue<WorkerState> changed = new ArrayDeque<>();
   private int registered;
 
-  WorkerRegistry(Context<MapReduceMessage> context, MapReduceCluster cluster, MasterId master) {
+  WorkerRegistry(
+      Context<MapReduceMessage> context, MapReduceClusterSetup cluster, MasterId master) {
     this.context = context;
     this.cluster = cluster;
     this.master = master;

@@ -17,7 +17,7 @@ final class WorkerState {
   final List<TaskAttemptState> attempts = new ArrayList<>();
 
   /** The complete tasks whose output it has. */
-  final Set<Task> outputs = new LinkedHashSet<>();
+  final Set<TaskState> outputs = new LinkedHashSet<>();
 
   boolean registered;
 

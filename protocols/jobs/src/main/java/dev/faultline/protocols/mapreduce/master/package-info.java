@@ -1,7 +1,7 @@
 /**
  * The job master. {@code JobMaster} takes a job from recovery to commit. In between, {@code
  * JobExecution} handles what workers report, {@code TaskGraph} derives from lineage which tasks
- * must run, and {@code Scheduler} chooses among them.
+ * must run, and {@code TaskScheduler} chooses among them.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

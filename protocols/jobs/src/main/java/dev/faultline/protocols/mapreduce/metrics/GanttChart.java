@@ -3,9 +3,9 @@ package dev.faultline.protocols.mapreduce.metrics;
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.AttemptOutcome;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.TaskLocality;
-import dev.faultline.protocols.mapreduce.job.Dependency;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +13,7 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /** Shows when each attempt held a slot, in a lane for each worker. */
-record GanttChart(MapReduceCluster cluster, long end) {
+record GanttChart(MapReduceClusterSetup cluster, long end) {
   /** In the order of the chart's colours. */
   private enum Kind {
     MAP("map"),
@@ -64,7 +64,7 @@ record GanttChart(MapReduceCluster cluster, long end) {
     if (attempt.recomputes) {
       return Kind.RECOMPUTED;
     }
-    return cluster.plan().stageOf(attempt.id().task()).dependency() == Dependency.SHUFFLE
+    return cluster.plan().stageOf(attempt.id().task()).dependency() == StageDependency.SHUFFLE
         ? Kind.REDUCE
         : Kind.MAP;
   }

@@ -9,16 +9,16 @@ import dev.faultline.figures.Problem;
 import dev.faultline.protocols.blocks.FileStatus;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.JobOutcome;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact;
 import dev.faultline.protocols.mapreduce.MasterId;
 import dev.faultline.protocols.mapreduce.TaskLocality;
-import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.JobFunctionException;
 import dev.faultline.protocols.mapreduce.job.JobPlan;
 import dev.faultline.protocols.mapreduce.job.JobRecordFormatter;
 import dev.faultline.protocols.mapreduce.job.KeyValue;
 import dev.faultline.protocols.mapreduce.job.SequentialJobOracle;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 public final class JobMetricCollector implements MetricCollector {
   private static final int RECORDS_SHOWN = 3;
 
-  private final MapReduceCluster cluster;
+  private final MapReduceClusterSetup cluster;
   private final long warmUp;
   private final long loadEnd;
   private final TaskAttemptHistory log = new TaskAttemptHistory();
@@ -50,7 +50,7 @@ public final class JobMetricCollector implements MetricCollector {
   private long bytesShuffled;
   private List<FileStatus> lastOutput = List.of();
 
-  public JobMetricCollector(MapReduceCluster cluster, long warmUpNanos, long durationNanos) {
+  public JobMetricCollector(MapReduceClusterSetup cluster, long warmUpNanos, long durationNanos) {
     this.cluster = cluster;
     this.warmUp = warmUpNanos;
     this.loadEnd = durationNanos;
@@ -67,7 +67,7 @@ public final class JobMetricCollector implements MetricCollector {
       return;
     }
     if (fact instanceof MapReduceFact.FetchEnded fetch) {
-      if (isMeasured(fetch.attempt()) && dependency(fetch.attempt()) == Dependency.SHUFFLE) {
+      if (isMeasured(fetch.attempt()) && dependency(fetch.attempt()) == StageDependency.SHUFFLE) {
         bytesShuffled += fetch.bytes();
       }
     } else if (fact instanceof MapReduceFact.MasterStarted(MasterId master)) {
@@ -151,7 +151,7 @@ public final class JobMetricCollector implements MetricCollector {
         attempts.stream().filter(attempt -> attempt.scheduled.backup()).toList();
     List<TaskLocality> maps =
         attempts.stream()
-            .filter(attempt -> dependency(attempt.id()) == Dependency.INPUT)
+            .filter(attempt -> dependency(attempt.id()) == StageDependency.INPUT)
             .map(attempt -> attempt.scheduled.locality())
             .toList();
     return List.of(
@@ -283,7 +283,7 @@ public final class JobMetricCollector implements MetricCollector {
     return attempt.master().job() >= firstMeasuredJob;
   }
 
-  private Dependency dependency(AttemptId attempt) {
+  private StageDependency dependency(AttemptId attempt) {
     return cluster.plan().stageOf(attempt.task()).dependency();
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.mapreduce.speculation;
 
-import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.Stage;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.values.About;
@@ -106,7 +106,7 @@ public record SpeculationSettings(
   /** Returns whether the tasks of a stage may get backups. */
   public boolean appliesTo(Stage stage) {
     return policy != SpeculationPolicy.NONE
-        && (stage.dependency() == Dependency.SHUFFLE ? reduces : maps);
+        && (stage.dependency() == StageDependency.SHUFFLE ? reduces : maps);
   }
 
   /** Returns the settings that have no effect. */

@@ -14,7 +14,7 @@ import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.mapreduce.AttemptOutcome;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptEnded;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
 import dev.faultline.protocols.mapreduce.MapReduceFact.JobCommitted;
@@ -55,9 +55,9 @@ import java.util.stream.Stream;
  * A MapReduce cluster with its block store. It assumes no timing, and only workers may lose their
  * disks.
  */
-record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceCluster cluster)
+record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClusterSetup cluster)
     implements DeclaredDeployment<MapReduceMessage>, MetricCollector.Provider {
-  static MapReduceDeployment of(MapReduceCluster cluster) {
+  static MapReduceDeployment of(MapReduceClusterSetup cluster) {
     BlockStoreClusterSetup storage = cluster.storage();
     DeploymentSpec<MapReduceMessage> spec =
         roles(cluster)
@@ -113,7 +113,7 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
     return new MapReduceDeployment(spec, cluster);
   }
 
-  private static DeploymentSpec<MapReduceMessage> roles(MapReduceCluster cluster) {
+  private static DeploymentSpec<MapReduceMessage> roles(MapReduceClusterSetup cluster) {
     BlockStoreClusterSetup storage = cluster.storage();
     return new DeploymentSpec<MapReduceMessage>(MapReduceProtocol.NAME)
         .role(
@@ -135,12 +135,14 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
             BlockStoreServerRoles.NAME_NODES.name(),
             storage.nameNodes(),
             storage.nameNodes().size() - 1,
-            context -> new StorageServer(new NameNode(context.embed(Storage::new), storage)))
+            context ->
+                new EmbeddedBlockStoreNode(new NameNode(context.embed(Storage::new), storage)))
         .role(
             BlockStoreServerRoles.JOURNAL_NODES.name(),
             storage.journalNodes(),
             (storage.journalNodes().size() - 1) / 2,
-            context -> new StorageServer(new JournalNode(context.embed(Storage::new), storage)));
+            context ->
+                new EmbeddedBlockStoreNode(new JournalNode(context.embed(Storage::new), storage)));
   }
 
   private static <F extends Fact> Supplier<Sometimes> goal(

@@ -3,17 +3,17 @@ package dev.faultline.protocols.mapreduce.system;
 import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceRules;
 import dev.faultline.protocols.mapreduce.client.JobsService;
 import dev.faultline.protocols.mapreduce.config.HadoopConfig;
 import dev.faultline.protocols.mapreduce.config.MapReduceConfig;
 import dev.faultline.protocols.mapreduce.config.MapReduceServerRoles;
 import dev.faultline.protocols.mapreduce.flawed.MapReduceFlaws;
-import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.JobPlan;
 import dev.faultline.protocols.mapreduce.job.JobRegistry;
 import dev.faultline.protocols.mapreduce.job.MapReduceJob;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.InactiveSetting;
@@ -84,7 +84,7 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
   public List<InactiveSetting> inactiveSettings(MapReduceConfig config, RunSettings run) {
     JobPlan plan = plan(config, run.nodes(), new MapReduceRules());
     boolean shuffles =
-        plan.stages().stream().anyMatch(stage -> stage.dependency() == Dependency.SHUFFLE);
+        plan.stages().stream().anyMatch(stage -> stage.dependency() == StageDependency.SHUFFLE);
     return Stream.of(
             config.inactiveSettings(plan).stream(),
             InactiveSetting.unless(
@@ -112,7 +112,7 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
       throw new IllegalArgumentException("expected one resource manager, got " + managers);
     }
     return MapReduceDeployment.of(
-        MapReduceCluster.of(config, plan(config, nodes, rules), rules, nodes));
+        MapReduceClusterSetup.of(config, plan(config, nodes, rules), rules, nodes));
   }
 
   private JobPlan plan(MapReduceConfig config, List<NodeId> nodes, MapReduceRules rules) {

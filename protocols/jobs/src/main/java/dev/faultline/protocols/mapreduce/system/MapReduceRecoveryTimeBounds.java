@@ -1,7 +1,7 @@
 package dev.faultline.protocols.mapreduce.system;
 
 import dev.faultline.protocols.blocks.system.BlockStoreComponents;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.config.HadoopConfig;
 import dev.faultline.protocols.mapreduce.config.MapReduceConfig;
 import dev.faultline.protocols.mapreduce.job.Stage;
@@ -23,7 +23,7 @@ final class MapReduceRecoveryTimeBounds {
 
   private MapReduceRecoveryTimeBounds() {}
 
-  static Recovery of(MapReduceCluster cluster) {
+  static Recovery of(MapReduceClusterSetup cluster) {
     Recovery storage = BlockStoreComponents.recovery(cluster.storage());
     HadoopConfig hadoop = cluster.hadoop();
     double jobNanos = 0;
@@ -48,7 +48,7 @@ final class MapReduceRecoveryTimeBounds {
   }
 
   /** Returns the longest time that a task takes if no other runs. */
-  private static double taskNanos(MapReduceCluster cluster, Stage stage, Duration blockWrite) {
+  private static double taskNanos(MapReduceClusterSetup cluster, Stage stage, Duration blockWrite) {
     MapReduceConfig config = cluster.config();
     double waiting =
         2.0 * config.localityWait().toNanos()
@@ -61,7 +61,7 @@ final class MapReduceRecoveryTimeBounds {
         + (blocks + 2.0 * config.filesPerTask()) * blockWrite.toNanos();
   }
 
-  private static long outputBlocks(MapReduceCluster cluster) {
+  private static long outputBlocks(MapReduceClusterSetup cluster) {
     return cluster.config().filesPerTask()
         + cluster.plan().output().outputBytes() / cluster.storage().blockBytes();
   }

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.mapreduce.worker;
 
 import dev.faultline.flow.FlowHandle;
-import dev.faultline.protocols.blocks.Status;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.JobPaths;
@@ -14,12 +14,16 @@ final class OutputWriter implements FlowHandle {
   private final int count;
   private final long fileBytes;
   private final long digest;
-  private final Consumer<Status> done;
+  private final Consumer<FileOperationStatus> done;
   private int written;
   private FlowHandle current;
 
   OutputWriter(
-      WorkerContext worker, AttemptId attempt, long bytes, long digest, Consumer<Status> done) {
+      WorkerContext worker,
+      AttemptId attempt,
+      long bytes,
+      long digest,
+      Consumer<FileOperationStatus> done) {
     this.files = worker.files();
     this.directory = JobPaths.attempt(attempt);
     this.count = worker.cluster().config().filesPerTask();
@@ -35,8 +39,8 @@ final class OutputWriter implements FlowHandle {
     return files.write(JobPaths.file(directory, written), fileBytes, share, this::onWritten);
   }
 
-  private void onWritten(Status status) {
-    if (status == Status.OK && ++written < count) {
+  private void onWritten(FileOperationStatus status) {
+    if (status == FileOperationStatus.OK && ++written < count) {
       current = writeNext();
     } else {
       done.accept(status);

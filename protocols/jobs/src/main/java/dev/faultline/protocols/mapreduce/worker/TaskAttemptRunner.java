@@ -3,8 +3,8 @@ package dev.faultline.protocols.mapreduce.worker;
 import dev.faultline.flow.BulkTransfer;
 import dev.faultline.flow.FlowHandle;
 import dev.faultline.protocols.blocks.Block;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.LocatedBlock;
-import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.AttemptSpec;
 import dev.faultline.protocols.mapreduce.AttemptStatus;
@@ -63,7 +63,7 @@ final class TaskAttemptRunner {
     activity =
         block.isPresent()
             ? worker.files().read(block.get(), this::onBlockRead)
-            : new Shuffle(
+            : new ShuffleFetcher(
                 worker.node(),
                 worker.cluster(),
                 worker.hardware(),
@@ -72,7 +72,7 @@ final class TaskAttemptRunner {
   }
 
   void update(AttemptSpec spec) {
-    if (activity instanceof Shuffle shuffle) {
+    if (activity instanceof ShuffleFetcher shuffle) {
       shuffle.update(spec.firstLocation(), spec.locations());
     } else if (phase == Phase.COMMIT_PENDING && spec.mayCommit()) {
       phase = Phase.COMMITTING;
@@ -85,7 +85,7 @@ final class TaskAttemptRunner {
   }
 
   void onFetchResponse(FetchResponse response) {
-    if (activity instanceof Shuffle shuffle) {
+    if (activity instanceof ShuffleFetcher shuffle) {
       shuffle.onResponse(response);
     }
   }
@@ -140,8 +140,8 @@ final class TaskAttemptRunner {
     finish(Phase.SUCCEEDED);
   }
 
-  private void onWritten(Status status) {
-    if (status == Status.OK) {
+  private void onWritten(FileOperationStatus status) {
+    if (status == FileOperationStatus.OK) {
       phase = Phase.COMMIT_PENDING;
       notifyMaster.run();
     } else {
@@ -150,12 +150,12 @@ final class TaskAttemptRunner {
   }
 
   /** An attempt that its master has given up may have committed first. Its output is as good. */
-  private void onCommitted(Status status) {
+  private void onCommitted(FileOperationStatus status) {
     if (phase != Phase.COMMITTING) {
       return;
     }
-    if (status == Status.OK || status == Status.ALREADY_EXISTS) {
-      worker.node().report(new TaskCommitted(id, status == Status.OK));
+    if (status == FileOperationStatus.OK || status == FileOperationStatus.ALREADY_EXISTS) {
+      worker.node().report(new TaskCommitted(id, status == FileOperationStatus.OK));
       finish(Phase.SUCCEEDED);
     } else {
       finish(Phase.FAILED);
@@ -182,7 +182,7 @@ final class TaskAttemptRunner {
 
   AttemptStatus status() {
     double progress = scale.at(phase, activity == null ? 1 : activity.progress());
-    return activity instanceof Shuffle shuffle
+    return activity instanceof ShuffleFetcher shuffle
         ? new AttemptStatus(id, phase, progress, shuffle.knownLocations(), shuffle.failures())
         : new AttemptStatus(id, phase, progress, 0, List.of());
   }

@@ -2,8 +2,8 @@ package dev.faultline.protocols.mapreduce.worker;
 
 import dev.faultline.network.Bandwidth;
 import dev.faultline.protocols.mapreduce.AttemptStatus;
-import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.Stage;
+import dev.faultline.protocols.mapreduce.job.StageDependency;
 
 /**
  * The progress of an attempt when it has read its input, and when it has computed its output. Each
@@ -14,7 +14,7 @@ record TaskProgressWeights(double afterReading, double afterComputing) {
     double computing = Math.max(1.0, (double) computeNanos);
     double writing = (double) disk.nanos(stage.outputBytes());
     double reading =
-        stage.dependency() == Dependency.SHUFFLE
+        stage.dependency() == StageDependency.SHUFFLE
             ? (computing + writing) / 2
             : (double) disk.nanos(stage.inputBytes());
     double total = reading + computing + writing;

@@ -9,7 +9,7 @@ import dev.faultline.protocols.blocks.BlockMessage;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
 import dev.faultline.protocols.blocks.datanode.DataNode;
 import dev.faultline.protocols.mapreduce.AttemptId;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceMessage;
 import dev.faultline.protocols.mapreduce.MapReduceMessage.Assignment;
 import dev.faultline.protocols.mapreduce.MapReduceMessage.FetchRequest;
@@ -35,7 +35,7 @@ public final class WorkerNode
   private MasterId master = MasterId.NONE;
   private @Nullable WorkerSession session;
 
-  public WorkerNode(Context<MapReduceMessage> context, MapReduceCluster cluster) {
+  public WorkerNode(Context<MapReduceMessage> context, MapReduceClusterSetup cluster) {
     Context<BlockMessage> storage = context.embed(Storage::new);
     this.context = context;
     this.dataNode = new DataNode(storage, cluster.storage());

@@ -8,7 +8,7 @@ import static dev.faultline.protocols.stream.config.FlinkConfig.NETWORK_MEMORY;
 import dev.faultline.protocols.kafka.config.SettingsBuilder;
 import dev.faultline.protocols.stream.connector.ConnectorConfig;
 import dev.faultline.protocols.stream.connector.DeliveryGuarantee;
-import dev.faultline.protocols.stream.connector.KafkaCluster;
+import dev.faultline.protocols.stream.connector.EmbeddedKafkaCluster;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
@@ -70,7 +70,7 @@ final class StreamConfigGenerator {
     int parallelism =
         idleness
             ? wanted
-            : Math.min(wanted, new KafkaCluster(connector, servers).inputPartitions());
+            : Math.min(wanted, new EmbeddedKafkaCluster(connector, servers).inputPartitions());
     int needed = Math.ceilDiv(parallelism, StreamConfig.TASK_MANAGERS.among(servers).size());
     flink
         .set("parallelism.default", parallelism)

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.stream.config;
 
 import dev.faultline.values.DataSize;
+import dev.faultline.values.RealSystemValueSyntax;
 import dev.faultline.values.UnsimulatedPropertyCatalog;
-import dev.faultline.values.ValueSyntax;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -11,23 +11,23 @@ import java.util.regex.Pattern;
 
 /** Flink's former names of options, and its syntax for values. */
 final class UnsimulatedFlinkOptions implements UnsimulatedPropertyCatalog {
-  private static final Map<Class<?>, ValueSyntax> SYNTAX =
+  private static final Map<Class<?>, RealSystemValueSyntax> SYNTAX =
       Map.of(
           Duration.class,
-              new ValueSyntax(
+              new RealSystemValueSyntax(
                   Pattern.compile(
                       "([0-9]{1,15}) *(|min|d|(?:milli|millisecond|sec|second|minute|hour|day)s?)"),
                   match -> duration(Long.parseLong(match.group(1)), match.group(2))),
           DataSize.class,
-              new ValueSyntax(
+              new RealSystemValueSyntax(
                   Pattern.compile("([0-9]{1,15}) *([kmg]?)b?"),
                   match -> size(match.group(1), match.group(2))),
           CheckpointingMode.class,
-              new ValueSyntax(
+              new RealSystemValueSyntax(
                   Pattern.compile("exactly_once|at_least_once"),
                   match -> match.group().toUpperCase(Locale.ROOT)),
           RestartStrategy.class,
-              new ValueSyntax(
+              new RealSystemValueSyntax(
                   Pattern.compile("off|disable|(fixed|exponential)delay"),
                   match -> match.group(1) == null ? "none" : match.group(1) + "-delay"));
 
@@ -51,7 +51,7 @@ final class UnsimulatedFlinkOptions implements UnsimulatedPropertyCatalog {
   }
 
   @Override
-  public Optional<ValueSyntax> syntaxOf(Class<?> type) {
+  public Optional<RealSystemValueSyntax> syntaxOf(Class<?> type) {
     return Optional.ofNullable(SYNTAX.get(type));
   }
 

@@ -5,7 +5,7 @@ import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Node;
 import dev.faultline.node.Shutdown;
 import dev.faultline.protocols.kafka.producer.ProducerNode;
-import dev.faultline.protocols.kafka.producer.RecordsService;
+import dev.faultline.protocols.kafka.producer.RecordsWorkloadService;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -59,7 +59,7 @@ class EmbeddedKafkaNode<M> implements Node<M>, ConnectionListener<M> {
 
   /** The client of the workload. */
   static final class Producer<M> extends EmbeddedKafkaNode<M>
-      implements Client<M, RecordsService.Send, RecordsService.Sent> {
+      implements Client<M, RecordsWorkloadService.Send, RecordsWorkloadService.Sent> {
     private final ProducerNode producer;
 
     Producer(ProducerNode producer, Function<M, KafkaMessage> unwrap) {
@@ -68,7 +68,8 @@ class EmbeddedKafkaNode<M> implements Node<M>, ConnectionListener<M> {
     }
 
     @Override
-    public void invoke(RecordsService.Send send, Consumer<Outcome<RecordsService.Sent>> done) {
+    public void invoke(
+        RecordsWorkloadService.Send send, Consumer<Outcome<RecordsWorkloadService.Sent>> done) {
       producer.invoke(send, done);
     }
   }

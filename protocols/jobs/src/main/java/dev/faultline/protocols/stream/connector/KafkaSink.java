@@ -3,8 +3,8 @@ package dev.faultline.protocols.stream.connector;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
-import dev.faultline.protocols.kafka.producer.Delivery;
 import dev.faultline.protocols.kafka.producer.Partitioner;
+import dev.faultline.protocols.kafka.producer.SendOutcome;
 import dev.faultline.protocols.kafka.producer.Sender;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
 import dev.faultline.protocols.kafka.rpc.NetworkClient;
@@ -25,7 +25,7 @@ public abstract sealed class KafkaSink extends KafkaClient
 
   KafkaSink(
       Context<KafkaMessage> outer,
-      KafkaCluster cluster,
+      EmbeddedKafkaCluster cluster,
       long attempt,
       int subtask,
       Runnable onFailure) {
@@ -40,7 +40,7 @@ public abstract sealed class KafkaSink extends KafkaClient
   /** Creates the configured sink. If a write fails, it closes itself and runs {@code onFailure}. */
   public static KafkaSink create(
       Context<KafkaMessage> context,
-      KafkaCluster cluster,
+      EmbeddedKafkaCluster cluster,
       long attempt,
       int subtask,
       Runnable onFailure) {
@@ -86,7 +86,7 @@ public abstract sealed class KafkaSink extends KafkaClient
         partition,
         new LogRecord.Payload<>(result),
         delivery -> {
-          if (delivery != Delivery.ACKNOWLEDGED) {
+          if (delivery != SendOutcome.ACKNOWLEDGED) {
             fail();
           }
         });

@@ -29,7 +29,7 @@ public final class KafkaSource extends KafkaClient {
   /** Starts to fetch, and runs {@code onRecords} whenever {@link #poll} may have more. */
   public KafkaSource(
       Context<KafkaMessage> outer,
-      KafkaCluster cluster,
+      EmbeddedKafkaCluster cluster,
       List<SourceOffset> start,
       Runnable onRecords) {
     super(outer);

@@ -10,7 +10,7 @@ final class NonTransactionalSink extends KafkaSink {
 
   NonTransactionalSink(
       Context<KafkaMessage> outer,
-      KafkaCluster cluster,
+      EmbeddedKafkaCluster cluster,
       long attempt,
       int subtask,
       Runnable onFailure) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * transaction has its own transactional id, because the next begins before it is committed.
  */
 final class TransactionalSink extends KafkaSink {
-  private final KafkaCluster cluster;
+  private final EmbeddedKafkaCluster cluster;
   private final Map<TopicPartition, CoordinatorClient> coordinators = new HashMap<>();
 
   // The open transaction.
@@ -45,7 +45,7 @@ final class TransactionalSink extends KafkaSink {
 
   TransactionalSink(
       Context<KafkaMessage> outer,
-      KafkaCluster cluster,
+      EmbeddedKafkaCluster cluster,
       long attempt,
       int subtask,
       Runnable onFailure) {

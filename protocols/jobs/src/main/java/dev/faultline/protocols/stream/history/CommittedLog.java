@@ -9,7 +9,7 @@ import dev.faultline.protocols.kafka.KafkaFact.Replicated;
 import dev.faultline.protocols.kafka.KafkaFact.ReplicationFact;
 import dev.faultline.protocols.kafka.KafkaFact.SegmentsDeleted;
 import dev.faultline.protocols.kafka.KafkaFact.Truncated;
-import dev.faultline.protocols.kafka.history.DivergentLogHistory;
+import dev.faultline.protocols.kafka.history.AppendedBatchHistory;
 import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogPosition;
 import dev.faultline.values.NodeId;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /** The batches of one partition below its high watermark. */
 final class CommittedLog {
   private final Consumer<LogEntry> onCommitted;
-  private final DivergentLogHistory tree = new DivergentLogHistory();
+  private final AppendedBatchHistory tree = new AppendedBatchHistory();
   private final NodeIdMap<LogPosition> replicaEnds = new NodeIdMap<>();
   private LogPosition committed = LogPosition.START;
   private int commitEpoch;

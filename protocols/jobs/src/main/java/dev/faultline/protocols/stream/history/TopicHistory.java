@@ -7,9 +7,9 @@ import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.LogRecord.TransactionMetadata;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.stream.connector.EmbeddedKafkaCluster;
 import dev.faultline.protocols.stream.connector.Event;
 import dev.faultline.protocols.stream.connector.InputRecord;
-import dev.faultline.protocols.stream.connector.KafkaCluster;
 import dev.faultline.protocols.stream.connector.WindowResult;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ public final class TopicHistory {
   private final List<OutputTopicReader> readers = new ArrayList<>();
   private Optional<String> loss = Optional.empty();
 
-  public TopicHistory(KafkaCluster cluster, Listener listener) {
+  public TopicHistory(EmbeddedKafkaCluster cluster, Listener listener) {
     this.listener = listener;
     for (TopicPartition partition : cluster.layout().partitions()) {
       if (partition.id() < cluster.inputPartitions()) {

@@ -41,8 +41,7 @@ final class DataflowChecker {
     }
     if (fact.subtask() != setup.subtaskOf(event.key())) {
       invariants.recordsInOrder.violated(
-          StreamAssertionExtractor.describe(event)
-              + " went to a subtask that does not own its key");
+          StreamFactSummarizer.describe(event) + " went to a subtask that does not own its key");
     }
     attempt.channel(fact.source(), fact.subtask()).records.add(event);
     split.emittedAt = fact.nanoTime();
@@ -57,12 +56,12 @@ final class DataflowChecker {
           ViolationMessage.withSignature(
               "a source emitted %s instead of that at offset %s",
               "a source emitted %s instead of the record at offset %s",
-              StreamAssertionExtractor.describe(event),
+              StreamFactSummarizer.describe(event),
               next));
     } else if (next >= topics.endOffset(event.partition())
         || !event.equals(topics.event(event.partition(), next))) {
       invariants.recordsInOrder.violated(
-          StreamAssertionExtractor.describe(event) + " differs from what Kafka has committed");
+          StreamFactSummarizer.describe(event) + " differs from what Kafka has committed");
     }
   }
 
@@ -77,7 +76,7 @@ final class DataflowChecker {
           "subtask "
               + fact.subtask()
               + " processed "
-              + StreamAssertionExtractor.describe(event)
+              + StreamFactSummarizer.describe(event)
               + ", which was not the next in its channel");
       return;
     }
@@ -98,7 +97,7 @@ final class DataflowChecker {
           ViolationMessage.withSignature(
               "%s was dropped before the watermark had passed its window",
               "%s was dropped as late before the watermark had passed its window",
-              StreamAssertionExtractor.describe(fact.event())));
+              StreamFactSummarizer.describe(fact.event())));
     }
   }
 

@@ -29,7 +29,7 @@ import dev.faultline.protocols.stream.connector.SinkFact.SinkOpened;
 import dev.faultline.protocols.stream.connector.SinkFact.SinkSnapshot;
 import dev.faultline.protocols.stream.connector.WindowResult;
 import dev.faultline.protocols.stream.history.EventWindowAssigner;
-import dev.faultline.protocols.stream.history.JobStatus;
+import dev.faultline.protocols.stream.history.JobStatusTracker;
 import dev.faultline.protocols.stream.history.KeyedWindow;
 import dev.faultline.protocols.stream.history.TopicHistory;
 import dev.faultline.protocols.stream.history.WindowedEventSet;
@@ -48,7 +48,7 @@ import java.util.Set;
 final class JobChecker implements TopicHistory.Listener {
   private final StreamJobSetup setup;
   private final StreamInvariants invariants;
-  private final JobStatus job;
+  private final JobStatusTracker job;
   private final TopicHistory topics;
   private final TransactionLog transactions = new TransactionLog();
   private final DataflowChecker dataflow;
@@ -63,7 +63,7 @@ final class JobChecker implements TopicHistory.Listener {
   JobChecker(StreamJobSetup setup, StreamInvariants invariants) {
     this.setup = setup;
     this.invariants = invariants;
-    this.job = new JobStatus(setup);
+    this.job = new JobStatusTracker(setup);
     this.topics = new TopicHistory(setup.cluster(), this);
     this.dataflow = new DataflowChecker(setup, topics, invariants);
     this.watermarks = new WatermarkChecker(setup, invariants);
@@ -150,7 +150,7 @@ final class JobChecker implements TopicHistory.Listener {
     }
     if (repeated != null) {
       invariants.noDuplicates.violated(
-          StreamAssertionExtractor.describe(repeated)
+          StreamFactSummarizer.describe(repeated)
               + " was committed twice in "
               + KeyedWindow.of(result));
     }
@@ -228,7 +228,7 @@ final class JobChecker implements TopicHistory.Listener {
                 && !dataflow.wasLate(event, end)) {
               missing.accept(
                   "the output lacks "
-                      + StreamAssertionExtractor.describe(event)
+                      + StreamFactSummarizer.describe(event)
                       + " in "
                       + new KeyedWindow(end, event.key()));
             }

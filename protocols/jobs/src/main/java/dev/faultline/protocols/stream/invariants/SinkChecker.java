@@ -14,7 +14,7 @@ import dev.faultline.protocols.stream.connector.SinkFact.ResultWritten;
 import dev.faultline.protocols.stream.connector.SinkFact.SinkOpened;
 import dev.faultline.protocols.stream.connector.SinkFact.SinkSnapshot;
 import dev.faultline.protocols.stream.connector.WindowResult;
-import dev.faultline.protocols.stream.history.JobStatus;
+import dev.faultline.protocols.stream.history.JobStatusTracker;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,7 +52,7 @@ final class SinkChecker {
   }
 
   private final StreamJobSetup setup;
-  private final JobStatus job;
+  private final JobStatusTracker job;
   private final TransactionLog log;
   private final StreamInvariants invariants;
   private final Map<SinkId, Sink> sinks = new HashMap<>();
@@ -71,7 +71,7 @@ final class SinkChecker {
   private Map<String, ProducerEpoch> ongoingAtRestart = new LinkedHashMap<>();
 
   SinkChecker(
-      StreamJobSetup setup, JobStatus job, TransactionLog log, StreamInvariants invariants) {
+      StreamJobSetup setup, JobStatusTracker job, TransactionLog log, StreamInvariants invariants) {
     this.setup = setup;
     this.job = job;
     this.log = log;

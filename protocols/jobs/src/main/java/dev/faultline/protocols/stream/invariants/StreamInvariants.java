@@ -27,57 +27,57 @@ public final class StreamInvariants extends PropertyChecker {
   final CheckedProperty recordsInOrder =
       declare(
           "records-in-order",
-          StreamAssertionExtractor::ofData,
+          StreamFactSummarizer::ofData,
           "A record that is skipped, repeated or reordered between Kafka and its window changes a result without any error.");
   final CheckedProperty watermarks =
       declare(
           "watermarks",
-          StreamAssertionExtractor::ofData,
+          StreamFactSummarizer::ofData,
           "A watermark that runs ahead of an active partition closes windows early, so records that are on time are dropped as late.");
   final CheckedProperty windowResults =
       declare(
           "window-results",
-          StreamAssertionExtractor::ofData,
+          StreamFactSummarizer::ofData,
           "A window must fire when the watermark passes it, with exactly the records that reached it in time, also after a restore.");
   final CheckedProperty consistentCheckpoints =
       declare(
           "consistent-checkpoints",
-          StreamAssertionExtractor::ofCheckpoint,
+          StreamFactSummarizer::ofCheckpoint,
           "A restart loses or repeats records unless the offsets and the state of all tasks in a checkpoint cover the same records.");
   final CheckedProperty restoresLatest =
       declare(
           "restores-latest",
-          StreamAssertionExtractor::ofLatestCheckpoint,
+          StreamFactSummarizer::ofLatestCheckpoint,
           "Output is committed when a checkpoint completes, so a restart from an older checkpoint would write that output again.");
   final CheckedProperty flushBeforeCheckpoint =
       declare(
           "flush-before-checkpoint",
-          StreamAssertionExtractor::ofCheckpoint,
+          StreamFactSummarizer::ofCheckpoint,
           "A result from before a checkpoint is never computed again, so a crash loses it if Kafka has not acknowledged it.");
   final CheckedProperty commitAfterCheckpoint =
       declare(
           "commit-after-checkpoint",
-          StreamAssertionExtractor::ofCheckpoint,
+          StreamFactSummarizer::ofCheckpoint,
           "After a commit before its checkpoint, a restart repeats the results. A late commit delays them, and loses them if the transaction times out.");
   final CheckedProperty transactionRecovery =
       declare(
           "transaction-recovery",
-          StreamAssertionExtractor::ofCheckpoint,
+          StreamFactSummarizer::ofCheckpoint,
           "A sink must commit the transactions of its checkpoint and abort the later ones, or output is lost or blocks its readers.");
   final CheckedProperty noDuplicates =
       declare(
           "no-duplicates",
-          StreamAssertionExtractor::ofData,
+          StreamFactSummarizer::ofData,
           "With exactly-once checkpoints and a transactional sink, readers rely on getting each record once in each of its windows.");
   final CheckedProperty noLoss =
       declare(
           "no-loss",
-          StreamAssertionExtractor::ofData,
+          StreamFactSummarizer::ofData,
           "Each input record must be in the output for each of its closed windows, unless it came after the watermark.");
   private final CheckedProperty catchesUp =
       declare(
           "catches-up",
-          StreamAssertionExtractor::ofData,
+          StreamFactSummarizer::ofData,
           "Once the faults have ended, a job must run again, process its backlog and commit its output without an operator's help.");
 
   private final JobChecker job;

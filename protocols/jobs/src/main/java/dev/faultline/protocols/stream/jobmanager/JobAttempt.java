@@ -5,8 +5,8 @@ import dev.faultline.protocols.stream.StreamFact.JobRunning;
 import dev.faultline.protocols.stream.StreamFact.JobStarted;
 import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.ClosableContext;
+import dev.faultline.protocols.stream.rpc.AttemptConnections;
 import dev.faultline.protocols.stream.rpc.Checkpoint;
-import dev.faultline.protocols.stream.rpc.Connections;
 import dev.faultline.protocols.stream.rpc.StreamMessage;
 import dev.faultline.protocols.stream.rpc.StreamMessage.Segment;
 import dev.faultline.protocols.stream.rpc.TaskMessage.AcknowledgeSource;
@@ -25,7 +25,7 @@ final class JobAttempt {
   private final long number;
   private final List<NodeId> placement;
   private final List<NodeId> taskManagers;
-  private final Connections connections;
+  private final AttemptConnections connections;
   private final CheckpointCoordinator coordinator;
   private int running;
 
@@ -39,7 +39,8 @@ final class JobAttempt {
     this.number = store.attempt();
     this.placement = placement;
     this.taskManagers = placement.stream().distinct().toList();
-    this.connections = new Connections(context, number, message -> handle((ToJobManager) message));
+    this.connections =
+        new AttemptConnections(context, number, message -> handle((ToJobManager) message));
     this.coordinator =
         new CheckpointCoordinator(node, setup, store, this::broadcast, onCheckpointsExpired);
   }

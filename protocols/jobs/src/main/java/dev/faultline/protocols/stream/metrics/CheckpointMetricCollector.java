@@ -12,7 +12,7 @@ import dev.faultline.protocols.stream.StreamFact.CheckpointTriggered;
 import dev.faultline.protocols.stream.StreamFact.JobStarted;
 import dev.faultline.protocols.stream.StreamFact.WindowSnapshot;
 import dev.faultline.protocols.stream.StreamJobSetup;
-import dev.faultline.protocols.stream.history.JobStatus;
+import dev.faultline.protocols.stream.history.JobStatusTracker;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Durations;
@@ -49,7 +49,7 @@ final class CheckpointMetricCollector {
 
   private final NodeId jobManager;
   private final MeasuredPeriod period;
-  private final JobStatus job;
+  private final JobStatusTracker job;
   private final SortedMap<Long, Long> triggeredAt = new TreeMap<>();
   private final List<Panel.Interval> states = new ArrayList<>();
   private final List<Panel.Interval> checkpoints = new ArrayList<>();
@@ -59,7 +59,7 @@ final class CheckpointMetricCollector {
   private int expired;
   private long alignment = -1;
 
-  CheckpointMetricCollector(StreamJobSetup setup, MeasuredPeriod period, JobStatus job) {
+  CheckpointMetricCollector(StreamJobSetup setup, MeasuredPeriod period, JobStatusTracker job) {
     this.jobManager = setup.jobManager();
     this.period = period;
     this.job = job;

@@ -14,7 +14,7 @@ import dev.faultline.protocols.stream.connector.SinkFact.ResultWritten;
 import dev.faultline.protocols.stream.connector.SinkFact.SinkSnapshot;
 import dev.faultline.protocols.stream.connector.WindowResult;
 import dev.faultline.protocols.stream.history.EventWindowAssigner;
-import dev.faultline.protocols.stream.history.JobStatus;
+import dev.faultline.protocols.stream.history.JobStatusTracker;
 import dev.faultline.protocols.stream.history.KeyedWindow;
 import dev.faultline.protocols.stream.history.TopicHistory;
 import dev.faultline.protocols.stream.history.WindowedEventSet;
@@ -49,7 +49,7 @@ final class OutputMetricCollector {
   private record Dropped(long afterCheckpoint, LateRecord fact) {}
 
   private final StreamJobSetup setup;
-  private final JobStatus job;
+  private final JobStatusTracker job;
   private final WindowedEventSet read;
   private final WindowedEventSet acknowledged;
   private final WindowedEventSet late;
@@ -65,7 +65,7 @@ final class OutputMetricCollector {
   private long results;
   private long duplicates;
 
-  OutputMetricCollector(StreamJobSetup setup, JobStatus job) {
+  OutputMetricCollector(StreamJobSetup setup, JobStatusTracker job) {
     this.setup = setup;
     this.job = job;
     this.read = new WindowedEventSet(setup);

@@ -11,7 +11,7 @@ import dev.faultline.protocols.stream.StreamFact.RecordEmitted;
 import dev.faultline.protocols.stream.StreamFact.TaskStopped;
 import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.Event;
-import dev.faultline.protocols.stream.history.JobStatus;
+import dev.faultline.protocols.stream.history.JobStatusTracker;
 import dev.faultline.protocols.stream.history.TopicHistory;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
@@ -34,7 +34,7 @@ final class SourceMetricCollector {
   private static final long NOT_BLOCKED = Long.MAX_VALUE;
 
   private final MeasuredPeriod period;
-  private final JobStatus job;
+  private final JobStatusTracker job;
   private final ConsumerLagSeries series;
   private long lag;
   private long replayed;
@@ -48,7 +48,7 @@ final class SourceMetricCollector {
   private final long[] blockedSince;
   private final long[] blockedNanos;
 
-  SourceMetricCollector(StreamJobSetup setup, MeasuredPeriod period, JobStatus job) {
+  SourceMetricCollector(StreamJobSetup setup, MeasuredPeriod period, JobStatusTracker job) {
     this.period = period;
     this.job = job;
     this.series = new ConsumerLagSeries(period.from(), period.to());

@@ -15,7 +15,7 @@ import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.Event;
 import dev.faultline.protocols.stream.connector.WindowResult;
 import dev.faultline.protocols.stream.history.ConfiguredJobGuarantees;
-import dev.faultline.protocols.stream.history.JobStatus;
+import dev.faultline.protocols.stream.history.JobStatusTracker;
 import dev.faultline.protocols.stream.history.TopicHistory;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public final class StreamJobMetricCollector
     implements LostWritesMetricCollector, TopicHistory.Listener {
   private final ConfiguredJobGuarantees promises;
-  private final JobStatus job;
+  private final JobStatusTracker job;
   private final TopicHistory topics;
   private final WindowLatencyMetricCollector latency;
   private final SourceMetricCollector sources;
@@ -42,7 +42,7 @@ public final class StreamJobMetricCollector
   public StreamJobMetricCollector(StreamJobSetup setup, long warmUpNanos, long durationNanos) {
     MeasuredPeriod period = new MeasuredPeriod(warmUpNanos, durationNanos);
     this.promises = new ConfiguredJobGuarantees(setup.config());
-    this.job = new JobStatus(setup);
+    this.job = new JobStatusTracker(setup);
     this.topics = new TopicHistory(setup.cluster(), this);
     this.latency = new WindowLatencyMetricCollector(period);
     this.sources = new SourceMetricCollector(setup, period, job);

@@ -10,7 +10,7 @@ public sealed interface StreamMessage {
 
   sealed interface ForTaskManager extends StreamMessage {}
 
-  /** A message of {@link Connections}. */
+  /** A message of {@link AttemptConnections}. */
   sealed interface Segment extends StreamMessage {
     long attempt();
   }

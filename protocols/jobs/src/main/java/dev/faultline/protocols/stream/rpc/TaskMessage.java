@@ -6,7 +6,7 @@ import dev.faultline.protocols.stream.rpc.Checkpoint.WindowState;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** A message within one attempt. {@link Connections} delivers it once and in order. */
+/** A message within one attempt. {@link AttemptConnections} delivers it once and in order. */
 public sealed interface TaskMessage {
   sealed interface ToTasks extends TaskMessage {}
 

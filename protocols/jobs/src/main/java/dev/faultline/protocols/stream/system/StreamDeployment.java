@@ -19,11 +19,11 @@ import dev.faultline.protocols.stream.config.FlinkConfig;
 import dev.faultline.protocols.stream.config.RestartStrategy;
 import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.connector.SinkFact;
-import dev.faultline.protocols.stream.invariants.RuntimeInvariants;
+import dev.faultline.protocols.stream.invariants.JobRuntimeInvariants;
 import dev.faultline.protocols.stream.invariants.StreamInvariants;
 import dev.faultline.protocols.stream.jobmanager.JobManagerNode;
 import dev.faultline.protocols.stream.metrics.StreamJobMetricCollector;
-import dev.faultline.protocols.stream.rpc.Connections;
+import dev.faultline.protocols.stream.rpc.AttemptConnections;
 import dev.faultline.protocols.stream.rpc.StreamMessage;
 import dev.faultline.protocols.stream.rpc.StreamMessage.KafkaFrame;
 import dev.faultline.protocols.stream.taskmanager.TaskManagerNode;
@@ -63,7 +63,7 @@ final class StreamDeployment
             context -> new JobManagerNode(context, setup))
         .leaders(setup.cluster().layout().plan().brokers())
         .invariants(() -> StreamInvariants.all(setup))
-        .invariants(() -> RuntimeInvariants.all(setup.config()))
+        .invariants(() -> JobRuntimeInvariants.all(setup.config()))
         .mustSee("window-emitted", SinkFact.ResultWritten.class)
         .maySee("checkpoint-completed", CheckpointCompleted.class)
         .goal(() ->
@@ -213,7 +213,7 @@ final class StreamDeployment
                 ? flink.maxBackoff()
                 : Duration.ZERO,
             JobManagerNode.RETRY_INTERVAL,
-            Connections.MAX_TIMEOUT,
+            AttemptConnections.MAX_TIMEOUT,
             config.restoreTime(),
             consumer.requestTimeout(),
             consumer.socketConnectionSetupTimeout(),

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.stream.system;
 
 import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
-import dev.faultline.protocols.kafka.producer.RecordsService;
+import dev.faultline.protocols.kafka.producer.RecordsWorkloadService;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.stream.StreamJobSetup;
@@ -30,7 +30,7 @@ public final class StreamProtocol extends DeclaredProtocol<StreamConfig> {
             ProtocolSpec.named(
                     NAME,
                     "A stream job on Kafka: keyed event-time windows, back pressure, checkpoints and transactional output (after Apache Flink).")
-                .services(RecordsService.NAME)
+                .services(RecordsWorkloadService.NAME)
                 .tiers(
                     StreamConfig.TASK_MANAGERS,
                     StreamConfig.JOB_MANAGERS,

@@ -6,8 +6,8 @@ import dev.faultline.protocols.stream.StreamJobSetup;
 import dev.faultline.protocols.stream.connector.ClosableContext;
 import dev.faultline.protocols.stream.connector.KafkaClient;
 import dev.faultline.protocols.stream.connector.SourceOffset;
+import dev.faultline.protocols.stream.rpc.AttemptConnections;
 import dev.faultline.protocols.stream.rpc.Checkpoint;
-import dev.faultline.protocols.stream.rpc.Connections;
 import dev.faultline.protocols.stream.rpc.StreamMessage;
 import dev.faultline.protocols.stream.rpc.StreamMessage.KafkaFrame;
 import dev.faultline.protocols.stream.rpc.StreamMessage.Segment;
@@ -55,7 +55,7 @@ final class DeployedTasks {
             NodeHardware.of(node),
             attempt,
             placement,
-            new Connections(context, attempt, message -> handle((ToTasks) message)));
+            new AttemptConnections(context, attempt, message -> handle((ToTasks) message)));
   }
 
   long attempt() {

@@ -5,7 +5,7 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
 import dev.faultline.protocols.stream.StreamFact;
 import dev.faultline.protocols.stream.StreamJobSetup;
-import dev.faultline.protocols.stream.rpc.Connections;
+import dev.faultline.protocols.stream.rpc.AttemptConnections;
 import dev.faultline.protocols.stream.rpc.StreamMessage;
 import dev.faultline.protocols.stream.rpc.TaskMessage.ToJobManager;
 import dev.faultline.protocols.stream.rpc.TaskMessage.ToTasks;
@@ -25,7 +25,7 @@ record TaskEnvironment(
     NodeHardwareModel hardware,
     long attempt,
     List<NodeId> placement,
-    Connections connections) {
+    AttemptConnections connections) {
   void sendToSubtask(int index, ToTasks message) {
     connections.send(placement.get(index), message);
   }

@@ -36,7 +36,7 @@ import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
 import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.blocks.config.StorageConfig;
-import dev.faultline.protocols.blocks.placement.Placement;
+import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Wiped;
@@ -55,7 +55,7 @@ class BlockInvariantsTest {
   private static final Fact STORED = new ReplicaStored(FIRST, Optional.empty());
   private static final long SECOND_NANOS = 1_000_000_000;
 
-  private InvariantRunner invariantRunner = judges(Placement.RACK_AWARE);
+  private InvariantRunner invariantRunner = judges(PlacementPolicyKind.RACK_AWARE);
   private int events;
   private int seen;
 
@@ -144,7 +144,7 @@ class BlockInvariantsTest {
 
   @Test
   void onlyOnePairCompletesTheCopysetOfANode() {
-    invariantRunner = judges(Placement.COPYSETS);
+    invariantRunner = judges(PlacementPolicyKind.COPYSETS);
     for (int second = 2; second <= 6; second++) {
       for (int third = second + 1; third <= 6; third++) {
         invariantRunner.on(placed(1, second, third), NodeId.of("m1"), 0, 0);
@@ -173,7 +173,9 @@ class BlockInvariantsTest {
   void copiesKeepTheirLimits() {
     invariantRunner =
         new InvariantRunner(
-            List.of(new ReReplicationLimitsInvariant(config(Placement.RANDOM, Optional.of(5)))));
+            List.of(
+                new ReReplicationLimitsInvariant(
+                    config(PlacementPolicyKind.RANDOM, Optional.of(5)))));
     accepts("m1", scheduled(2, 2, 5), scheduled(1, 4, 5));
     finds("m1", scheduled(2, 3, 5), "the limit is 2");
     finds("m1", scheduled(1, 5, 5), "the limit is 4");
@@ -259,7 +261,7 @@ class BlockInvariantsTest {
     return Arrays.stream(numbers).mapToObj(BlockInvariantsTest::node).toList();
   }
 
-  private static StorageConfig config(Placement placement, Optional<Integer> maxCopies) {
+  private static StorageConfig config(PlacementPolicyKind placement, Optional<Integer> maxCopies) {
     StorageConfig base = StorageConfig.DEFAULT;
     return new StorageConfig(
         base.hdfs(),
@@ -274,7 +276,7 @@ class BlockInvariantsTest {
         base.rpcRetry());
   }
 
-  private static InvariantRunner judges(Placement placement) {
+  private static InvariantRunner judges(PlacementPolicyKind placement) {
     InvariantRunner invariantRunner =
         new InvariantRunner(
             BlockInvariants.all(

@@ -3,8 +3,8 @@ package dev.faultline.protocols.blocks.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.faultline.protocols.blocks.placement.Placement;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
+import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import dev.faultline.protocols.blocks.placement.RackTopology;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -28,7 +28,7 @@ class DataLossRiskTest {
     "RANDOM, 5, 18, false"
   })
   void agreesWithTheEnumerationOfAllFailures(
-      Placement placement, int blocks, int failures, boolean degraded) {
+      PlacementPolicyKind placement, int blocks, int failures, boolean degraded) {
     PlacementPolicy policy = placement.policy(RackTopology.of(NODES, node -> node / 3), 3, 4);
     CopysetsInUse sets = new CopysetsInUse(NODES);
     int[] masks = new int[blocks];

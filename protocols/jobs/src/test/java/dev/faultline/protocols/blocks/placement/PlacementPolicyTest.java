@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlacementPolicyTest {
   private static final int[] NEW_BLOCK = {};
   private final RackTopology racks = RackTopology.of(60, node -> node / 10);
-  private final PlacementPolicy hdfs = Placement.RACK_AWARE.policy(racks, 3, 0);
+  private final PlacementPolicy hdfs = PlacementPolicyKind.RACK_AWARE.policy(racks, 3, 0);
   private final RandomGenerator random = new KeyedRandom(1);
 
   @Test
@@ -52,7 +52,7 @@ class PlacementPolicyTest {
 
   @Test
   void hdfsLimitsTheReplicasOfARack() {
-    PlacementPolicy six = Placement.RACK_AWARE.policy(racks, 6, 0);
+    PlacementPolicy six = PlacementPolicyKind.RACK_AWARE.policy(racks, 6, 0);
     for (int block = 0; block < 100; block++) {
       int[] holders = six.preloaded(block);
       assertThat(Arrays.stream(holders)).allMatch(node -> racks.countInRackOf(node, holders) <= 2);
@@ -61,7 +61,7 @@ class PlacementPolicyTest {
 
   @ParameterizedTest
   @EnumSource(names = {"RACK_AWARE", "COPYSETS"})
-  void aBlockInOneRackMovesOnlyToAnother(Placement placement) {
+  void aBlockInOneRackMovesOnlyToAnother(PlacementPolicyKind placement) {
     PlacementPolicy policy = placement.policy(racks, 3, 4);
     int[] holders = {0, 1, 2};
     assertThat(policy.needsAnotherRack(holders)).isTrue();
@@ -73,7 +73,7 @@ class PlacementPolicyTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyClusterGetsAsManyReplicasAsItHasUsableNodes(Placement placement) {
+  void everyClusterGetsAsManyReplicasAsItHasUsableNodes(PlacementPolicyKind placement) {
     for (int i = 0; i < 300; i++) {
       int nodes = random.nextInt(1, 12);
       int replication = random.nextInt(nodes) + 1;
@@ -97,7 +97,7 @@ class PlacementPolicyTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 4, 10})
   void eachNodeSharesBlocksWithAsManyAsTheScatterWidth(int width) {
-    PlacementPolicy policy = Placement.COPYSETS.policy(racks, 3, width);
+    PlacementPolicy policy = PlacementPolicyKind.COPYSETS.policy(racks, 3, width);
     for (int node = 0; node < 60; node++) {
       assertThat(blocksOf(policy, node).flatMapToInt(Arrays::stream).distinct()).hasSize(width + 1);
     }
@@ -105,7 +105,7 @@ class PlacementPolicyTest {
 
   @Test
   void aCopysetHasOneSubstituteUntilItsMemberReturns() {
-    PlacementPolicy policy = Placement.COPYSETS.policy(racks, 3, 6);
+    PlacementPolicy policy = PlacementPolicyKind.COPYSETS.policy(racks, 3, 6);
     Set<List<Integer>> repaired = new HashSet<>();
     for (int[] holders : blocksOf(policy, 7).toList()) {
       int[] left = DataNodeSets.without(holders, 7);
@@ -119,10 +119,10 @@ class PlacementPolicyTest {
 
   @Test
   void failuresAreANumberOrAShare() {
-    assertThat(FailTogether.parse("1%").of(5000)).isEqualTo(50);
-    assertThat(FailTogether.parse("9").of(300)).isEqualTo(9);
+    assertThat(CorrelatedFailureSize.parse("1%").of(5000)).isEqualTo(50);
+    assertThat(CorrelatedFailureSize.parse("9").of(300)).isEqualTo(9);
     for (String bad : List.of("0", "0%", "-1", "0.5", "101%", "many")) {
-      assertThatIllegalArgumentException().isThrownBy(() -> FailTogether.parse(bad));
+      assertThatIllegalArgumentException().isThrownBy(() -> CorrelatedFailureSize.parse(bad));
     }
   }
 

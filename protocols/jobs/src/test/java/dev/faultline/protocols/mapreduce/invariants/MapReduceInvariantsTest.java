@@ -8,19 +8,19 @@ import dev.faultline.check.Violation;
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockFact;
-import dev.faultline.protocols.blocks.Call;
-import dev.faultline.protocols.blocks.CallResult;
 import dev.faultline.protocols.blocks.Edit;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.FileStatus;
 import dev.faultline.protocols.blocks.LocatedBlock;
 import dev.faultline.protocols.blocks.MetadataFact;
-import dev.faultline.protocols.blocks.Status;
+import dev.faultline.protocols.blocks.NameNodeCall;
+import dev.faultline.protocols.blocks.NameNodeCallResult;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.AttemptOutcome;
 import dev.faultline.protocols.mapreduce.JobOutcome;
 import dev.faultline.protocols.mapreduce.JobPaths;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptComputed;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptEnded;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
@@ -109,8 +109,8 @@ class MapReduceInvariantsTest {
     finds(
         "deleted after",
         commit,
-        edit(new Call.Delete(JobPaths.temporary(1))),
-        edit(new Call.Delete(JobPaths.job(1))));
+        edit(new NameNodeCall.Delete(JobPaths.temporary(1))),
+        edit(new NameNodeCall.Delete(JobPaths.job(1))));
     finds("files of two attempts", moveFile(1, 0), moveFile(1, 1), moveFile(2, 0));
   }
 
@@ -372,8 +372,8 @@ class MapReduceInvariantsTest {
             config.storage());
   }
 
-  private MapReduceCluster cluster() {
-    return MapReduceCluster.of(
+  private MapReduceClusterSetup cluster() {
+    return MapReduceClusterSetup.of(
         config,
         PLAN,
         new MapReduceRules(),
@@ -427,13 +427,13 @@ class MapReduceInvariantsTest {
   }
 
   private Fact rename(String from, String to) {
-    return edit(new Call.Rename(from, to, false));
+    return edit(new NameNodeCall.Rename(from, to, false));
   }
 
-  private Fact edit(Call.Mutation mutation) {
+  private Fact edit(NameNodeCall.Mutation mutation) {
     return new MetadataFact.EditApplied(
         ++txid,
         new Edit(Optional.empty(), 0, mutation),
-        Optional.of(new CallResult.Done(Status.OK)));
+        Optional.of(new NameNodeCallResult.Done(FileOperationStatus.OK)));
   }
 }

@@ -47,7 +47,8 @@ class JobResultsTest {
       for (Stage parent : stage.parents()) {
         List<TaskOutput> all =
             outputs.subList(parent.firstTask(), parent.firstTask() + parent.tasks());
-        sources.addAll(stage.dependency() == Dependency.NARROW ? List.of(all.get(partition)) : all);
+        sources.addAll(
+            stage.dependency() == StageDependency.NARROW ? List.of(all.get(partition)) : all);
       }
       Collections.shuffle(sources, new KeyedRandom(task));
       List<KeyValue> input = sources.isEmpty() ? stage.read(partition) : new ArrayList<>();

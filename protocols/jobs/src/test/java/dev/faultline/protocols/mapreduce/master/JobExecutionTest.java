@@ -7,7 +7,7 @@ import dev.faultline.protocols.blocks.LocatedBlock;
 import dev.faultline.protocols.mapreduce.AttemptOutcome;
 import dev.faultline.protocols.mapreduce.AttemptStatus;
 import dev.faultline.protocols.mapreduce.AttemptStatus.Phase;
-import dev.faultline.protocols.mapreduce.MapReduceCluster;
+import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptEnded;
 import dev.faultline.protocols.mapreduce.MapReduceFact.OutputLost;
 import dev.faultline.protocols.mapreduce.MapReduceMessage;
@@ -36,7 +36,7 @@ class JobExecutionTest {
   private final Assignment[] assignments = new Assignment[3];
   private final long[] sessions = {1, 1, 1};
   private long sequence;
-  private MapReduceCluster cluster = SmallCluster.of(SmallCluster.config());
+  private MapReduceClusterSetup cluster = SmallCluster.of(SmallCluster.config());
   private JobExecution execution = started();
 
   private JobExecution started() {

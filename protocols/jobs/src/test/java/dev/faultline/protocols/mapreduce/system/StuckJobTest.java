@@ -7,7 +7,7 @@ import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.flow.FlowHandle;
 import dev.faultline.network.NetworkSettings;
-import dev.faultline.protocols.blocks.Status;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
 import dev.faultline.protocols.mapreduce.MapReduceRules;
 import dev.faultline.protocols.mapreduce.client.JobsService;
@@ -33,7 +33,8 @@ class StuckJobTest {
     MapReduceRules neverCommits =
         new MapReduceRules() {
           @Override
-          public FlowHandle commitJob(FileSystemClient files, int job, Consumer<Status> done) {
+          public FlowHandle commitJob(
+              FileSystemClient files, int job, Consumer<FileOperationStatus> done) {
             return super.commitJob(files, job, status -> {});
           }
         };

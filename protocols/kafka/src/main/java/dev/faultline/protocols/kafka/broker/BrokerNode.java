@@ -36,7 +36,7 @@ import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.MetadataResponse;
 import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
 import dev.faultline.protocols.kafka.rpc.SocketServer;
-import dev.faultline.protocols.kafka.transaction.LeaderChannel;
+import dev.faultline.protocols.kafka.transaction.PartitionLeaderChannel;
 import dev.faultline.protocols.kafka.transaction.TransactionCoordinator;
 import dev.faultline.protocols.kafka.transaction.TransactionParticipant;
 import dev.faultline.protocols.kit.PeriodicTimer;
@@ -64,7 +64,7 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
   private final ControllerChannel controller;
   private final BrokerLifecycle lifecycle;
   private final ReplicaManager replicas;
-  private final LeaderChannel leaders;
+  private final PartitionLeaderChannel leaders;
   private final TransactionParticipant participant;
   private final ProduceHandler produce;
   private final Map<TopicPartition, GroupCoordinator> groups = new HashMap<>();
@@ -88,7 +88,7 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
         new BrokerLifecycle(context, setup.broker().brokerHeartbeatInterval(), controller);
     this.replicas = new ReplicaManager(context, setup, network, controller::propose);
     this.leaders =
-        new LeaderChannel(
+        new PartitionLeaderChannel(
             network,
             replicas,
             setup.broker().requestTimeout(),

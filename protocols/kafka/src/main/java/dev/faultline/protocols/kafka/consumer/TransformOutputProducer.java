@@ -7,7 +7,7 @@ import dev.faultline.protocols.kafka.client.CoordinatorClient;
 import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.log.LogRecord.Data;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
-import dev.faultline.protocols.kafka.producer.Delivery;
+import dev.faultline.protocols.kafka.producer.SendOutcome;
 import dev.faultline.protocols.kafka.producer.Sender;
 import dev.faultline.protocols.kafka.producer.TransactionManager;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
@@ -63,7 +63,7 @@ final class TransformOutputProducer implements TransactionManager.Listener {
     for (long offset = input.from(); offset < input.end().offset() && !failed; offset++) {
       Data output = new Data(input.partition().id(), Math.toIntExact(offset));
       if (transactions == null) {
-        sender.send(target, output, delivery -> failed |= delivery != Delivery.ACKNOWLEDGED);
+        sender.send(target, output, delivery -> failed |= delivery != SendOutcome.ACKNOWLEDGED);
       } else {
         transactions.send(target, output);
       }

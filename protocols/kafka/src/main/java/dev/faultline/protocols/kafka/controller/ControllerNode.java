@@ -73,7 +73,7 @@ public final class ControllerNode implements Node<KafkaMessage>, LeaderProgram {
     this.metadata = new MetadataStateMachine(setup, this::applied);
     this.log =
         quorum.server(
-            new QuorumContext<>(context.embed(QuorumFrame::new), setup.plan().controllers()),
+            new ControllerLogContext<>(context.embed(QuorumFrame::new), setup.plan().controllers()),
             metadata,
             this);
     this.server = new SocketServer(context, this::handle);

@@ -37,7 +37,7 @@ public final class KafkaInvariants extends PropertyChecker {
               "one-leader-per-epoch",
               BecameLeader.class,
               "Two leaders in one epoch write different records that followers cannot tell apart.")
-          .claims(KafkaAssertionExtractor::ofReplicas);
+          .claims(KafkaFactSummarizer::ofReplicas);
   final CheckedProperty logMatching =
       declare(
           "log-matching",
@@ -48,13 +48,13 @@ public final class KafkaInvariants extends PropertyChecker {
               "candidate-completeness",
               Committed.class,
               "A replica that can be elected without a committed record loses it by becoming leader.")
-          .claims(KafkaAssertionExtractor::ofReplicas);
+          .claims(KafkaFactSummarizer::ofReplicas);
   final CheckedProperty committedIsReplicated =
       declare(
               "committed-is-replicated",
               Committed.class,
               "A record on fewer replicas or disks than the settings demand survives fewer failures than promised.")
-          .claims(KafkaAssertionExtractor::ofReplicas);
+          .claims(KafkaFactSummarizer::ofReplicas);
   final CheckedProperty acknowledgedIsCommitted =
       declare(
           "acknowledged-is-committed",
@@ -105,7 +105,7 @@ public final class KafkaInvariants extends PropertyChecker {
               "catches-up",
               Committed.class,
               "Once faults have ended, every replica must be in sync again and every group whose polls fit its timeouts must reach the end of the log.")
-          .claims(KafkaAssertionExtractor::ofReplicas)
+          .claims(KafkaFactSummarizer::ofReplicas)
           .checkedAtRest();
 
   private final KafkaClusterSetup setup;
@@ -152,7 +152,7 @@ public final class KafkaInvariants extends PropertyChecker {
   private CheckedProperty declare(String name, Class<? extends KafkaFact> subject, String reason) {
     return property("kafka/" + name, reason)
         .countedBy(() -> factCounts.get(subject)[0])
-        .claims(KafkaAssertionExtractor::ofCommits);
+        .claims(KafkaFactSummarizer::ofCommits);
   }
 
   private Supplier<Optional<PropertyStatus>> waiver(

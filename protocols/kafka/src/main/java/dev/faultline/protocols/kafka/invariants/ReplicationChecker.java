@@ -13,7 +13,7 @@ import dev.faultline.protocols.kafka.KafkaFact.ReplicationFact;
 import dev.faultline.protocols.kafka.KafkaFact.SegmentsDeleted;
 import dev.faultline.protocols.kafka.KafkaFact.Truncated;
 import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
-import dev.faultline.protocols.kafka.history.DivergentLogHistory;
+import dev.faultline.protocols.kafka.history.AppendedBatchHistory;
 import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogPosition;
 import dev.faultline.protocols.kafka.metadata.PartitionState;
@@ -50,7 +50,7 @@ final class ReplicationChecker {
     }
   }
 
-  final DivergentLogHistory tree = new DivergentLogHistory();
+  final AppendedBatchHistory tree = new AppendedBatchHistory();
   LogPosition committed = LogPosition.START;
   long logStartOffset;
 

@@ -10,7 +10,7 @@ import dev.faultline.protocols.kafka.KafkaFact.ReplicationFact;
 import dev.faultline.protocols.kafka.KafkaFact.SegmentsDeleted;
 import dev.faultline.protocols.kafka.KafkaFact.Truncated;
 import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
-import dev.faultline.protocols.kafka.history.DivergentLogHistory;
+import dev.faultline.protocols.kafka.history.AppendedBatchHistory;
 import dev.faultline.protocols.kafka.history.OpenTransactions;
 import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogPosition;
@@ -38,7 +38,7 @@ final class PartitionMetricCollector {
   /** The records that wait for each group that consumes the partition. */
   final List<ConsumerBacklog> backlogs = new ArrayList<>();
 
-  private final DivergentLogHistory tree = new DivergentLogHistory();
+  private final AppendedBatchHistory tree = new AppendedBatchHistory();
   private final NodeIdMap<LogPosition> ends = new NodeIdMap<>();
   private final List<ReplicationState> states = new ArrayList<>();
   private final OpenTransactions open = new OpenTransactions();

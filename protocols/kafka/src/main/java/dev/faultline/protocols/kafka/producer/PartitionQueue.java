@@ -38,7 +38,7 @@ final class PartitionQueue {
     return batch.records.size() >= batchRecords;
   }
 
-  ProducerBatch append(LogRecord record, Consumer<Delivery> callback, long now) {
+  ProducerBatch append(LogRecord record, Consumer<SendOutcome> callback, long now) {
     if (unsent.isEmpty() || isFull(unsent.getLast())) {
       unsent.addLast(new ProducerBatch(this, batches++, now));
     }

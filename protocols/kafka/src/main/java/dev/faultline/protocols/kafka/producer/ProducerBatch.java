@@ -13,7 +13,7 @@ final class ProducerBatch {
   final long number;
   final long createdAt;
   final List<LogRecord> records = new ArrayList<>();
-  final List<Consumer<Delivery>> callbacks = new ArrayList<>();
+  final List<Consumer<SendOutcome>> callbacks = new ArrayList<>();
 
   /** The batch as it is sent; null while it still takes records. */
   @Nullable RecordBatch closed;

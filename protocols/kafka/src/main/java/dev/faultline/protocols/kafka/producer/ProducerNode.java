@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A client that sends one record for each operation, in transactions if it has an id for them. */
 public final class ProducerNode
-    implements Client<KafkaMessage, RecordsService.Send, RecordsService.Sent>,
+    implements Client<KafkaMessage, RecordsWorkloadService.Send, RecordsWorkloadService.Sent>,
         ConnectionListener<KafkaMessage>,
         TransactionManager.Listener {
 
@@ -31,11 +31,14 @@ public final class ProducerNode
   }
 
   private record Write(
-      TopicPartition partition, LogRecord record, Consumer<Outcome<RecordsService.Sent>> done) {
-    void complete(Delivery delivery, String failure) {
+      TopicPartition partition,
+      LogRecord record,
+      Consumer<Outcome<RecordsWorkloadService.Sent>> done) {
+    void complete(SendOutcome delivery, String failure) {
       done.accept(
           switch (delivery) {
-            case ACKNOWLEDGED -> new Outcome.Ok<>(new RecordsService.Sent(partition.name()));
+            case ACKNOWLEDGED ->
+                new Outcome.Ok<>(new RecordsWorkloadService.Sent(partition.name()));
             case FAILED -> new Outcome.Failed<>(failure);
             case UNKNOWN -> new Outcome.Unknown<>();
           });
@@ -87,7 +90,8 @@ public final class ProducerNode
   }
 
   @Override
-  public void invoke(RecordsService.Send send, Consumer<Outcome<RecordsService.Sent>> done) {
+  public void invoke(
+      RecordsWorkloadService.Send send, Consumer<Outcome<RecordsWorkloadService.Sent>> done) {
     List<TopicPartition> topic = topics.get(records % topics.size());
     Write write =
         new Write(
@@ -95,7 +99,7 @@ public final class ProducerNode
             factory.create(send.key(), new Data(source, records++)),
             done);
     if (shutdown != null) {
-      write.complete(Delivery.FAILED, "closed");
+      write.complete(SendOutcome.FAILED, "closed");
     } else if (transactions == null) {
       sender.send(
           write.partition(), write.record(), delivery -> write.complete(delivery, "not delivered"));
@@ -132,11 +136,11 @@ public final class ProducerNode
   public void ended(TransactionOutcome outcome) {
     acceptsWrites = false;
     commitTimer.cancel();
-    Delivery delivery =
+    SendOutcome delivery =
         switch (outcome) {
-          case COMMITTED -> Delivery.ACKNOWLEDGED;
-          case ABORTED -> Delivery.FAILED;
-          case UNKNOWN -> Delivery.UNKNOWN;
+          case COMMITTED -> SendOutcome.ACKNOWLEDGED;
+          case ABORTED -> SendOutcome.FAILED;
+          case UNKNOWN -> SendOutcome.UNKNOWN;
         };
     inTransaction.forEach(write -> write.complete(delivery, "aborted"));
     inTransaction.clear();

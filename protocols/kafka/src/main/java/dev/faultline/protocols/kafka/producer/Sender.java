@@ -105,7 +105,7 @@ public final class Sender {
     producer = next;
   }
 
-  public void send(TopicPartition partition, LogRecord record, Consumer<Delivery> callback) {
+  public void send(TopicPartition partition, LogRecord record, Consumer<SendOutcome> callback) {
     PartitionQueue queue = queues.computeIfAbsent(partition, this::newQueue);
     ProducerBatch batch = queue.append(record, callback, context.nanoTime());
     if (batch.records.size() == 1) {
@@ -320,7 +320,7 @@ public final class Sender {
   private void acknowledge(ProducerBatch batch, LogPosition end) {
     context.report(
         new Acknowledged(batch.queue.partition, end, Objects.requireNonNull(batch.closed)));
-    complete(batch, Delivery.ACKNOWLEDGED);
+    complete(batch, SendOutcome.ACKNOWLEDGED);
   }
 
   private void fail(ProducerBatch batch) {
@@ -328,11 +328,12 @@ public final class Sender {
       if (batch.closed != null) {
         context.report(new SendFailed(batch.queue.partition, batch.closed.producer()));
       }
-      complete(batch, batch.inFlight || batch.mayBeWritten ? Delivery.UNKNOWN : Delivery.FAILED);
+      complete(
+          batch, batch.inFlight || batch.mayBeWritten ? SendOutcome.UNKNOWN : SendOutcome.FAILED);
     }
   }
 
-  private void complete(ProducerBatch batch, Delivery delivery) {
+  private void complete(ProducerBatch batch, SendOutcome outcome) {
     batch.done = true;
     batch.queue.remove(batch);
     while (!batches.isEmpty() && batches.getFirst().done) {
@@ -342,8 +343,8 @@ public final class Sender {
       context.report(new WorkPending(false));
     }
     route(batch.queue);
-    for (Consumer<Delivery> callback : batch.callbacks) {
-      callback.accept(delivery);
+    for (Consumer<SendOutcome> callback : batch.callbacks) {
+      callback.accept(outcome);
     }
     notifyIfFlushed();
   }

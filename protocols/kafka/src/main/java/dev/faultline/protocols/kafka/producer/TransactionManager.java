@@ -87,7 +87,7 @@ public final class TransactionManager {
                 partition,
                 record,
                 delivery -> {
-                  if (delivery != Delivery.ACKNOWLEDGED && transaction == number) {
+                  if (delivery != SendOutcome.ACKNOWLEDGED && transaction == number) {
                     fail();
                   }
                 }));

@@ -22,7 +22,7 @@ public final class KafkaMeasurements {
     MetricReportSection section =
         MetricReportSection.of(values)
             .withRows(KafkaSummaryFormatter.rows(log))
-            .withJson(KafkaMetricGate.KEY, KafkaMetricsJson.of(log))
+            .withJson(KafkaThresholdAlias.KEY, KafkaMetricsJson.of(log))
             .withCharts(new KafkaCharts(log))
             // Beside the lost records, "lost" would read as data loss.
             .withTerms(

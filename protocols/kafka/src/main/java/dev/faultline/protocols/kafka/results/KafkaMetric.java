@@ -50,7 +50,7 @@ public enum KafkaMetric {
   public Metric metric() {
     String column = "log_" + name().toLowerCase(Locale.ROOT) + (isDuration() ? "_ms" : "");
     return named(
-        MetricAlias.of(KafkaMetricGate.KEY)
+        MetricAlias.of(KafkaThresholdAlias.KEY)
             .inColumn(column)
             .withLowerBoundsIn("log_lower_bounds")
             .listed(listing(), subjectKind() + "s"));
@@ -58,7 +58,7 @@ public enum KafkaMetric {
 
   /** Returns the metric of one topic or group. */
   Metric metric(String subject) {
-    return named(MetricAlias.of(KafkaMetricGate.KEY))
+    return named(MetricAlias.of(KafkaThresholdAlias.KEY))
         .about(MetricSubject.of(subjectKind(), subject));
   }
 

@@ -8,7 +8,7 @@ import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.flawed.FlawTrackingKafkaRules;
 import dev.faultline.protocols.kafka.flawed.KafkaFlaws;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
-import dev.faultline.protocols.kafka.producer.RecordsService;
+import dev.faultline.protocols.kafka.producer.RecordsWorkloadService;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Deployment;
@@ -31,7 +31,7 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
             ProtocolSpec.named(
                     NAME,
                     "A model of Apache Kafka 4: replicated partitions, idempotent and transactional producers, and consumer groups (after its KIPs).")
-                .services(RecordsService.NAME)
+                .services(RecordsWorkloadService.NAME)
                 .tiers(
                     ResolvedClusterConfig.BROKERS,
                     ResolvedClusterConfig.CONTROLLERS,

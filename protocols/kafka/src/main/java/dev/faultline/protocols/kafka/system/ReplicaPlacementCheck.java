@@ -2,7 +2,7 @@ package dev.faultline.protocols.kafka.system;
 
 import dev.faultline.network.Placement;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
-import dev.faultline.protocols.kit.UnevenPlacement;
+import dev.faultline.protocols.kit.UnevenPlacementFinder;
 import dev.faultline.simulation.Misfit;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,7 @@ final class ReplicaPlacementCheck {
   private ReplicaPlacementCheck() {}
 
   static Optional<Misfit> of(ClusterLayout layout, List<Placement.Site> all) {
-    UnevenPlacement uneven = new UnevenPlacement(layout.plan().brokers(), all);
+    UnevenPlacementFinder uneven = new UnevenPlacementFinder(layout.plan().brokers(), all);
     return layout.partitions().stream()
         .flatMap(partition ->
             uneven

@@ -43,13 +43,16 @@ public final class TransactionCoordinator {
   private final Context<?> context;
   private final BrokerConfig config;
   private final PartitionLeader leader;
-  private final LeaderChannel channel;
+  private final PartitionLeaderChannel channel;
   private final Timer expiration;
   private final Map<String, TransactionMetadata> transactions = new LinkedHashMap<>();
 
   /** Loads the log, and completes the transactions that an earlier coordinator decided. */
   public TransactionCoordinator(
-      Context<?> context, BrokerConfig config, PartitionLeader leader, LeaderChannel channel) {
+      Context<?> context,
+      BrokerConfig config,
+      PartitionLeader leader,
+      PartitionLeaderChannel channel) {
     this.context = context;
     this.config = config;
     this.leader = leader;

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /** What the leader of a partition does for transactions: it verifies writes and appends markers. */
 public record TransactionParticipant(
-    KafkaClusterSetup setup, ReplicaManager replicas, LeaderChannel channel) {
+    KafkaClusterSetup setup, ReplicaManager replicas, PartitionLeaderChannel channel) {
   /** How often a leader retries while the producer's previous transaction completes. */
   private static final int RETRIES = 5;
 

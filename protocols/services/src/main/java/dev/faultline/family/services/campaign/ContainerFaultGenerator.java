@@ -12,7 +12,7 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.fault.FaultParameterSource;
-import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.OrchestrationSpec;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
@@ -31,7 +31,7 @@ import java.util.Optional;
  *
  * @param sizes draws the magnitudes of faults
  */
-record ContainerFaultGenerator(FaultParameterGenerator sizes, Orchestration parts) {
+record ContainerFaultGenerator(FaultParameterGenerator sizes, OrchestrationSpec parts) {
 
   private static final List<Integer> COUNTS = List.of(1, 1, 2, 2, 3, 4, 6);
 

@@ -7,7 +7,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.scenario.fault.Scene;
-import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.OrchestrationSpec;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.List;
  * @param includesPods whether services, pods and the control plane are targets too
  */
 record ContainerFaultParameterSource(
-    FaultParameterGenerator sizes, Orchestration parts, boolean includesPods)
+    FaultParameterGenerator sizes, OrchestrationSpec parts, boolean includesPods)
     implements FaultParameterSource {
 
   private static final double POD_PROBABILITY = 0.55;

@@ -24,7 +24,7 @@ import dev.faultline.scenario.fault.Scene;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Healing;
-import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.OrchestrationSpec;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.WorkloadSettings;
@@ -97,7 +97,7 @@ record ContainerScenarioGenerator(
     }
     draft.recovery = beyondBudget || base.recovery() == Healing.NONE ? Healing.NONE : Healing.ALL;
     draft.faults = new ArrayList<>(pinned.includes(Kept.FAULTS) ? base.faults() : List.of());
-    Orchestration system = Orchestration.of(deployment).orElseThrow();
+    OrchestrationSpec system = OrchestrationSpec.of(deployment).orElseThrow();
     Scene scene = ScenarioGenerator.scene(draft, deployment).withServices(system.services());
     ContainerFaultGenerator faults =
         new ContainerFaultGenerator(

@@ -1,18 +1,18 @@
 package dev.faultline.family.services.campaign;
 
-import dev.faultline.campaign.shrink.FamilyShrinker;
-import dev.faultline.campaign.swarm.FamilyGenerator;
+import dev.faultline.campaign.shrink.ShrinkRestrictionsPlugin;
 import dev.faultline.campaign.swarm.PinnedScenarioSections;
+import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
 import dev.faultline.campaign.tolerance.Assumption;
 import dev.faultline.campaign.tolerance.Condition;
-import dev.faultline.campaign.tolerance.FamilyTolerance;
 import dev.faultline.campaign.tolerance.FaultBudgetAssumptions;
+import dev.faultline.campaign.tolerance.ToleranceTestPlugin;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.OrchestrationSpec;
 import java.util.List;
 
 /**
@@ -20,11 +20,11 @@ import java.util.List;
  * shrinking keep it and its load: a failure of any other would say nothing about it.
  */
 public final class ServicesCampaignPlugin
-    implements FamilyGenerator, FamilyShrinker, FamilyTolerance {
+    implements ScenarioGeneratorPlugin, ShrinkRestrictionsPlugin, ToleranceTestPlugin {
 
   @Override
   public boolean appliesTo(Scenario scenario, Protocols protocols) {
-    return Orchestration.of(protocols.deploy(scenario.system())).isPresent();
+    return OrchestrationSpec.of(protocols.deploy(scenario.system())).isPresent();
   }
 
   @Override
@@ -52,7 +52,7 @@ public final class ServicesCampaignPlugin
 
   @Override
   public List<Assumption> assumptions(List<Assumption> ofBudget, Deployment<?> system) {
-    return Orchestration.of(system).isEmpty()
+    return OrchestrationSpec.of(system).isEmpty()
         ? ofBudget
         : ofBudget.stream().map(ServicesCampaignPlugin::forContainers).toList();
   }

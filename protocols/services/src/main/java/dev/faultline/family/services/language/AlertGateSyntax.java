@@ -4,21 +4,21 @@ import dev.faultline.check.Validation;
 import dev.faultline.protocols.services.metrics.FalseAlertThreshold;
 import dev.faultline.protocols.services.metrics.TimeToPageThreshold;
 import dev.faultline.scenario.Check;
-import dev.faultline.scenario.FamilyLanguage;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.LanguageExtensions;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLanguagePlugin;
 import dev.faultline.scenario.ThresholdCodecs;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.form.WordListFormatter;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.OrchestrationSpec;
 import java.util.List;
 import java.util.Optional;
 
 /** The gates {@code timeToPage} and {@code falsePages}, which need a system with monitoring. */
-public final class AlertGateSyntax implements FamilyLanguage {
+public final class AlertGateSyntax implements ScenarioLanguagePlugin {
   private static final String TIME_TO_PAGE = "timeToPage";
 
   @Override
@@ -39,7 +39,7 @@ public final class AlertGateSyntax implements FamilyLanguage {
       if (scenario.checks().get(i) instanceof Check.Limit(Validation gate)
           && (gate instanceof TimeToPageThreshold || gate instanceof FalseAlertThreshold)) {
         Value check = root.get("checks").orElseThrow().items(Codecs.TEXT).get(i);
-        requireMonitoring(scenario, Orchestration.of(deployment), check);
+        requireMonitoring(scenario, OrchestrationSpec.of(deployment), check);
         if (gate instanceof TimeToPageThreshold time) {
           time.fault().ifPresent(id -> requireFault(scenario, id, check));
         }
@@ -48,8 +48,8 @@ public final class AlertGateSyntax implements FamilyLanguage {
   }
 
   private static void requireMonitoring(
-      Scenario scenario, Optional<Orchestration> system, Value check) {
-    if (system.filter(Orchestration::isMonitored).isEmpty()) {
+      Scenario scenario, Optional<OrchestrationSpec> system, Value check) {
+    if (system.filter(OrchestrationSpec::isMonitored).isEmpty()) {
       throw check.error(
           system.isEmpty()
               ? scenario.system().protocol() + " has no monitoring"

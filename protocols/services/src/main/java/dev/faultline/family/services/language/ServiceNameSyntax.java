@@ -1,10 +1,10 @@
 package dev.faultline.family.services.language;
 
 import dev.faultline.callgraph.PodNames;
-import dev.faultline.scenario.FamilyLanguage;
-import dev.faultline.scenario.form.FamilyNames;
+import dev.faultline.scenario.ScenarioLanguagePlugin;
+import dev.faultline.scenario.form.ExtraNodeNames;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.OrchestrationSpec;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -12,15 +12,15 @@ import java.util.Optional;
 /**
  * Lets faults name the infrastructure nodes, the services, and their pods, {@code api-1} onwards.
  */
-public final class ServiceNameSyntax implements FamilyLanguage {
+public final class ServiceNameSyntax implements ScenarioLanguagePlugin {
   @Override
-  public Optional<FamilyNames> names(Deployment<?> system) {
-    return Orchestration.of(system).map(ServiceNameSyntax::names);
+  public Optional<ExtraNodeNames> names(Deployment<?> system) {
+    return OrchestrationSpec.of(system).map(ServiceNameSyntax::names);
   }
 
-  private static FamilyNames names(Orchestration system) {
+  private static ExtraNodeNames names(OrchestrationSpec system) {
     List<String> services = system.graph().services();
-    return new FamilyNames(
+    return new ExtraNodeNames(
         system.infrastructure().stream().map(NodeId::name).toList(),
         services,
         name -> PodNames.serviceOf(name).filter(services::contains).isPresent(),

@@ -1,14 +1,14 @@
 package dev.faultline.family.services.page;
 
 import dev.faultline.callgraph.CallGraphFigures;
-import dev.faultline.reports.page.FamilyPageData;
 import dev.faultline.reports.page.Packed;
 import dev.faultline.reports.page.PageRun;
+import dev.faultline.reports.page.ReportPagePlugin;
 import java.util.Map;
 import java.util.Optional;
 
 /** Supplies the data of the service map and of the traces. */
-public final class ServicesPageData implements FamilyPageData {
+public final class ServicesPageData implements ReportPagePlugin {
 
   @Override
   public Map<String, Record> of(PageRun run, int share) {

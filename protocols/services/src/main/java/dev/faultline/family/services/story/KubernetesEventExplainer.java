@@ -4,7 +4,7 @@ import dev.faultline.callgraph.Alert;
 import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.ClusterEvent;
 import dev.faultline.callgraph.ClusterLog;
-import dev.faultline.reports.story.FamilyExplainer;
+import dev.faultline.reports.story.RunExplainerPlugin;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Describes what the orchestrator and the monitor of a system of services did. */
-public final class KubernetesEventExplainer implements FamilyExplainer {
+public final class KubernetesEventExplainer implements RunExplainerPlugin {
   private static final int MAX_EVENTS = 4;
   private static final int MAX_INCOMPLETE = 2;
   private static final String RESTART_REASON =

@@ -5,11 +5,11 @@ import dev.faultline.callgraph.Telemetry;
 import dev.faultline.node.ContainerRuntime;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.Answer;
+import dev.faultline.protocols.balancer.AttemptTransport;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.BalancerRules;
 import dev.faultline.protocols.balancer.RequestAttemptSender;
 import dev.faultline.protocols.balancer.RetryingCaller;
-import dev.faultline.protocols.balancer.Transport;
 import dev.faultline.protocols.balancer.UpstreamPool;
 import dev.faultline.protocols.balancer.health.HostSet;
 import dev.faultline.protocols.balancer.policy.Host;
@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  * The client of one process for one service. It adds a connection pool and Kubernetes' endpoints to
  * the balancer's policies, retries, hedging, budgets and breaker.
  */
-final class DownstreamServiceClient implements Transport<DownstreamServiceClient.Call>, HostSet {
+final class DownstreamServiceClient
+    implements AttemptTransport<DownstreamServiceClient.Call>, HostSet {
 
   private final Context<ServicesMessage> context;
   private final ResolvedCallEdge edge;

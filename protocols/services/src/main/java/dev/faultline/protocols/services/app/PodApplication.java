@@ -1,7 +1,7 @@
 package dev.faultline.protocols.services.app;
 
 import dev.faultline.node.ConnectionListener;
-import dev.faultline.node.ContainerProcess;
+import dev.faultline.node.ContainerContext;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Shutdown;
@@ -48,7 +48,7 @@ public final class PodApplication
   private static final Duration GO_AWAY_TIMEOUT = Duration.ofSeconds(1);
 
   private final Context<ServicesMessage> context;
-  private final ContainerProcess process;
+  private final ContainerContext process;
   private final ResolvedService service;
   private final Release release;
   private final KubernetesSafetyRules rules;
@@ -58,7 +58,7 @@ public final class PodApplication
   private final RequestCounters counters;
   private final RequestHandlerContext handlers;
   private final DuplicateFilter duplicates = new DuplicateFilter();
-  private final Optional<ConnectionLimit> connections;
+  private final Optional<DatabaseConnectionLimiter> connections;
 
   /** The callers that keep their connections alive. */
   private final SequencedSet<NodeId> keptAlive = new LinkedHashSet<>();
@@ -90,7 +90,7 @@ public final class PodApplication
       boolean isWarm) {}
 
   public PodApplication(
-      Context<ServicesMessage> context, ContainerProcess process, Environment environment) {
+      Context<ServicesMessage> context, ContainerContext process, Environment environment) {
     this.context = context;
     this.process = process;
     this.service = environment.service();
@@ -102,7 +102,7 @@ public final class PodApplication
         new DownstreamClients(context, service.edges(), environment.endpoints(), tracer, rules);
     this.threads = new ThreadPool(context, service.spec().process());
     this.counters = new RequestCounters(environment.plan().latencyBounds());
-    this.connections = service.spec().database().map(ConnectionLimit::new);
+    this.connections = service.spec().database().map(DatabaseConnectionLimiter::new);
     this.handlers =
         new RequestHandlerContext(
             context,

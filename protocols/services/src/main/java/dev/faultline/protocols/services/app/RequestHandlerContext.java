@@ -1,6 +1,6 @@
 package dev.faultline.protocols.services.app;
 
-import dev.faultline.node.ContainerProcess;
+import dev.faultline.node.ContainerContext;
 import dev.faultline.node.Context;
 import dev.faultline.order.Release;
 import dev.faultline.protocols.client.TimerQueue;
@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 record RequestHandlerContext(
     Context<ServicesMessage> context,
-    ContainerProcess process,
+    ContainerContext process,
     Release release,
     DownstreamClients callers,
     Tracer tracer,

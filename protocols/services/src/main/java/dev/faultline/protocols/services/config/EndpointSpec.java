@@ -25,7 +25,7 @@ public record EndpointSpec(
         @DefinesWork
         @About("Further time in which it holds its thread but no CPU, such as for I/O.")
         Distribution waitTime,
-    @About("The calls to other services, one after the other.") List<Step> calls) {
+    @About("The calls to other services, one after the other.") List<CallStep> calls) {
 
   @Defaults
   public static final EndpointSpec DEFAULT =

@@ -14,7 +14,7 @@ public record IngressSpec(
             "The share of requests for each service/endpoint, together 100%. If omitted, the endpoints of the services that no other calls get equal shares.")
         SortedMap<String, Share> routes,
     @About("The client settings for each service that the ingress calls.")
-        SortedMap<String, EdgeSettings> edges) {
+        SortedMap<String, CallEdgeSettings> edges) {
 
   private static final double TOLERANCE = 1e-6;
 

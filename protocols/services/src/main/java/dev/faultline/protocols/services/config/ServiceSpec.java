@@ -26,14 +26,14 @@ public record ServiceSpec(
     @About("What the service can be asked to do, by name.")
         SortedMap<String, EndpointSpec> endpoints,
     @About("The client settings for each service that this one calls.")
-        SortedMap<String, EdgeSettings> edges,
+        SortedMap<String, CallEdgeSettings> edges,
     @About("Makes it a read-through cache: wait and calls apply only to misses.")
         Optional<CacheSpec> cache,
     @About("Makes it a database: one pod is the primary, and the others are standbys.")
         Optional<DatabaseSpec> database,
     @Inline ProcessSpec process,
     @Inline PodSpec pod,
-    @About("How a rollout replaces the pods.") Strategy strategy,
+    @About("How a rollout replaces the pods.") DeploymentStrategy strategy,
     @About("How long a pod must be ready before a rollout counts it as available.")
         int minReadySeconds,
     @About("How long a rollout may make no progress before it is reported as stalled.")
@@ -54,7 +54,7 @@ public record ServiceSpec(
           Optional.empty(),
           ProcessSpec.DEFAULT,
           PodSpec.DEFAULT,
-          Strategy.DEFAULT,
+          DeploymentStrategy.DEFAULT,
           0,
           600,
           Optional.empty(),

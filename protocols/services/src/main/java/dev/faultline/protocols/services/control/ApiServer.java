@@ -22,7 +22,7 @@ import dev.faultline.protocols.services.ServicesMessage.Write;
 import dev.faultline.protocols.services.config.DisruptionBudget;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ClusterState;
-import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -84,7 +84,7 @@ public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.St
   public ApiServer(
       Context<ServicesMessage> context,
       ResolvedCallGraph plan,
-      InitialState initial,
+      InitialClusterState initial,
       KubernetesSafetyRules rules) {
     super(context, COMPACT_EVERY);
     this.plan = plan;

@@ -23,31 +23,31 @@ final class Autoscaler {
   private static final Duration CPU_INITIALIZATION_PERIOD = Duration.ofMinutes(5);
   private static final Duration INITIAL_READINESS_DELAY = Duration.ofSeconds(30);
 
-  private final ControlLoop loop;
+  private final ControllerContext shared;
   private final ResolvedService service;
   private final AutoscalerSpec spec;
   private final PodMetrics metrics;
   private @Nullable ScalingLimiter limiter;
   private long requestedNanos;
 
-  Autoscaler(ControlLoop loop, ResolvedService service, PodMetrics metrics) {
-    this.loop = loop;
+  Autoscaler(ControllerContext shared, ResolvedService service, PodMetrics metrics) {
+    this.shared = shared;
     this.service = service;
     this.spec = service.spec().autoscaler().orElseThrow();
     this.metrics = metrics;
   }
 
   void start() {
-    PeriodicTimer.start(loop.context(), "autoscaler", SYNC_PERIOD, this::sync);
+    PeriodicTimer.start(shared.context(), "autoscaler", SYNC_PERIOD, this::sync);
   }
 
   private void sync() {
-    ServiceDeployment deployment = loop.state().deployment(service.index());
+    ServiceDeployment deployment = shared.state().deployment(service.index());
     int current = deployment.replicas();
-    if (!loop.watch().isSynced() || current == 0) {
+    if (!shared.watch().isSynced() || current == 0) {
       return;
     }
-    long now = loop.context().nanoTime();
+    long now = shared.context().nanoTime();
     ScalingLimiter limits =
         Objects.requireNonNullElseGet(limiter, () -> new ScalingLimiter(spec, current, now));
     limiter = limits;
@@ -59,7 +59,7 @@ final class Autoscaler {
     }
     if (desired != current) {
       requestedNanos = now;
-      loop.watch().write(List.of(deployment.scaledTo(desired)));
+      shared.watch().write(List.of(deployment.scaledTo(desired)));
     }
   }
 
@@ -85,7 +85,7 @@ final class Autoscaler {
     List<Double> values = new ArrayList<>();
     int unready = 0;
     int missing = 0;
-    for (Pod pod : loop.state().pods(service.index()).stream().filter(Pod::isActive).toList()) {
+    for (Pod pod : shared.state().pods(service.index()).stream().filter(Pod::isActive).toList()) {
       Optional<PodMetrics.Sample> sample = metrics.of(pod, metric);
       if (pod.status().isRunning() && sample.isEmpty()) {
         missing++;
@@ -100,8 +100,8 @@ final class Autoscaler {
 
   /** Returns whether a pod's CPU use may still be that of its startup. */
   private boolean isStarting(Pod pod, PodMetrics.Sample sample) {
-    Duration age = loop.times().age(pod);
-    Duration sinceTransition = loop.times().sinceReadinessChanged(pod);
+    Duration age = shared.times().age(pod);
+    Duration sinceTransition = shared.times().sinceReadinessChanged(pod);
     if (age.compareTo(CPU_INITIALIZATION_PERIOD) < 0) {
       return !pod.status().isReady()
           || sinceTransition.compareTo(sample.age().plus(PodApplication.METRIC_RESOLUTION)) < 0;

@@ -14,14 +14,14 @@ import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.ClusterState;
-import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
 /** Runs the controllers on one cache of the cluster's state, as kube-controller-manager does. */
 public final class ControllerManager implements Node<ServicesMessage> {
 
-  private final ControlLoop loop;
+  private final ControllerContext shared;
   private final DeploymentController deployments;
   private final NodeLifecycleController nodes;
   private final PodMetrics metrics;
@@ -33,34 +33,34 @@ public final class ControllerManager implements Node<ServicesMessage> {
   public ControllerManager(
       Context<ServicesMessage> context,
       ResolvedCallGraph plan,
-      InitialState initial,
+      InitialClusterState initial,
       KubernetesSafetyRules rules) {
-    this.loop =
-        new ControlLoop(
+    this.shared =
+        new ControllerContext(
             context,
             plan,
             rules,
             new ClusterState(initial.objects()),
             new PodTransitionTimes(context),
             new ApiWatch(context, Scope.ALL, this::changed));
-    this.deployments = new DeploymentController(loop);
-    this.nodes = new NodeLifecycleController(loop);
+    this.deployments = new DeploymentController(shared);
+    this.nodes = new NodeLifecycleController(shared);
     this.metrics = new PodMetrics(context);
     this.autoscalers =
         plan.services().stream()
             .filter(service -> service.spec().autoscaler().isPresent())
-            .map(service -> new Autoscaler(loop, service, metrics))
+            .map(service -> new Autoscaler(shared, service, metrics))
             .toList();
     this.databases =
         plan.services().stream()
             .filter(service -> service.spec().database().isPresent())
-            .map(service -> new FailoverController(loop, service))
+            .map(service -> new FailoverController(shared, service))
             .toList();
   }
 
   @Override
   public void start() {
-    loop.watch().start();
+    shared.watch().start();
     nodes.start();
     autoscalers.forEach(Autoscaler::start);
     databases.forEach(FailoverController::start);
@@ -69,7 +69,7 @@ public final class ControllerManager implements Node<ServicesMessage> {
   @Override
   public void receive(NodeId from, ServicesMessage message) {
     switch (message) {
-      case WatchEvents events -> loop.watch().receive(events);
+      case WatchEvents events -> shared.watch().receive(events);
       case RenewLease(NodeId host) -> nodes.leaseRenewed(host);
       case PodUsage usage -> metrics.add(usage);
       case Pong pong -> databases.forEach(database -> database.responded(from));
@@ -80,10 +80,10 @@ public final class ControllerManager implements Node<ServicesMessage> {
   private void changed(List<ApiObject> objects) {
     for (ApiObject object : objects) {
       if (object instanceof Pod pod) {
-        loop.times().changed(loop.state().pod(pod.service(), pod.name()), pod);
+        shared.times().changed(shared.state().pod(pod.service(), pod.name()), pod);
         metrics.changed(pod);
       }
-      loop.state().put(object);
+      shared.state().put(object);
       ApiServer.serviceOf(object).forEach(deployments::markDirty);
     }
     nodes.apiServerResponded();
@@ -92,6 +92,6 @@ public final class ControllerManager implements Node<ServicesMessage> {
 
   @Override
   public Record view() {
-    return new View(loop.watch().revision());
+    return new View(shared.watch().revision());
   }
 }

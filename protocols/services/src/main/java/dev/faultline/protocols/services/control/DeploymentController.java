@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
  */
 final class DeploymentController {
 
-  private final ControlLoop loop;
+  private final ControllerContext shared;
 
   /** The services to reconcile. One stays dirty until a reconciliation has nothing to write. */
   private final BitSet dirty = new BitSet();
@@ -57,11 +57,11 @@ final class DeploymentController {
     }
   }
 
-  DeploymentController(ControlLoop loop) {
-    this.loop = loop;
-    this.availability = new TimerQueue<>(loop.context(), "minReadySeconds", this::reconcile);
+  DeploymentController(ControllerContext shared) {
+    this.shared = shared;
+    this.availability = new TimerQueue<>(shared.context(), "minReadySeconds", this::reconcile);
     this.progressDeadlines =
-        new TimerQueue<>(loop.context(), "progress deadline", this::reportStall);
+        new TimerQueue<>(shared.context(), "progress deadline", this::reportStall);
   }
 
   /** Returns a pending pod. A database's pod starts as a standby. */
@@ -86,9 +86,9 @@ final class DeploymentController {
   }
 
   private void reconcile(int index) {
-    ResolvedService service = loop.plan().service(index);
-    ServiceDeployment deployment = loop.state().deployment(index);
-    Collection<Pod> all = loop.state().pods(index);
+    ResolvedService service = shared.plan().service(index);
+    ServiceDeployment deployment = shared.state().deployment(index);
+    Collection<Pod> all = shared.state().pods(index);
     List<Pod> active = all.stream().filter(Pod::isActive).toList();
     List<ReplicaSet> sets =
         new ReplicaSetSizer(
@@ -108,7 +108,7 @@ final class DeploymentController {
     dirty.set(index, !changes.isEmpty() || !next.equals(deployment));
     if (dirty.get(index)) {
       changes.addFirst(next);
-      loop.watch().write(changes);
+      shared.watch().write(changes);
     }
     awaitAvailability(service, active);
     trackProgress(service, deployment, active);
@@ -152,14 +152,14 @@ final class DeploymentController {
         .thenComparing(pod -> isAvailable(service, pod))
         .thenComparing(pod -> !pod.isStandby())
         .thenComparingLong(pod -> -perHost.getOrDefault(pod.host(), 0L))
-        .thenComparing(loop.times()::sinceReadinessChanged)
+        .thenComparing(shared.times()::sinceReadinessChanged)
         .thenComparingInt(pod -> -pod.status().restarts())
         .thenComparingInt(pod -> -pod.number());
   }
 
   private int countedAvailable(ResolvedService service, List<Pod> active, Template template) {
     int existing = (int) active.stream().filter(pod -> pod.template().equals(template)).count();
-    return loop.rules().availableForRollout(available(service, active, template), existing);
+    return shared.rules().availableForRollout(available(service, active, template), existing);
   }
 
   private int available(ResolvedService service, List<Pod> active, Template template) {
@@ -175,7 +175,7 @@ final class DeploymentController {
 
   private Duration untilAvailable(ResolvedService service, Pod pod) {
     return Duration.ofSeconds(service.spec().minReadySeconds())
-        .minus(loop.times().sinceReadinessChanged(pod));
+        .minus(shared.times().sinceReadinessChanged(pod));
   }
 
   private void awaitAvailability(ResolvedService service, List<Pod> active) {
@@ -201,7 +201,7 @@ final class DeploymentController {
             deployment.template().revision(),
             updated,
             active.size() - updated,
-            loop.state().healthyPods(service.index()),
+            shared.state().healthyPods(service.index()),
             active.stream().filter(pod -> isAvailable(service, pod)).count());
     Progress before = progress.put(service.index(), now);
     if (before == null || now.isBeyond(before)) {
@@ -211,11 +211,12 @@ final class DeploymentController {
   }
 
   private void reportStall(int service) {
-    ServiceDeployment deployment = loop.state().deployment(service);
-    loop.context()
+    ServiceDeployment deployment = shared.state().deployment(service);
+    shared
+        .context()
         .report(
             new ServicesFact.RolloutStalled(deployment.name(), deployment.template().revision()));
     String text = deployment.name() + " stalls: its rollout exceeds progressDeadlineSeconds";
-    loop.context().report(new Telemetry.Logged(ClusterEvent.Kind.ROLLOUT, text));
+    shared.context().report(new Telemetry.Logged(ClusterEvent.Kind.ROLLOUT, text));
   }
 }

@@ -23,7 +23,7 @@ final class FailoverController {
 
   private static final Duration PING_INTERVAL = Duration.ofSeconds(1);
 
-  private final ControlLoop loop;
+  private final ControllerContext shared;
   private final ResolvedService service;
   private final long failoverNanos;
 
@@ -35,30 +35,31 @@ final class FailoverController {
   /** When the primary last responded while it was ready, or else was first seen as the primary. */
   private long servedNanos;
 
-  FailoverController(ControlLoop loop, ResolvedService service) {
-    this.loop = loop;
+  FailoverController(ControllerContext shared, ResolvedService service) {
+    this.shared = shared;
     this.service = service;
     this.failoverNanos = service.spec().database().orElseThrow().failover().toNanos();
   }
 
   void start() {
-    PeriodicTimer.start(loop.context(), "database monitor", PING_INTERVAL, this::monitor);
+    PeriodicTimer.start(shared.context(), "database monitor", PING_INTERVAL, this::monitor);
   }
 
   void responded(NodeId name) {
-    loop.state()
+    shared
+        .state()
         .pod(service.index(), name)
         .ifPresent(pod -> {
-          responses.put(name, loop.context().nanoTime());
+          responses.put(name, shared.context().nanoTime());
           if (pod.routing() == Routing.READY) {
-            servedNanos = loop.context().nanoTime();
+            servedNanos = shared.context().nanoTime();
           }
         });
   }
 
   private void monitor() {
-    long now = loop.context().nanoTime();
-    Collection<Pod> pods = loop.state().pods(service.index());
+    long now = shared.context().nanoTime();
+    Collection<Pod> pods = shared.state().pods(service.index());
     Optional<Pod> primary = pods.stream().filter(pod -> !pod.isStandby()).findFirst();
     if (!primary.map(Pod::name).equals(knownPrimary)) {
       knownPrimary = primary.map(Pod::name);
@@ -72,17 +73,18 @@ final class FailoverController {
     }
     pods.stream()
         .filter(pod -> pod.status().isRunning())
-        .forEach(pod -> loop.context().send(pod.name(), new Ping()));
+        .forEach(pod -> shared.context().send(pod.name(), new Ping()));
   }
 
   private void promote(Pod standby, Optional<Pod> primary) {
     List<Pod> changes = new ArrayList<>(List.of(standby.asStandby(false)));
     primary.ifPresent(old -> changes.add(old.asStandby(true)));
-    loop.watch().write(changes);
+    shared.watch().write(changes);
   }
 
   private boolean isResponding(Pod pod) {
     Long responded = responses.get(pod.name());
-    return responded != null && loop.context().nanoTime() - responded < 2 * PING_INTERVAL.toNanos();
+    return responded != null
+        && shared.context().nanoTime() - responded < 2 * PING_INTERVAL.toNanos();
   }
 }

@@ -18,7 +18,7 @@ import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.ClusterState;
-import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,7 +62,8 @@ public final class Kubectl implements Node<ServicesMessage>, ClusterOperator {
 
   private record View(int rollouts, long revision) {}
 
-  public Kubectl(Context<ServicesMessage> context, ResolvedCallGraph plan, InitialState initial) {
+  public Kubectl(
+      Context<ServicesMessage> context, ResolvedCallGraph plan, InitialClusterState initial) {
     this.context = context;
     this.plan = plan;
     this.state = new ClusterState(initial.objects());

@@ -35,7 +35,7 @@ final class NodeLifecycleController {
   /** After so long a silence, missing leases say more about the API server than about hosts. */
   private static final Duration API_SERVER_TIMEOUT = ApiWatch.RESYNC_PERIOD.multipliedBy(3);
 
-  private final ControlLoop loop;
+  private final ControllerContext shared;
   private final Context<?> context;
   private final SequencedMap<String, Zone> zones = new LinkedHashMap<>();
   private final SequencedMap<NodeId, Long> leases = new LinkedHashMap<>();
@@ -55,11 +55,11 @@ final class NodeLifecycleController {
     private OptionalLong lastTaint = OptionalLong.empty();
   }
 
-  NodeLifecycleController(ControlLoop loop) {
-    this.loop = loop;
-    this.context = loop.context();
+  NodeLifecycleController(ControllerContext shared) {
+    this.shared = shared;
+    this.context = shared.context();
     this.apiServerHeard = context.nanoTime();
-    for (HostState host : loop.state().hosts()) {
+    for (HostState host : shared.state().hosts()) {
       String zone = PodPlacer.zoneOf(context.topology().locality(host.name()));
       zones.computeIfAbsent(zone, name -> new Zone()).hosts.add(host.name());
       leases.put(host.name(), context.nanoTime());
@@ -72,9 +72,9 @@ final class NodeLifecycleController {
 
   void leaseRenewed(NodeId name) {
     leases.put(name, context.nanoTime());
-    HostState host = loop.state().host(name);
+    HostState host = shared.state().host(name);
     if (!host.isReady()) {
-      loop.watch().write(List.of(new HostState(name, true, host.isCordoned())));
+      shared.watch().write(List.of(new HostState(name, true, host.isCordoned())));
     }
   }
 
@@ -97,42 +97,44 @@ final class NodeLifecycleController {
     if (isApiServerSilent()) {
       return;
     }
-    boolean isAllDown = loop.state().hosts().stream().noneMatch(HostState::isReady);
+    boolean isAllDown = shared.state().hosts().stream().noneMatch(HostState::isReady);
     if (wasAllDown && !isAllDown) {
       resetLeases();
     }
     wasAllDown = isAllDown;
     leases.forEach(this::checkLease);
-    taints.keySet().removeIf(host -> isAllDown || loop.state().host(host).isReady());
+    taints.keySet().removeIf(host -> isAllDown || shared.state().host(host).isReady());
     if (!isAllDown) {
       zones.values().forEach(this::taintNext);
     }
     if (!taints.isEmpty()) {
-      loop.watch()
-          .write(loop.state().pods().filter(this::mustEvict).map(Pod::terminating).toList());
+      shared
+          .watch()
+          .write(shared.state().pods().filter(this::mustEvict).map(Pod::terminating).toList());
     }
   }
 
   private void checkLease(NodeId name, long renewed) {
-    HostState host = loop.state().host(name);
-    Duration grace = loop.plan().config().cluster().nodeMonitorGracePeriod();
+    HostState host = shared.state().host(name);
+    Duration grace = shared.plan().config().cluster().nodeMonitorGracePeriod();
     if (host.isReady() && context.nanoTime() - renewed > grace.toNanos()) {
       List<ApiObject> changes =
           new ArrayList<>(List.of(new HostState(name, false, host.isCordoned())));
-      loop.state()
+      shared
+          .state()
           .pods()
           .filter(pod -> pod.isOn(name) && pod.status().isReady())
           .forEach(
               pod -> changes.add(pod.with(new PodStatus(true, false, pod.status().restarts()))));
-      loop.watch().write(changes);
+      shared.watch().write(changes);
     }
   }
 
   /** A partly disrupted zone is tainted slowly, or not at all; one that is all down, normally. */
   private void taintNext(Zone zone) {
     List<NodeId> unready =
-        zone.hosts.stream().filter(host -> !loop.state().host(host).isReady()).toList();
-    zone.queue.removeIf(host -> loop.state().host(host).isReady());
+        zone.hosts.stream().filter(host -> !shared.state().host(host).isReady()).toList();
+    zone.queue.removeIf(host -> shared.state().host(host).isReady());
     unready.stream().filter(host -> !taints.containsKey(host)).forEach(zone.queue::add);
     boolean isPartlyDisrupted =
         unready.size() > 2
@@ -150,7 +152,7 @@ final class NodeLifecycleController {
   }
 
   private boolean mustEvict(Pod pod) {
-    int toleration = loop.plan().service(pod.service()).spec().pod().tolerationSeconds();
+    int toleration = shared.plan().service(pod.service()).spec().pod().tolerationSeconds();
     return pod.isActive()
         && pod.host()
             .map(taints::get)

@@ -18,7 +18,7 @@ import dev.faultline.protocols.services.config.TopologyKey;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.protocols.services.watch.ClusterState;
-import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -106,7 +106,7 @@ public final class PodPlacer {
   }
 
   /** Returns the cluster at time 0; a pod that fits no host is left pending. */
-  public static InitialState initialState(
+  public static InitialClusterState initialState(
       ResolvedCallGraph plan, List<NodeId> hosts, Function<NodeId, Locality> localities) {
     List<ApiObject> objects = new ArrayList<>();
     List<Pod> pods = new ArrayList<>();
@@ -132,7 +132,7 @@ public final class PodPlacer {
     for (Pod pod : pods) {
       objects.add(placer.place(pod).map(bound -> bound.with(PodStatus.READY)).orElse(pod));
     }
-    return InitialState.of(objects, plan.services().size());
+    return InitialClusterState.of(objects, plan.services().size());
   }
 
   /** Binds a pod to the best host and reserves its resources; empty if no host is feasible. */

@@ -3,7 +3,7 @@ package dev.faultline.protocols.services.control;
 import dev.faultline.protocols.services.ApiObject.ReplicaSet;
 import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
 import dev.faultline.protocols.services.ApiObject.Template;
-import dev.faultline.protocols.services.config.Strategy;
+import dev.faultline.protocols.services.config.DeploymentStrategy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 final class ReplicaSetSizer {
 
   private final ServiceDeployment deployment;
-  private final Strategy strategy;
+  private final DeploymentStrategy strategy;
   private final ToIntFunction<Template> available;
   private final int desired;
   private final List<Template> templates = new ArrayList<>();
@@ -26,7 +26,9 @@ final class ReplicaSetSizer {
 
   /** Prepares a step; {@code available} counts the available pods of a template. */
   ReplicaSetSizer(
-      ServiceDeployment deployment, Strategy strategy, ToIntFunction<Template> available) {
+      ServiceDeployment deployment,
+      DeploymentStrategy strategy,
+      ToIntFunction<Template> available) {
     this.deployment = deployment;
     this.strategy = strategy;
     this.available = available;
@@ -48,7 +50,7 @@ final class ReplicaSetSizer {
   List<ReplicaSet> step(boolean hasOldPods) {
     if (deployment.status().scaledFor() != desired && total() > 0) {
       scale();
-    } else if (strategy.type() == Strategy.Type.RECREATE) {
+    } else if (strategy.type() == DeploymentStrategy.Type.RECREATE) {
       Arrays.fill(sizes, 0, newest, 0);
       sizes[newest] = hasOldPods ? sizes[newest] : desired;
     } else if (!scaleUpNew()) {

@@ -11,7 +11,7 @@ import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.ClusterState;
-import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,7 +34,8 @@ public final class Scheduler implements Node<ServicesMessage> {
 
   private record View(int pending, long revision) {}
 
-  public Scheduler(Context<ServicesMessage> context, ResolvedCallGraph plan, InitialState initial) {
+  public Scheduler(
+      Context<ServicesMessage> context, ResolvedCallGraph plan, InitialClusterState initial) {
     this.context = context;
     this.plan = plan;
     this.state = new ClusterState(initial.objects());

@@ -4,7 +4,7 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.services.ServicesFact;
-import dev.faultline.protocols.services.config.Strategy;
+import dev.faultline.protocols.services.config.DeploymentStrategy;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -49,7 +49,7 @@ public record RolloutBoundsInvariant(ResolvedCallGraph plan) implements Invarian
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     ServicesFact.RolloutStepped step = (ServicesFact.RolloutStepped) fact;
-    Strategy strategy = plan.service(step.service().name()).spec().strategy();
+    DeploymentStrategy strategy = plan.service(step.service().name()).spec().strategy();
     int maxPods = step.replicas() + strategy.maxSurge(step.replicas());
     int minReady = step.replicas() - strategy.maxUnavailable(step.replicas());
     if (step.created() > 0 && step.pods() > maxPods) {

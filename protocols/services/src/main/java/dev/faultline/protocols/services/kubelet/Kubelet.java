@@ -29,7 +29,7 @@ import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.EndpointTable;
-import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.HashSet;
@@ -62,7 +62,7 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
   public Kubelet(
       Context<ServicesMessage> context,
       ResolvedCallGraph plan,
-      InitialState initial,
+      InitialClusterState initial,
       KubernetesSafetyRules rules) {
     this.context = context;
     this.watch = new ApiWatch(context, Scope.NODE, this::changed);

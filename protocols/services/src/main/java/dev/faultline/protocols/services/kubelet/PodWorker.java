@@ -1,7 +1,7 @@
 package dev.faultline.protocols.services.kubelet;
 
 import dev.faultline.callgraph.Telemetry;
-import dev.faultline.node.Container;
+import dev.faultline.node.ContainerHandle;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.services.ApiObject.Pod;
@@ -41,7 +41,7 @@ final class PodWorker {
   private final Pod pod;
   private final ResolvedService service;
   private final PodSpec spec;
-  private final Container<ServicesMessage> container;
+  private final ContainerHandle<ServicesMessage> container;
   private final ImagePuller image;
   private final Map<ProbeKind, Prober> probers = new EnumMap<>(ProbeKind.class);
   private final BackOff backOff = BackOff.ofRestarts();

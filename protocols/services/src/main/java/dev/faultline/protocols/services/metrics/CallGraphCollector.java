@@ -8,7 +8,7 @@ import dev.faultline.callgraph.CallGraphFigures.Replicas;
 import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.callgraph.ClusterEvent;
 import dev.faultline.callgraph.Telemetry;
-import dev.faultline.fault.ContainerGroupTraffic;
+import dev.faultline.fault.ContainerGroupReachability;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the {@link CallGraphFigures} of a run from the facts that its services report. */
-public final class CallGraphCollector implements MetricCollector, ContainerGroupTraffic {
+public final class CallGraphCollector implements MetricCollector, ContainerGroupReachability {
 
   private final CallGraph graph;
   private final Period period;

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The metrics of each service and each edge, which a {@link CallGraphGate} can limit. */
+/** The metrics of each service and each edge, which a {@link CallGraphThresholdAlias} can limit. */
 final class CallGraphMetrics {
   static final String SERVICE = "service";
   static final String EDGE = "edge";

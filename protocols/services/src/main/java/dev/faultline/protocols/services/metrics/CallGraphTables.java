@@ -4,7 +4,7 @@ import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
 import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.callgraph.CallStats;
-import dev.faultline.figures.Table;
+import dev.faultline.figures.FormattedMetricTable;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.math.BigDecimal;
@@ -33,15 +33,15 @@ final class CallGraphTables {
 
   private CallGraphTables() {}
 
-  static List<Table> of(CallGraphFigures figures) {
-    Table services =
+  static List<FormattedMetricTable> of(CallGraphFigures figures) {
+    FormattedMetricTable services =
         table(
             "services",
             List.of("calls", "availability", "p99", "ready pods", "restarts", "cores", "throttled"),
             figures.services(),
             SERVICE_SEVERITY,
             CallGraphTables::row);
-    Table edges =
+    FormattedMetricTable edges =
         table(
             "edges",
             List.of("calls", "failed", "attempts per call", "p99"),
@@ -51,8 +51,8 @@ final class CallGraphTables {
     return figures.edges().isEmpty() ? List.of(services) : List.of(services, edges);
   }
 
-  private static Table.Row row(ServiceFigures service) {
-    return new Table.Row(
+  private static FormattedMetricTable.Row row(ServiceFigures service) {
+    return new FormattedMetricTable.Row(
         service.name(),
         List.of(
             NumberFormats.count(service.calls().calls()),
@@ -64,9 +64,9 @@ final class CallGraphTables {
             small(100 * service.throttledShare()) + " %"));
   }
 
-  private static Table.Row row(EdgeFigures edge) {
+  private static FormattedMetricTable.Row row(EdgeFigures edge) {
     CallStats calls = edge.calls();
-    return new Table.Row(
+    return new FormattedMetricTable.Row(
         edge.edge().toString(),
         List.of(
             NumberFormats.count(calls.calls()),
@@ -76,12 +76,12 @@ final class CallGraphTables {
   }
 
   /** Keeps the order of the call graph, so that callers stay above their callees. */
-  private static <T> Table table(
+  private static <T> FormattedMetricTable table(
       String heading,
       List<String> columns,
       List<T> all,
       Comparator<T> severity,
-      Function<T, Table.Row> row) {
+      Function<T, FormattedMetricTable.Row> row) {
     List<T> worst = all.stream().sorted(severity.reversed()).limit(SHOWN).toList();
     String note =
         "the worst "
@@ -91,7 +91,7 @@ final class CallGraphTables {
             + " "
             + heading
             + "; --json has all";
-    return new Table(
+    return new FormattedMetricTable(
         heading,
         columns,
         all.stream().filter(worst::contains).map(row).toList(),
@@ -104,21 +104,21 @@ final class CallGraphTables {
 
   private static String availability(CallStats calls) {
     return calls.calls() == 0
-        ? Table.NONE
+        ? FormattedMetricTable.NONE
         : NumberFormats.percent(perCall(calls.succeeded(), calls), Rounding.DOWN);
   }
 
   /** Rounds down, as the gate on this figure does in its message. */
   private static String attemptsPerCall(CallStats calls) {
     return calls.calls() == 0
-        ? Table.NONE
+        ? FormattedMetricTable.NONE
         : BigDecimal.valueOf(calls.attempts())
             .divide(BigDecimal.valueOf(calls.calls()), 2, RoundingMode.DOWN)
             .toPlainString();
   }
 
   private static String p99(CallStats calls) {
-    return calls.succeeded() == 0 ? Table.NONE : NumberFormats.duration(calls.p99());
+    return calls.succeeded() == 0 ? FormattedMetricTable.NONE : NumberFormats.duration(calls.p99());
   }
 
   private static String readyPods(ServiceFigures service) {

@@ -19,7 +19,7 @@ import dev.faultline.protocols.services.monitoring.ScrapeJob.Origin;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.ClusterState;
-import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ public final class Prometheus implements Node<ServicesMessage> {
   private record View(int targets, List<String> firing) {}
 
   public Prometheus(
-      Context<ServicesMessage> context, ResolvedCallGraph plan, InitialState initial) {
+      Context<ServicesMessage> context, ResolvedCallGraph plan, InitialClusterState initial) {
     this.context = context;
     this.plan = plan;
     this.spec = plan.config().monitoring().orElseThrow();

@@ -2,7 +2,7 @@ package dev.faultline.protocols.services.plan;
 
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.protocols.balancer.system.PolicyRegistry;
-import dev.faultline.protocols.services.config.EdgeSettings;
+import dev.faultline.protocols.services.config.CallEdgeSettings;
 import dev.faultline.protocols.services.config.MonitoringSpec;
 import dev.faultline.protocols.services.config.ServiceSpec;
 import dev.faultline.protocols.services.config.ServicesConfig;
@@ -81,10 +81,10 @@ final class CallGraphResolver {
 
   /** Adds the edges of one caller to the graph, and returns the resolver of its calls. */
   private CallResolver addEdges(
-      String caller, NavigableSet<String> callees, SortedMap<String, EdgeSettings> given) {
+      String caller, NavigableSet<String> callees, SortedMap<String, CallEdgeSettings> given) {
     List<ResolvedCallEdge> outgoing = new ArrayList<>();
     for (String callee : callees) {
-      EdgeSettings settings = given.getOrDefault(callee, EdgeSettings.DEFAULT);
+      CallEdgeSettings settings = given.getOrDefault(callee, CallEdgeSettings.DEFAULT);
       outgoing.add(
           new ResolvedCallEdge(
               edges.size(),

@@ -4,7 +4,7 @@ import dev.faultline.callgraph.CallGraph;
 import dev.faultline.callgraph.PodNames;
 import dev.faultline.protocols.balancer.policy.BuiltInPolicy;
 import dev.faultline.protocols.balancer.policy.Feedback;
-import dev.faultline.protocols.services.config.EdgeSettings;
+import dev.faultline.protocols.services.config.CallEdgeSettings;
 import dev.faultline.protocols.services.config.MonitoringSpec;
 import dev.faultline.protocols.services.config.ServiceSpec;
 import dev.faultline.protocols.services.config.ServicesConfig;
@@ -67,7 +67,10 @@ record CallGraphValidator(ServicesConfig config, ServiceReferenceResolver declar
   }
 
   private void requireValidEdges(
-      String caller, String ofCaller, SortedMap<String, EdgeSettings> edges, Set<String> callees) {
+      String caller,
+      String ofCaller,
+      SortedMap<String, CallEdgeSettings> edges,
+      Set<String> callees) {
     edges.forEach((callee, settings) -> {
       String path = ofCaller + ".edges." + callee;
       declared.service(callee, path);

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.services.plan;
 
 import dev.faultline.protocols.services.config.CallSpec;
+import dev.faultline.protocols.services.config.CallStep;
 import dev.faultline.protocols.services.config.EndpointSpec;
-import dev.faultline.protocols.services.config.Step;
 import dev.faultline.protocols.services.plan.ResolvedEndpoint.StepPlan;
 import dev.faultline.protocols.services.plan.ServiceReferenceResolver.Endpoint;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ record CallResolver(
   ResolvedEndpoint endpoint(Endpoint endpoint) {
     EndpointSpec spec = declared.spec(endpoint);
     List<StepPlan> steps = new ArrayList<>();
-    for (Step step : spec.calls()) {
+    for (CallStep step : spec.calls()) {
       List<ResolvedCall> calls = new ArrayList<>();
       ServiceReferenceResolver.callsOf(endpoint, steps.size(), step)
           .forEach((path, call) -> calls.add(call(call, path)));

@@ -2,7 +2,7 @@ package dev.faultline.protocols.services.plan;
 
 import dev.faultline.protocols.balancer.calls.CallSettings;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
-import dev.faultline.protocols.services.config.EdgeSettings;
+import dev.faultline.protocols.services.config.CallEdgeSettings;
 
 /**
  * The calls from one service, or the ingress, to another.
@@ -11,4 +11,4 @@ import dev.faultline.protocols.services.config.EdgeSettings;
  * @param callee an index of its services
  */
 public record ResolvedCallEdge(
-    int index, int callee, EdgeSettings settings, CallSettings calls, PolicyProvider policy) {}
+    int index, int callee, CallEdgeSettings settings, CallSettings calls, PolicyProvider policy) {}

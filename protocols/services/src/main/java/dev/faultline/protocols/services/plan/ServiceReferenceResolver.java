@@ -1,12 +1,12 @@
 package dev.faultline.protocols.services.plan;
 
 import dev.faultline.protocols.services.config.CallSpec;
+import dev.faultline.protocols.services.config.CallStep;
 import dev.faultline.protocols.services.config.EndpointRef;
 import dev.faultline.protocols.services.config.EndpointSpec;
 import dev.faultline.protocols.services.config.IngressSpec;
 import dev.faultline.protocols.services.config.Probe;
 import dev.faultline.protocols.services.config.ServiceSpec;
-import dev.faultline.protocols.services.config.Step;
 import dev.faultline.values.UnknownWordException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -99,7 +99,7 @@ record ServiceReferenceResolver(SortedMap<String, ServiceSpec> services) {
   }
 
   /** Returns the calls of one step by their paths. */
-  static SequencedMap<String, CallSpec> callsOf(Endpoint endpoint, int index, Step step) {
+  static SequencedMap<String, CallSpec> callsOf(Endpoint endpoint, int index, CallStep step) {
     String path =
         "services."
             + endpoint.service()
@@ -119,7 +119,7 @@ record ServiceReferenceResolver(SortedMap<String, ServiceSpec> services) {
   /** Returns the calls and fallbacks of an endpoint, in order. */
   List<Reference> references(Endpoint endpoint) {
     List<Reference> references = new ArrayList<>();
-    List<Step> steps = spec(endpoint).calls();
+    List<CallStep> steps = spec(endpoint).calls();
     for (int i = 0; i < steps.size(); i++) {
       callsOf(endpoint, i, steps.get(i))
           .forEach((path, call) -> {

@@ -15,7 +15,7 @@ import dev.faultline.protocols.services.control.PodPlacer;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.protocols.services.watch.ClusterState;
-import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Finds the settings that do not suit the hosts, the network or the faults of a run. */
-record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialState initial) {
+record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClusterState initial) {
 
   List<Misfit> all() {
     List<Misfit> misfits = new ArrayList<>();

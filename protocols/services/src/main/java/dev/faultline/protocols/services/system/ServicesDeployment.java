@@ -9,7 +9,7 @@ import dev.faultline.node.Node;
 import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.ServicesMessage;
-import dev.faultline.protocols.services.app.Ingress;
+import dev.faultline.protocols.services.app.IngressClient;
 import dev.faultline.protocols.services.control.ApiServer;
 import dev.faultline.protocols.services.control.ControllerManager;
 import dev.faultline.protocols.services.control.Kubectl;
@@ -26,13 +26,13 @@ import dev.faultline.protocols.services.metrics.CallGraphCollector;
 import dev.faultline.protocols.services.monitoring.Prometheus;
 import dev.faultline.protocols.services.plan.ResolvedCall;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
-import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Misfit;
-import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.OrchestrationSpec;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.ServerTraits;
@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 /** The hosts, the control plane and the services of one system. */
 final class ServicesDeployment
     implements Deployment<ServicesMessage>,
-        Orchestration.Provider,
+        OrchestrationSpec.Provider,
         MetricCollector.Provider,
         ServerTraits {
 
@@ -66,7 +66,7 @@ final class ServicesDeployment
   /** The latest initial state. It is a pure function of the topology, so nodes can share it. */
   private @Nullable Layout layout;
 
-  private record Layout(Topology topology, InitialState state) {}
+  private record Layout(Topology topology, InitialClusterState state) {}
 
   ServicesDeployment(ResolvedCallGraph plan, List<NodeId> hosts, KubernetesSafetyRules rules) {
     this.plan = plan;
@@ -74,7 +74,7 @@ final class ServicesDeployment
     this.rules = rules;
   }
 
-  private InitialState initialState(Topology topology) {
+  private InitialClusterState initialState(Topology topology) {
     Layout known = layout;
     if (known == null || !known.topology().equals(topology)) {
       known = new Layout(topology, PodPlacer.initialState(plan, hosts, topology::locality));
@@ -84,7 +84,7 @@ final class ServicesDeployment
   }
 
   @Override
-  public Orchestration orchestration() {
+  public OrchestrationSpec orchestration() {
     List<NodeId> infrastructure =
         new ArrayList<>(
             List.of(
@@ -95,7 +95,7 @@ final class ServicesDeployment
     if (isMonitored()) {
       infrastructure.add(ControlPlaneNodeIds.MONITORING);
     }
-    return new Orchestration(
+    return new OrchestrationSpec(
         infrastructure, ControlPlaneNodeIds.KUBECTL, plan.graph(), isMonitored());
   }
 
@@ -105,7 +105,7 @@ final class ServicesDeployment
 
   @Override
   public Node<ServicesMessage> node(Context<ServicesMessage> context) {
-    InitialState initial = initialState(context.topology());
+    InitialClusterState initial = initialState(context.topology());
     NodeId self = context.self();
     if (self.equals(ControlPlaneNodeIds.API_SERVER)) {
       return new ApiServer(context, plan, initial, rules);
@@ -125,7 +125,7 @@ final class ServicesDeployment
 
   @Override
   public Client<ServicesMessage, ?, ?> client(String service, Context<ServicesMessage> context) {
-    return new Ingress(context, plan, initialState(context.topology()), rules);
+    return new IngressClient(context, plan, initialState(context.topology()), rules);
   }
 
   @Override

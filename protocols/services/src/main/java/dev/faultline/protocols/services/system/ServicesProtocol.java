@@ -2,7 +2,7 @@ package dev.faultline.protocols.services.system;
 
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.services.IngressService;
+import dev.faultline.protocols.services.IngressWorkloadService;
 import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.config.ServicesConfig;
 import dev.faultline.protocols.services.flawed.FlawTrackingKubernetesRules;
@@ -28,7 +28,7 @@ public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig> {
             ProtocolSpec.named(
                     "services",
                     "Your own architecture: services that call each other, in pods on the hosts h1 onwards, with probes, rollouts, autoscaling and alerts (after Kubernetes and Prometheus).")
-                .services(IngressService.NAME)
+                .services(IngressWorkloadService.NAME)
                 .tiers(HOSTS)));
   }
 

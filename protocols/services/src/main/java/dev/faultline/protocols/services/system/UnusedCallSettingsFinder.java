@@ -3,7 +3,7 @@ package dev.faultline.protocols.services.system;
 import static dev.faultline.simulation.InactiveSetting.unless;
 
 import dev.faultline.protocols.balancer.calls.UnusedRetrySettingsFinder;
-import dev.faultline.protocols.services.config.EdgeSettings;
+import dev.faultline.protocols.services.config.CallEdgeSettings;
 import dev.faultline.protocols.services.plan.ResolvedCall;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
@@ -56,7 +56,7 @@ record UnusedCallSettingsFinder(
 
   private Stream<InactiveSetting> ofEdge(int index) {
     ResolvedCallEdge edge = edges.get(index);
-    EdgeSettings settings = edge.settings();
+    CallEdgeSettings settings = edge.settings();
     ResolvedService callee = plan.service(edge.callee());
     boolean hasSeveralEndpoints = callee.spec().database().isEmpty();
     List<Duration> timeouts =

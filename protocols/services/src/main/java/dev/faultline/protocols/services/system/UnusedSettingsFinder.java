@@ -7,13 +7,13 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.protocols.services.config.AlertRule;
 import dev.faultline.protocols.services.config.AutoscalerSpec;
+import dev.faultline.protocols.services.config.DeploymentStrategy;
 import dev.faultline.protocols.services.config.EndpointSpec;
 import dev.faultline.protocols.services.config.MonitoringSpec;
 import dev.faultline.protocols.services.config.Resources;
 import dev.faultline.protocols.services.config.ScalingBehavior;
 import dev.faultline.protocols.services.config.ServiceSpec;
 import dev.faultline.protocols.services.config.ServicesConfig;
-import dev.faultline.protocols.services.config.Strategy;
 import dev.faultline.protocols.services.plan.ReachableEndpointFinder;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.simulation.Healing;
@@ -115,7 +115,7 @@ record UnusedSettingsFinder(ServicesConfig config, RunSettings run) {
                             + cores
                             + SuspiciousValueWarnings.millicoresHint(limit))),
             unless(
-                spec.strategy().type() == Strategy.Type.ROLLING_UPDATE,
+                spec.strategy().type() == DeploymentStrategy.Type.ROLLING_UPDATE,
                 "type: RollingUpdate",
                 "strategy.rollingUpdate"),
             unless(spec.maxReplicas() > 1, "a standby: replicas of 2 or more", "database.failover"),

@@ -36,7 +36,7 @@ public final class EndpointTable {
   public EndpointTable(
       Context<?> context,
       ResolvedCallGraph plan,
-      InitialState initial,
+      InitialClusterState initial,
       KubernetesSafetyRules rules) {
     this.context = context;
     this.rules = rules;

@@ -38,10 +38,10 @@ class QuantitiesTest {
 
   @Test
   void aRolloutCanProceedWhenBothBoundsRoundToZero() {
-    Strategy strategy =
-        new Strategy(
-            Strategy.Type.ROLLING_UPDATE,
-            new Strategy.RollingUpdate(PodCount.parse("0"), PodCount.parse("25%")));
+    DeploymentStrategy strategy =
+        new DeploymentStrategy(
+            DeploymentStrategy.Type.ROLLING_UPDATE,
+            new DeploymentStrategy.RollingUpdate(PodCount.parse("0"), PodCount.parse("25%")));
     assertThat(strategy.maxUnavailable(3)).isEqualTo(1);
   }
 

@@ -7,8 +7,8 @@ import dev.faultline.protocols.services.ApiObject.DeploymentStatus;
 import dev.faultline.protocols.services.ApiObject.ReplicaSet;
 import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
 import dev.faultline.protocols.services.ApiObject.Template;
+import dev.faultline.protocols.services.config.DeploymentStrategy;
 import dev.faultline.protocols.services.config.PodCount;
-import dev.faultline.protocols.services.config.Strategy;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,13 +16,15 @@ import org.junit.jupiter.api.Test;
 class ReplicaSetSizerTest {
 
   private static final Template NEW = new Template(1, 1, Release.HEALTHY);
-  private static final Strategy RECREATE =
-      new Strategy(Strategy.Type.RECREATE, Strategy.RollingUpdate.DEFAULT);
+  private static final DeploymentStrategy RECREATE =
+      new DeploymentStrategy(
+          DeploymentStrategy.Type.RECREATE, DeploymentStrategy.RollingUpdate.DEFAULT);
 
   private record Sizes(int old, int updated) {}
 
   /** Takes one step of a Deployment whose sets were sized for ten replicas. */
-  private static Sizes step(Strategy strategy, int replicas, Sizes sizes, Sizes available) {
+  private static Sizes step(
+      DeploymentStrategy strategy, int replicas, Sizes sizes, Sizes available) {
     DeploymentStatus status =
         new DeploymentStatus(
             List.of(
@@ -41,7 +43,7 @@ class ReplicaSetSizerTest {
   }
 
   private static Sizes roll(Sizes sizes, Sizes available) {
-    return step(Strategy.DEFAULT, 10, sizes, available);
+    return step(DeploymentStrategy.DEFAULT, 10, sizes, available);
   }
 
   @Test
@@ -61,10 +63,10 @@ class ReplicaSetSizerTest {
   @Test
   void scalingDuringARolloutIsProportional() {
     // The example of "Proportional scaling" in the Kubernetes documentation of Deployments.
-    Strategy absolute =
-        new Strategy(
-            Strategy.Type.ROLLING_UPDATE,
-            new Strategy.RollingUpdate(PodCount.parse("3"), PodCount.parse("2")));
+    DeploymentStrategy absolute =
+        new DeploymentStrategy(
+            DeploymentStrategy.Type.ROLLING_UPDATE,
+            new DeploymentStrategy.RollingUpdate(PodCount.parse("3"), PodCount.parse("2")));
     assertThat(step(absolute, 15, new Sizes(8, 5), new Sizes(8, 0))).isEqualTo(new Sizes(11, 7));
   }
 

@@ -2,7 +2,7 @@ package dev.faultline.protocols.cache.invariants;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.InvariantGroup;
+import dev.faultline.check.InvariantGroupSettings;
 import dev.faultline.protocols.cache.BackingStoreAdapter;
 import dev.faultline.protocols.cache.CacheConfig;
 import dev.faultline.protocols.cache.CacheFact;
@@ -15,8 +15,8 @@ import java.util.Optional;
 
 /** The invariants of the cache. They may be idle, since a workload need not read or write. */
 public final class CacheInvariants {
-  static final InvariantGroup GROUP =
-      InvariantGroup.of("cache", CacheInvariants::claim).mayBeIdle();
+  static final InvariantGroupSettings GROUP =
+      InvariantGroupSettings.of("cache", CacheInvariants::claim).mayBeIdle();
 
   private CacheInvariants() {}
 

@@ -7,8 +7,8 @@ import dev.faultline.check.Validation;
 import dev.faultline.disk.Disk;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
-import dev.faultline.node.FirstIncarnationCheck;
 import dev.faultline.node.Node;
+import dev.faultline.node.RestartDetector;
 import dev.faultline.order.Administrator;
 import dev.faultline.protocols.cache.CacheMessage;
 import dev.faultline.protocols.cache.CacheServer;
@@ -66,7 +66,7 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
     Node<?> node =
         isCache(context.self())
             ? new CacheServer(
-                context.embed(message -> message), cache, FirstIncarnationCheck.isRestart(context))
+                context.embed(message -> message), cache, RestartDetector.isRestart(context))
             : backend.node(context);
     return (Node<Object>) node;
   }

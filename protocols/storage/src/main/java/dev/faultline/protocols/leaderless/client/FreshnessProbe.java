@@ -2,7 +2,7 @@ package dev.faultline.protocols.leaderless.client;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.leaderless.Query;
-import dev.faultline.protocols.leaderless.Status;
+import dev.faultline.protocols.leaderless.RequestOutcome;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.data.Row;
 import dev.faultline.protocols.leaderless.data.Version;
@@ -48,8 +48,8 @@ final class FreshnessProbe {
                 context.report(new Probed(delay.toNanos(), result(status, row, written)))));
   }
 
-  private Probed.Result result(Status status, Row read, Version written) {
-    if (status != Status.OK) {
+  private Probed.Result result(RequestOutcome status, Row read, Version written) {
+    if (status != RequestOutcome.OK) {
       return Probed.Result.FAILED;
     }
     // A write that was sent again has one dot for each coordinator, but the same edit.

@@ -7,7 +7,7 @@ import dev.faultline.protocols.leaderless.AuditFact.WriteIssued;
 import dev.faultline.protocols.leaderless.Query;
 import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumMessage;
-import dev.faultline.protocols.leaderless.Status;
+import dev.faultline.protocols.leaderless.RequestOutcome;
 import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.data.Dot;
@@ -16,11 +16,11 @@ import dev.faultline.protocols.leaderless.data.Row;
 import dev.faultline.protocols.leaderless.data.TimestampGenerator;
 import dev.faultline.protocols.leaderless.data.VectorClock;
 import dev.faultline.protocols.leaderless.data.Version;
-import dev.faultline.protocols.leaderless.service.StoreOperation;
-import dev.faultline.protocols.leaderless.service.StoreOperation.Append;
-import dev.faultline.protocols.leaderless.service.StoreOperation.Delete;
-import dev.faultline.protocols.leaderless.service.StoreOperation.Get;
-import dev.faultline.protocols.leaderless.service.StoreOperation.Put;
+import dev.faultline.protocols.leaderless.service.QuorumKvOperation;
+import dev.faultline.protocols.leaderless.service.QuorumKvOperation.Append;
+import dev.faultline.protocols.leaderless.service.QuorumKvOperation.Delete;
+import dev.faultline.protocols.leaderless.service.QuorumKvOperation.Get;
+import dev.faultline.protocols.leaderless.service.QuorumKvOperation.Put;
 import dev.faultline.protocols.leaderless.staleness.Answered;
 import dev.faultline.service.KvResult;
 import dev.faultline.values.NodeId;
@@ -31,7 +31,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The application: it turns operations into reads and writes, and merges siblings. */
-public final class QuorumClient implements Client<QuorumMessage, StoreOperation, KvResult> {
+public final class QuorumClient implements Client<QuorumMessage, QuorumKvOperation, KvResult> {
   private static final String UNAVAILABLE = "unavailable";
 
   private final Context<QuorumMessage> context;
@@ -48,7 +48,8 @@ public final class QuorumClient implements Client<QuorumMessage, StoreOperation,
     this.timestamps = new TimestampGenerator(context.clock());
   }
 
-  private record Call(StoreOperation operation, long deadline, Consumer<Outcome<KvResult>> done) {
+  private record Call(
+      QuorumKvOperation operation, long deadline, Consumer<Outcome<KvResult>> done) {
     Query query(Optional<ConsistencyLevel> usual) {
       return new Query(
           operation.key(),
@@ -56,7 +57,7 @@ public final class QuorumClient implements Client<QuorumMessage, StoreOperation,
           operation.work().orElse(Duration.ZERO).toNanos());
     }
 
-    void finish(Status status, KvResult result) {
+    void finish(RequestOutcome status, KvResult result) {
       done.accept(
           switch (status) {
             case OK -> new Outcome.Ok<>(result);
@@ -72,13 +73,13 @@ public final class QuorumClient implements Client<QuorumMessage, StoreOperation,
   }
 
   @Override
-  public void invoke(StoreOperation operation, Consumer<Outcome<KvResult>> done) {
+  public void invoke(QuorumKvOperation operation, Consumer<Outcome<KvResult>> done) {
     invoke(operation, Long.MAX_VALUE, done);
   }
 
   @Override
   public void invoke(
-      StoreOperation operation, long timeoutNanos, Consumer<Outcome<KvResult>> done) {
+      QuorumKvOperation operation, long timeoutNanos, Consumer<Outcome<KvResult>> done) {
     Call call = new Call(operation, context.nanoTime() + timeoutNanos, done);
     switch (operation) {
       case Get get ->
@@ -89,12 +90,12 @@ public final class QuorumClient implements Client<QuorumMessage, StoreOperation,
     }
   }
 
-  private void read(Call call, BiConsumer<Status, Row> done) {
+  private void read(Call call, BiConsumer<RequestOutcome, Row> done) {
     execute(call, call.query(config.readLevel()), Optional.empty(), done);
   }
 
   private void execute(
-      Call call, Query query, Optional<Version> write, BiConsumer<Status, Row> done) {
+      Call call, Query query, Optional<Version> write, BiConsumer<RequestOutcome, Row> done) {
     long sent = context.nanoTime();
     driver.execute(
         new QuorumClientDriver.Request(
@@ -103,7 +104,7 @@ public final class QuorumClient implements Client<QuorumMessage, StoreOperation,
             /* isProbe= */ false,
             call.deadline(),
             (status, row) -> {
-              if (status == Status.OK) {
+              if (status == RequestOutcome.OK) {
                 context.report(new Answered(write.isPresent(), context.nanoTime() - sent));
               }
               done.accept(status, row);
@@ -119,13 +120,13 @@ public final class QuorumClient implements Client<QuorumMessage, StoreOperation,
     read(
         call,
         (status, row) -> {
-          if (status == Status.OK && context.nanoTime() - call.deadline() < 0) {
+          if (status == RequestOutcome.OK && context.nanoTime() - call.deadline() < 0) {
             write(call, kind, text, row);
           } else {
             call.done()
                 .accept(
                     new Outcome.Failed<>(
-                        status == Status.UNAVAILABLE ? UNAVAILABLE : "its read timed out"));
+                        status == RequestOutcome.UNAVAILABLE ? UNAVAILABLE : "its read timed out"));
           }
         });
   }
@@ -145,10 +146,10 @@ public final class QuorumClient implements Client<QuorumMessage, StoreOperation,
         query,
         Optional.of(version),
         (status, row) -> {
-          if (status == Status.UNAVAILABLE) {
+          if (status == RequestOutcome.UNAVAILABLE) {
             context.report(new WriteFailed(query.key(), version.edit()));
           }
-          if (status == Status.OK) {
+          if (status == RequestOutcome.OK) {
             probe.onAcknowledged(query, row.versions().getFirst());
           }
           call.finish(status, new KvResult.Written());

@@ -12,7 +12,7 @@ import dev.faultline.protocols.leaderless.QuorumMessage.ClientWrite;
 import dev.faultline.protocols.leaderless.QuorumMessage.Ping;
 import dev.faultline.protocols.leaderless.QuorumMessage.Pong;
 import dev.faultline.protocols.leaderless.QuorumMessage.Reconnect;
-import dev.faultline.protocols.leaderless.Status;
+import dev.faultline.protocols.leaderless.RequestOutcome;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.config.ServerSettings;
 import dev.faultline.protocols.leaderless.data.Dot;
@@ -47,7 +47,7 @@ final class QuorumClientDriver {
       Optional<Version> write,
       boolean isProbe,
       long deadline,
-      BiConsumer<Status, Row> done) {}
+      BiConsumer<RequestOutcome, Row> done) {}
 
   private record Attempt(Request request, NodeId coordinator, long sent, boolean isRetry) {}
 
@@ -136,8 +136,8 @@ final class QuorumClientDriver {
           .request()
           .done()
           .accept(
-              reply.status() == Status.UNAVAILABLE && mayHaveWritten
-                  ? Status.TIMEOUT
+              reply.status() == RequestOutcome.UNAVAILABLE && mayHaveWritten
+                  ? RequestOutcome.TIMEOUT
                   : reply.status(),
               reply.row());
     }
@@ -165,7 +165,7 @@ final class QuorumClientDriver {
     Request request = attempt.request();
     if (isLost(attempt)) {
       open.remove(id);
-      request.done().accept(Status.TIMEOUT, Row.EMPTY);
+      request.done().accept(RequestOutcome.TIMEOUT, Row.EMPTY);
     } else if (!isUp(attempt.coordinator()) && mayRetry(request)) {
       picker
           .pick(request.query(), this::isUp)

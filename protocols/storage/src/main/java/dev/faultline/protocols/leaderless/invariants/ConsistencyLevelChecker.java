@@ -216,7 +216,7 @@ final class ConsistencyLevelChecker {
                 key.key,
                 seen.version(),
                 property == QuorumSafetyProperty.READS_SEE_WRITES ? "acknowledged" : "read",
-                ShadowingVersion.in(result.row(), seen.version())
+                OverwrittenVersionHint.in(result.row(), seen.version())
                     .map(higher -> "; it returned '" + higher.winner() + "', " + higher.clause())
                     .orElse("")));
       }

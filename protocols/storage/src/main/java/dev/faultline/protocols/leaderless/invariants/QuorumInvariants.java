@@ -108,7 +108,7 @@ public final class QuorumInvariants extends PropertyChecker implements Violation
       this.required = required;
       this.checked =
           property(property.checkName(), property.reason)
-              .claims((fact, node) -> KeyAssertionExtractor.of(fact))
+              .claims((fact, node) -> KeyFactSummarizer.of(fact))
               .status(() -> status(property));
       if (property.kind == QuorumSafetyProperty.Kind.CAUSE) {
         checked.rootCause();

@@ -7,7 +7,7 @@ import dev.faultline.protocols.leaderless.AuditFact.Recovered;
 import dev.faultline.protocols.leaderless.AuditFact.RowMerged;
 import dev.faultline.protocols.leaderless.AuditFact.WriteFailed;
 import dev.faultline.protocols.leaderless.QuorumFact.TombstonePurged;
-import dev.faultline.protocols.leaderless.Source;
+import dev.faultline.protocols.leaderless.RowOrigin;
 import dev.faultline.protocols.leaderless.data.KeyedRow;
 import dev.faultline.protocols.leaderless.data.Row;
 import dev.faultline.protocols.leaderless.data.Version;
@@ -38,7 +38,7 @@ record ReplicaStateChecker(ClusterHistory cluster) {
       write.stored = true;
       checkFailure(key, write);
     }
-    if (merge.source() == Source.RANGE_MOVEMENT) {
+    if (merge.source() == RowOrigin.RANGE_MOVEMENT) {
       checkStreamSource(node, merge);
     }
   }
@@ -54,7 +54,7 @@ record ReplicaStateChecker(ClusterHistory cluster) {
                 "%s dropped a version of %s that nothing in its row supersedes%s",
                 node,
                 key.key,
-                ShadowingVersion.in(key.row(node), dropped.getFirst())
+                OverwrittenVersionHint.in(key.row(node), dropped.getFirst())
                     .map(higher -> "; it kept one " + higher.clause())
                     .orElse("")));
   }

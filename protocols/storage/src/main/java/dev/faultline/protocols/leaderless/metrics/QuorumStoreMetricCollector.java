@@ -22,7 +22,7 @@ import dev.faultline.protocols.leaderless.QuorumFact.Speculated;
 import dev.faultline.protocols.leaderless.QuorumFact.TimedOut;
 import dev.faultline.protocols.leaderless.QuorumFact.TombstonePurged;
 import dev.faultline.protocols.leaderless.QuorumFact.Unavailable;
-import dev.faultline.protocols.leaderless.Source;
+import dev.faultline.protocols.leaderless.RowOrigin;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.invariants.ConfiguredQuorumGuarantees;
 import dev.faultline.protocols.leaderless.invariants.QuorumInvariantChecker;
@@ -97,7 +97,7 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
   private final long warmUpNanos;
   private final long durationNanos;
   private final QuorumInvariantChecker auditor;
-  private final RangeMovementTimer movements;
+  private final RangeMovementDurationTracker movements;
   private final Map<Measure, Long> amounts = new EnumMap<>(Measure.class);
   private final List<Panel.Point> pendingHints = new ArrayList<>(List.of(new Panel.Point(0, 0)));
   private final NavigableSet<Long> crashes = new TreeSet<>();
@@ -109,7 +109,7 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
     this.config = config;
     this.warmUpNanos = warmUpNanos;
     this.durationNanos = durationNanos;
-    this.movements = new RangeMovementTimer(durationNanos);
+    this.movements = new RangeMovementDurationTracker(durationNanos);
     this.auditor = new QuorumInvariantChecker(config, new AnomalyCounter());
   }
 
@@ -209,17 +209,17 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
 
   private void countBackgroundWork(QuorumFact fact) {
     switch (fact) {
-      case RowUpdated row when row.source() == Source.HINT -> count(Measure.HINT_REPAIRS);
-      case RowUpdated row when row.source() == Source.READ_REPAIR -> count(Measure.READ_REPAIRS);
-      case RowUpdated row when row.source() == Source.ANTI_ENTROPY ->
+      case RowUpdated row when row.source() == RowOrigin.HINT -> count(Measure.HINT_REPAIRS);
+      case RowUpdated row when row.source() == RowOrigin.READ_REPAIR -> count(Measure.READ_REPAIRS);
+      case RowUpdated row when row.source() == RowOrigin.ANTI_ENTROPY ->
           count(Measure.ANTI_ENTROPY_REPAIRS);
       case HintStored stored -> count(Measure.HINTS);
       case HintExpired expired -> count(Measure.HINTS_DROPPED);
       case HintWindowExceeded skipped -> count(Measure.HINTS_DROPPED);
       case TombstonePurged purged -> count(Measure.PURGED);
-      case ChunkSent chunk when chunk.source() != Source.HINT ->
+      case ChunkSent chunk when chunk.source() != RowOrigin.HINT ->
           amounts.merge(
-              chunk.source() == Source.ANTI_ENTROPY ? Measure.REPAIR_BYTES : Measure.BYTES_MOVED,
+              chunk.source() == RowOrigin.ANTI_ENTROPY ? Measure.REPAIR_BYTES : Measure.BYTES_MOVED,
               chunk.bytes(),
               Long::sum);
       default -> {}

@@ -2,7 +2,7 @@ package dev.faultline.protocols.leaderless.server;
 
 import dev.faultline.protocols.leaderless.AuditFact.RepairServed;
 import dev.faultline.protocols.leaderless.QuorumMessage.RepairRequest;
-import dev.faultline.protocols.leaderless.Source;
+import dev.faultline.protocols.leaderless.RowOrigin;
 import dev.faultline.protocols.leaderless.data.KeyedRow;
 import dev.faultline.protocols.leaderless.repair.MerkleTree;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
@@ -55,7 +55,7 @@ final class AntiEntropy {
             .filter(row -> leaves.contains(MerkleTree.leafOf(position(row), depth)))
             .toList();
     server.context.report(new RepairServed(peer, request.epoch(), differing));
-    sender.send(peer, Source.ANTI_ENTROPY, differing, delivered -> {});
+    sender.send(peer, RowOrigin.ANTI_ENTROPY, differing, delivered -> {});
   }
 
   private Map<NodeId, List<KeyedRow>> rowsByReplica() {

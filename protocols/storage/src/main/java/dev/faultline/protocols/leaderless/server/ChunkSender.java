@@ -5,7 +5,7 @@ import dev.faultline.node.Timer;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.leaderless.QuorumFact.ChunkSent;
 import dev.faultline.protocols.leaderless.QuorumMessage.Chunk;
-import dev.faultline.protocols.leaderless.Source;
+import dev.faultline.protocols.leaderless.RowOrigin;
 import dev.faultline.protocols.leaderless.data.Dot;
 import dev.faultline.protocols.leaderless.data.KeyedRow;
 import dev.faultline.values.NodeId;
@@ -55,7 +55,7 @@ final class ChunkSender {
   }
 
   /** Queues rows; {@code delivered} gets those of each chunk when it is acknowledged. */
-  void send(NodeId to, Source source, List<KeyedRow> rows, Consumer<List<KeyedRow>> delivered) {
+  void send(NodeId to, RowOrigin origin, List<KeyedRow> rows, Consumer<List<KeyedRow>> delivered) {
     int first = 0;
     long bytes = 0;
     for (int end = 1; end <= rows.size(); end++) {
@@ -63,7 +63,7 @@ final class ChunkSender {
       if (bytes >= CHUNK_BYTES || end == rows.size()) {
         Chunk chunk =
             new Chunk(
-                server.nextId(), server.ring().state(), source, rows.subList(first, end), bytes);
+                server.nextId(), server.ring().state(), origin, rows.subList(first, end), bytes);
         Lane lane = lanes.computeIfAbsent(to, receiver -> new Lane());
         lane.unacknowledged.put(chunk.id(), new Transfer(chunk, delivered));
         lane.waiting.add(chunk.id());

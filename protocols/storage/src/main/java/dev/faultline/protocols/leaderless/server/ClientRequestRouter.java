@@ -5,7 +5,7 @@ import dev.faultline.protocols.leaderless.QuorumMessage.ClientRead;
 import dev.faultline.protocols.leaderless.QuorumMessage.ClientReply;
 import dev.faultline.protocols.leaderless.QuorumMessage.ClientWrite;
 import dev.faultline.protocols.leaderless.QuorumMessage.Reconnect;
-import dev.faultline.protocols.leaderless.Status;
+import dev.faultline.protocols.leaderless.RequestOutcome;
 import dev.faultline.protocols.leaderless.data.Dot;
 import dev.faultline.protocols.leaderless.data.Row;
 import dev.faultline.protocols.leaderless.data.Version;
@@ -38,7 +38,7 @@ final class ClientRequestRouter {
           read.query(),
           /* repairs= */ !read.isProbe(),
           (status, row) -> {
-            if (status == Status.OK && !read.isProbe()) {
+            if (status == RequestOutcome.OK && !read.isProbe()) {
               server.context.report(
                   new ReadReturned(
                       read.query().key(), row.versions().stream().map(Version::edit).toList()));
@@ -67,7 +67,7 @@ final class ClientRequestRouter {
     return first;
   }
 
-  private void reply(NodeId client, Dot id, Status status, Row row, long bytes) {
+  private void reply(NodeId client, Dot id, RequestOutcome status, Row row, long bytes) {
     server.context.send(client, new ClientReply(id, status, row, server.ring().state(), bytes));
   }
 }

@@ -2,7 +2,7 @@ package dev.faultline.protocols.leaderless.server;
 
 import dev.faultline.protocols.leaderless.QuorumFact.HintExpired;
 import dev.faultline.protocols.leaderless.QuorumFact.HintWindowExceeded;
-import dev.faultline.protocols.leaderless.Source;
+import dev.faultline.protocols.leaderless.RowOrigin;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.data.Dot;
 import dev.faultline.protocols.leaderless.data.Hint;
@@ -80,7 +80,7 @@ final class HintedHandoff {
           hints.values().stream().map(hint -> new KeyedRow(hint.key(), hint.row())).toList();
       sender.send(
           target,
-          Source.HINT,
+          RowOrigin.HINT,
           rows,
           delivered ->
               delivered.forEach(row -> remove(Objects.requireNonNull(hints.get(row.key())))));

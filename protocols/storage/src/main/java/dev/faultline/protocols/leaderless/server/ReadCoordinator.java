@@ -14,7 +14,7 @@ import dev.faultline.protocols.leaderless.QuorumMessage;
 import dev.faultline.protocols.leaderless.QuorumMessage.ReadRepair;
 import dev.faultline.protocols.leaderless.QuorumMessage.ReadResponse;
 import dev.faultline.protocols.leaderless.QuorumMessage.ReplicaRead;
-import dev.faultline.protocols.leaderless.Status;
+import dev.faultline.protocols.leaderless.RequestOutcome;
 import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.data.Dot;
@@ -74,7 +74,7 @@ final class ReadCoordinator {
    *
    * @param repairs false for a read that must not change any replica
    */
-  void read(Query query, boolean repairs, BiConsumer<Status, Row> done) {
+  void read(Query query, boolean repairs, BiConsumer<RequestOutcome, Row> done) {
     new Attempt(query, repairs, done).start();
   }
 
@@ -112,7 +112,7 @@ final class ReadCoordinator {
     final long started = context.nanoTime();
     final Query query;
     final boolean repairs;
-    final BiConsumer<Status, Row> done;
+    final BiConsumer<RequestOutcome, Row> done;
     final Quorum quorum;
     final List<NodeId> replicas;
     final List<NodeId> contacted = new ArrayList<>();
@@ -122,7 +122,7 @@ final class ReadCoordinator {
     boolean hasQuorum;
     boolean answered;
 
-    Attempt(Query query, boolean repairs, BiConsumer<Status, Row> done) {
+    Attempt(Query query, boolean repairs, BiConsumer<RequestOutcome, Row> done) {
       this.query = query;
       this.repairs = repairs;
       this.done = done;
@@ -135,7 +135,7 @@ final class ReadCoordinator {
           config.isDynamo() ? firstHealthy() : quorum.select(nearestLive(), ring);
       if (!quorum.isMetBy(targets, ring)) {
         context.report(new Unavailable(query.key()));
-        done.accept(Status.UNAVAILABLE, Row.EMPTY);
+        done.accept(RequestOutcome.UNAVAILABLE, Row.EMPTY);
         return;
       }
       open.put(id, this);
@@ -254,7 +254,7 @@ final class ReadCoordinator {
       }
       answered = true;
       context.report(new ReadResolved(id, query.key(), merged));
-      done.accept(Status.OK, merged);
+      done.accept(RequestOutcome.OK, merged);
       if (!repairsInBackground()) {
         close();
       }
@@ -264,7 +264,7 @@ final class ReadCoordinator {
       markSlow();
       if (!answered) {
         context.report(new TimedOut(query.key()));
-        done.accept(Status.TIMEOUT, Row.EMPTY);
+        done.accept(RequestOutcome.TIMEOUT, Row.EMPTY);
       }
       close();
     }

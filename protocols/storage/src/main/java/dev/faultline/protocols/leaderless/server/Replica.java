@@ -13,7 +13,7 @@ import dev.faultline.protocols.leaderless.QuorumMessage.ReplicaRequest;
 import dev.faultline.protocols.leaderless.QuorumMessage.ReplicaWrite;
 import dev.faultline.protocols.leaderless.QuorumMessage.StaleRing;
 import dev.faultline.protocols.leaderless.QuorumMessage.WriteAck;
-import dev.faultline.protocols.leaderless.Source;
+import dev.faultline.protocols.leaderless.RowOrigin;
 import dev.faultline.protocols.leaderless.config.ServerSettings;
 import dev.faultline.protocols.leaderless.data.Dot;
 import dev.faultline.protocols.leaderless.data.Hint;
@@ -109,7 +109,7 @@ final class Replica implements Jobs<Replica.Job> {
           acknowledge);
     } else {
       server.storage.merge(
-          write.id(), coordinator, Source.WRITE, new KeyedRow(key, write.row()), acknowledge);
+          write.id(), coordinator, RowOrigin.WRITE, new KeyedRow(key, write.row()), acknowledge);
     }
   }
 
@@ -117,7 +117,7 @@ final class Replica implements Jobs<Replica.Job> {
     server.storage.merge(
         repair.id(),
         coordinator,
-        Source.READ_REPAIR,
+        RowOrigin.READ_REPAIR,
         new KeyedRow(repair.key(), repair.row()),
         () -> context.send(coordinator, new ReadRepairAck(repair.id())));
   }
@@ -131,7 +131,7 @@ final class Replica implements Jobs<Replica.Job> {
         .rows()
         .forEach(row -> server.storage.merge(chunk.id(), from, chunk.source(), row, () -> {}));
     Runnable acknowledge = () -> context.send(from, new ChunkAck(chunk.id()));
-    if (chunk.source() == Source.HINT && !server.config.server().syncsBeforeAck()) {
+    if (chunk.source() == RowOrigin.HINT && !server.config.server().syncsBeforeAck()) {
       acknowledge.run();
     } else {
       server.storage.whenDurable(acknowledge);

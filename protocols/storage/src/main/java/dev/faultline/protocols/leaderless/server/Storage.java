@@ -11,7 +11,7 @@ import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumFact.HintStored;
 import dev.faultline.protocols.leaderless.QuorumFact.RowUpdated;
 import dev.faultline.protocols.leaderless.QuorumFact.TombstonePurged;
-import dev.faultline.protocols.leaderless.Source;
+import dev.faultline.protocols.leaderless.RowOrigin;
 import dev.faultline.protocols.leaderless.data.Dot;
 import dev.faultline.protocols.leaderless.data.Hint;
 import dev.faultline.protocols.leaderless.data.KeyedRow;
@@ -138,14 +138,14 @@ final class Storage {
     log.append(new AdoptRing(newer));
   }
 
-  void merge(Dot id, NodeId from, Source source, KeyedRow received, Runnable stored) {
+  void merge(Dot id, NodeId from, RowOrigin origin, KeyedRow received, Runnable stored) {
     String key = received.key();
     write(
         new MergeRow(key, received.row()),
         () -> {
-          context.report(new RowMerged(id, from, source, key, received.row(), row(key)));
+          context.report(new RowMerged(id, from, origin, key, received.row(), row(key)));
           if (changed) {
-            context.report(new RowUpdated(key, source));
+            context.report(new RowUpdated(key, origin));
           }
           stored.run();
         });

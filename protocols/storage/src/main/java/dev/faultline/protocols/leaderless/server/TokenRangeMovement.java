@@ -1,7 +1,7 @@
 package dev.faultline.protocols.leaderless.server;
 
 import dev.faultline.protocols.leaderless.QuorumMessage.RingAck;
-import dev.faultline.protocols.leaderless.Source;
+import dev.faultline.protocols.leaderless.RowOrigin;
 import dev.faultline.protocols.leaderless.data.KeyedRow;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
@@ -53,7 +53,7 @@ final class TokenRangeMovement {
     undelivered += rows.size();
     sender.send(
         target,
-        Source.RANGE_MOVEMENT,
+        RowOrigin.RANGE_MOVEMENT,
         rows,
         delivered -> {
           undelivered -= delivered.size();

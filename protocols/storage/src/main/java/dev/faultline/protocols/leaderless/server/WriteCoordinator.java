@@ -11,7 +11,7 @@ import dev.faultline.protocols.leaderless.QuorumFact.Unavailable;
 import dev.faultline.protocols.leaderless.QuorumFact.WriteAcknowledged;
 import dev.faultline.protocols.leaderless.QuorumMessage;
 import dev.faultline.protocols.leaderless.QuorumMessage.ReplicaWrite;
-import dev.faultline.protocols.leaderless.Status;
+import dev.faultline.protocols.leaderless.RequestOutcome;
 import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.data.Dot;
@@ -54,7 +54,7 @@ final class WriteCoordinator {
     this.fallbackTimers = new TimerQueue<>(context, "write fallback", Attempt::useFallbacks);
   }
 
-  void write(Query query, Version proposed, BiConsumer<Status, Version> done) {
+  void write(Query query, Version proposed, BiConsumer<RequestOutcome, Version> done) {
     Version version =
         server.config.timestamps() == QuorumConfig.Timestamps.COORDINATOR
             ? proposed.withTimestamp(server.clock.next())
@@ -68,7 +68,7 @@ final class WriteCoordinator {
       attempt.start();
     } else {
       context.report(new Unavailable(query.key()));
-      done.accept(Status.UNAVAILABLE, version);
+      done.accept(RequestOutcome.UNAVAILABLE, version);
     }
   }
 
@@ -100,7 +100,7 @@ final class WriteCoordinator {
     final TokenRing ring = server.ring();
     final Query query;
     final Version version;
-    final BiConsumer<Status, Version> done;
+    final BiConsumer<RequestOutcome, Version> done;
     final Quorum quorum;
 
     /**
@@ -115,7 +115,7 @@ final class WriteCoordinator {
     Row row;
     boolean answered;
 
-    Attempt(Query query, Version version, BiConsumer<Status, Version> done) {
+    Attempt(Query query, Version version, BiConsumer<RequestOutcome, Version> done) {
       this.query = query;
       this.version = version;
       this.done = done;
@@ -187,7 +187,7 @@ final class WriteCoordinator {
           new KeyedRow(query.key(), row),
           () -> {
             if (query.hasLevel(ConsistencyLevel.ANY)) {
-              answer(Status.OK);
+              answer(RequestOutcome.OK);
             }
           });
     }
@@ -196,7 +196,7 @@ final class WriteCoordinator {
       acknowledged.add(from);
       missing.remove(contacted.get(from));
       if (quorum.isMetBy(acknowledged, ring)) {
-        answer(Status.OK);
+        answer(RequestOutcome.OK);
       }
       if (answered && missing.isEmpty()) {
         close();
@@ -213,15 +213,15 @@ final class WriteCoordinator {
     }
 
     void giveUp() {
-      answer(Status.TIMEOUT);
+      answer(RequestOutcome.TIMEOUT);
       close();
     }
 
-    void answer(Status status) {
+    void answer(RequestOutcome status) {
       if (!answered) {
         answered = true;
         context.report(
-            status == Status.OK
+            status == RequestOutcome.OK
                 ? new WriteAcknowledged(id, query.key(), version.edit())
                 : new TimedOut(query.key()));
         done.accept(status, version);

@@ -1,11 +1,11 @@
 package dev.faultline.protocols.leaderless.system;
 
 import dev.faultline.protocols.cache.BackingStoreAdapter;
-import dev.faultline.protocols.leaderless.service.StoreOperation;
-import dev.faultline.protocols.leaderless.service.StoreOperation.Append;
-import dev.faultline.protocols.leaderless.service.StoreOperation.Delete;
-import dev.faultline.protocols.leaderless.service.StoreOperation.Get;
-import dev.faultline.protocols.leaderless.service.StoreOperation.Put;
+import dev.faultline.protocols.leaderless.service.QuorumKvOperation;
+import dev.faultline.protocols.leaderless.service.QuorumKvOperation.Append;
+import dev.faultline.protocols.leaderless.service.QuorumKvOperation.Delete;
+import dev.faultline.protocols.leaderless.service.QuorumKvOperation.Get;
+import dev.faultline.protocols.leaderless.service.QuorumKvOperation.Put;
 import dev.faultline.service.KvResult.Found;
 import dev.faultline.values.DataSize;
 import java.util.Optional;
@@ -25,7 +25,7 @@ record KeyValueCacheAdapter(DataSize valueSize) implements BackingStoreAdapter {
   public Optional<String> keyWritten(Object operation) {
     return operation instanceof Get
         ? Optional.empty()
-        : Optional.of(((StoreOperation) operation).key());
+        : Optional.of(((QuorumKvOperation) operation).key());
   }
 
   @Override

@@ -12,7 +12,7 @@ import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.DynamoSettings;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.config.QuorumGuarantee;
-import dev.faultline.protocols.leaderless.service.StoreOperation;
+import dev.faultline.protocols.leaderless.service.QuorumKvOperation;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.InactiveSetting;
@@ -122,11 +122,11 @@ final class QuorumConfigWarnings {
             .isPresent();
   }
 
-  private static Stream<StoreOperation> operations(RunSettings run) {
+  private static Stream<QuorumKvOperation> operations(RunSettings run) {
     return run.operations().stream()
         .map(PlannedOperation::operation)
-        .filter(StoreOperation.class::isInstance)
-        .map(StoreOperation.class::cast);
+        .filter(QuorumKvOperation.class::isInstance)
+        .map(QuorumKvOperation.class::cast);
   }
 
   static List<Misfit> misfits(QuorumClusterSetup setup, RunSettings run) {

@@ -20,7 +20,7 @@ import dev.faultline.protocols.leaderless.QuorumFact.TombstonePurged;
 import dev.faultline.protocols.leaderless.QuorumFact.Unavailable;
 import dev.faultline.protocols.leaderless.QuorumFact.WriteAcknowledged;
 import dev.faultline.protocols.leaderless.QuorumMessage;
-import dev.faultline.protocols.leaderless.Source;
+import dev.faultline.protocols.leaderless.RowOrigin;
 import dev.faultline.protocols.leaderless.client.QuorumClient;
 import dev.faultline.protocols.leaderless.client.RingAdministrator;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
@@ -101,10 +101,10 @@ final class QuorumDeployment
         .maySee("hint-expired", HintExpired.class)
         .maySee("tombstone-purged", TombstonePurged.class);
     goal("siblings-read", ReadReturned.class, read -> read.siblings().size() > 1);
-    goal("read-repaired", RowUpdated.class, row -> row.source() == Source.READ_REPAIR);
-    goal("hint-applied", RowUpdated.class, row -> row.source() == Source.HINT);
-    goal("anti-entropy-repaired", RowUpdated.class, row -> row.source() == Source.ANTI_ENTROPY);
-    goal("range-moved", RowUpdated.class, row -> row.source() == Source.RANGE_MOVEMENT);
+    goal("read-repaired", RowUpdated.class, row -> row.source() == RowOrigin.READ_REPAIR);
+    goal("hint-applied", RowUpdated.class, row -> row.source() == RowOrigin.HINT);
+    goal("anti-entropy-repaired", RowUpdated.class, row -> row.source() == RowOrigin.ANTI_ENTROPY);
+    goal("range-moved", RowUpdated.class, row -> row.source() == RowOrigin.RANGE_MOVEMENT);
   }
 
   private <F extends Fact> void goal(String name, Class<F> fact, Predicate<F> condition) {

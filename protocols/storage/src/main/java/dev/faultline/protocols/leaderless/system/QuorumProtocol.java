@@ -9,7 +9,7 @@ import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumSafetyRules;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.flawed.QuorumFlaws;
-import dev.faultline.protocols.leaderless.service.StoreService;
+import dev.faultline.protocols.leaderless.service.QuorumKvService;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RunSettings;
@@ -31,7 +31,7 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
                 ProtocolSpec.named(
                         NAME,
                         "A leaderless store with tunable quorums, hinted handoff, read repair and anti-entropy, after Dynamo (DeCandia and others, 2007) or Apache Cassandra 5.0.")
-                    .services(StoreService.NAME)
+                    .services(QuorumKvService.NAME)
                     .tiers(Tier.SERVERS, CacheLayerFactory.TIER))));
   }
 

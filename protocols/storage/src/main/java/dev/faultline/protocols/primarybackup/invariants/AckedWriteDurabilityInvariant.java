@@ -27,10 +27,7 @@ final class AckedWriteDurabilityInvariant extends NamedInvariant {
   private AckedWriteDurabilityInvariant(
       String name, String reason, BiPredicate<Acknowledged, Promoted> mayBeLost) {
     super(
-        ReplicationAssertionExtractor.GROUP,
-        name,
-        reason,
-        List.of(Promoted.class, Acknowledged.class));
+        ReplicationFactSummarizer.GROUP, name, reason, List.of(Promoted.class, Acknowledged.class));
     this.mayBeLost = mayBeLost;
   }
 

@@ -33,7 +33,7 @@ final class BoundedWriteLossInvariant extends NamedInvariant {
 
   BoundedWriteLossInvariant() {
     super(
-        ReplicationAssertionExtractor.GROUP,
+        ReplicationFactSummarizer.GROUP,
         "loss-within-lag",
         "Operators use the replication lag to estimate what a failover will lose. A primary that continues alongside its successor can lose any number of writes.",
         List.of(Promoted.class, SteppedDown.class, Lag.class, Acknowledged.class));

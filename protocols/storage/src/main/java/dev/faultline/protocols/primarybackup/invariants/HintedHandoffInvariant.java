@@ -25,7 +25,7 @@ final class HintedHandoffInvariant extends NamedInvariant {
 
   HintedHandoffInvariant() {
     super(
-        ReplicationAssertionExtractor.GROUP,
+        ReplicationFactSummarizer.GROUP,
         "hints-delivered",
         "A write that stays on a fallback server is never read again, although it was acknowledged to its client.",
         List.of(Hinted.class, Acknowledged.class));
@@ -34,7 +34,7 @@ final class HintedHandoffInvariant extends NamedInvariant {
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return fact instanceof Hinted(WriteId write)
-        ? ReplicationAssertionExtractor.ofWrite(write, "at " + node)
+        ? ReplicationFactSummarizer.ofWrite(write, "at " + node)
         : Optional.empty();
   }
 

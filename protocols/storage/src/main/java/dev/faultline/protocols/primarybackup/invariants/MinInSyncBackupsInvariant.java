@@ -22,7 +22,7 @@ final class MinInSyncBackupsInvariant extends NamedInvariant {
 
   MinInSyncBackupsInvariant(int awaited) {
     super(
-        ReplicationAssertionExtractor.GROUP,
+        ReplicationFactSummarizer.GROUP,
         "second-copy",
         "A write that only the primary has is lost with that one server, which waiting for a backup is meant to prevent.",
         List.of(InSync.class, Acknowledged.class));

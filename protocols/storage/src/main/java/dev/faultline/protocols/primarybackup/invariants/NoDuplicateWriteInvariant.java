@@ -23,7 +23,7 @@ final class NoDuplicateWriteInvariant extends NamedInvariant {
 
   NoDuplicateWriteInvariant() {
     super(
-        ReplicationAssertionExtractor.GROUP,
+        ReplicationFactSummarizer.GROUP,
         "executed-once",
         "Clients and fallback servers retry a write when the response is late. If it is executed twice, it can undo what others wrote in between.",
         List.of(Promoted.class, Executed.class));
@@ -32,7 +32,7 @@ final class NoDuplicateWriteInvariant extends NamedInvariant {
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return fact instanceof Executed(WriteId write, Position position)
-        ? ReplicationAssertionExtractor.ofWrite(write, position.toString())
+        ? ReplicationFactSummarizer.ofWrite(write, position.toString())
         : Optional.empty();
   }
 

@@ -19,7 +19,7 @@ final class OnePrimaryPerEpochInvariant extends NamedInvariant {
 
   OnePrimaryPerEpochInvariant() {
     super(
-        ReplicationAssertionExtractor.GROUP,
+        ReplicationFactSummarizer.GROUP,
         "one-primary-per-epoch",
         "Servers distinguish primaries only by their epochs. Two primaries with the same epoch cannot fence each other.",
         List.of(Promoted.class));

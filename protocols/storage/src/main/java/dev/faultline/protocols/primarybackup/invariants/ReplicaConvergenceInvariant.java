@@ -24,7 +24,7 @@ final class ReplicaConvergenceInvariant extends NamedInvariant
 
   ReplicaConvergenceInvariant() {
     super(
-        ReplicationAssertionExtractor.GROUP,
+        ReplicationFactSummarizer.GROUP,
         "convergence",
         "Servers that still differ after recovery will never converge, and the next failover changes what clients read.",
         List.of(Holds.class, FoundDamage.class));
@@ -33,7 +33,7 @@ final class ReplicaConvergenceInvariant extends NamedInvariant
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return fact instanceof Holds holds
-        ? ReplicationAssertionExtractor.ofLog(holds.group(), holds.end())
+        ? ReplicationFactSummarizer.ofLog(holds.group(), holds.end())
         : Optional.empty();
   }
 

@@ -32,9 +32,8 @@ final class SameLogSameDataInvariant extends RootCauseInvariant {
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {
-      case Holds holds -> ReplicationAssertionExtractor.ofLog(holds.group(), holds.end());
-      case Promoted promoted ->
-          ReplicationAssertionExtractor.ofLog(promoted.group(), promoted.base());
+      case Holds holds -> ReplicationFactSummarizer.ofLog(holds.group(), holds.end());
+      case Promoted promoted -> ReplicationFactSummarizer.ofLog(promoted.group(), promoted.base());
       default -> Optional.empty();
     };
   }

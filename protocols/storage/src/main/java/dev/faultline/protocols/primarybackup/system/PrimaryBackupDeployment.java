@@ -9,7 +9,7 @@ import dev.faultline.network.Topology;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
-import dev.faultline.protocols.kit.UnevenPlacement;
+import dev.faultline.protocols.kit.UnevenPlacementFinder;
 import dev.faultline.protocols.primarybackup.Layout;
 import dev.faultline.protocols.primarybackup.Mode;
 import dev.faultline.protocols.primarybackup.PrimaryBackupClient;
@@ -158,8 +158,8 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    UnevenPlacement uneven =
-        new UnevenPlacement(Tier.SERVERS.among(run.nodes()), run.placement().sites());
+    UnevenPlacementFinder uneven =
+        new UnevenPlacementFinder(Tier.SERVERS.among(run.nodes()), run.placement().sites());
     return layout
         .groups()
         .boxed()

@@ -153,7 +153,7 @@ public final class ConfigValidator {
   private static void checkSchedule(ShardedConfig config) {
     for (int i = 0; i < config.schedule().size(); i++) {
       String path = "schedule[" + i + "]";
-      ScheduledChange change = config.schedule().get(i);
+      ScheduledShardChange change = config.schedule().get(i);
       change.column().ifPresent(column -> checkColumn(config, column, path + ".column"));
       change
           .to()

@@ -38,7 +38,7 @@ public record ShardedConfig(
     @About("Two adjacent ranges merge if together they are smaller than this; at most splitSize.")
         Optional<DataSize> mergeSize,
     @About("How shards are copied.") MoveSettings moves,
-    @About("Moves and splits at fixed times.") List<ScheduledChange> schedule,
+    @About("Moves and splits at fixed times.") List<ScheduledShardChange> schedule,
     @About("Hedging: a read that is slow to return is also sent to a follower.")
         Optional<HedgingSettings> hedging,
     @About(

@@ -89,19 +89,19 @@ record ShardedConfigGenerator(ShardedConfig base, List<NodeId> servers, SeededRa
         : new HedgingSettings(Optional.empty(), Optional.of(50.0));
   }
 
-  private ScheduledChange change(boolean ordered, int replicas, SeededRandom own) {
+  private ScheduledShardChange change(boolean ordered, int replicas, SeededRandom own) {
     Duration at = time(own.at("at"), 1.5, 20);
     Optional<String> key = Optional.of(key(own.at("key")));
     Optional<String> column = Optional.of(own.at("column").pick(base.table().columns()));
     if (ordered && own.at("split").chance(0.3)) {
-      return new ScheduledChange(at, Optional.empty(), Optional.empty(), key, column);
+      return new ScheduledShardChange(at, Optional.empty(), Optional.empty(), key, column);
     }
     List<NodeId> to =
         servers.stream()
             .sorted(Comparator.comparingDouble(node -> own.at(node.name()).uniform()))
             .limit(replicas)
             .toList();
-    return new ScheduledChange(at, key, Optional.of(to), Optional.empty(), column);
+    return new ScheduledShardChange(at, key, Optional.of(to), Optional.empty(), column);
   }
 
   private <T> Optional<T> maybe(String name, double probability, T value) {

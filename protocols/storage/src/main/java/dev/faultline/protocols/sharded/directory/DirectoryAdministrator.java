@@ -11,8 +11,8 @@ import dev.faultline.protocols.sharded.ShardMessage.AdminRequest;
 import dev.faultline.protocols.sharded.ShardMessage.ScheduleAccepted;
 import dev.faultline.protocols.sharded.ShardMessage.ScheduleDue;
 import dev.faultline.protocols.sharded.ShardMessage.ToDirectory;
-import dev.faultline.protocols.sharded.ShardedCluster;
-import dev.faultline.protocols.sharded.config.ScheduledChange;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
+import dev.faultline.protocols.sharded.config.ScheduledShardChange;
 import dev.faultline.values.NodeId;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DirectoryAdministrator implements Administrator<ShardMessage> {
   private final Context<ShardMessage> context;
-  private final ShardedCluster cluster;
+  private final ShardedClusterSetup cluster;
   private final Timer retry;
   private @Nullable Pending pending;
   private long commands;
@@ -32,7 +32,7 @@ public final class DirectoryAdministrator implements Administrator<ShardMessage>
 
   private record Pending(AdminRequest request, Consumer<OrderOutcome> done) {}
 
-  public DirectoryAdministrator(Context<ShardMessage> context, ShardedCluster cluster) {
+  public DirectoryAdministrator(Context<ShardMessage> context, ShardedClusterSetup cluster) {
     this.context = context;
     this.cluster = cluster;
     this.retry = context.timer("retry", this::sendUnanswered);
@@ -40,7 +40,7 @@ public final class DirectoryAdministrator implements Administrator<ShardMessage>
 
   @Override
   public void start() {
-    for (ScheduledChange change : cluster.schedule()) {
+    for (ScheduledShardChange change : cluster.schedule()) {
       context
           .timer(
               "scheduled change",

@@ -15,7 +15,7 @@ import dev.faultline.protocols.sharded.ShardMessage.OfDirectoryLog;
 import dev.faultline.protocols.sharded.ShardMessage.Routes;
 import dev.faultline.protocols.sharded.ShardMessage.RunPhase;
 import dev.faultline.protocols.sharded.ShardMessage.ToDirectory;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.log.EmbeddedRaftContext;
 import dev.faultline.protocols.sharded.log.EmbeddedRaftLog;
 import dev.faultline.protocols.sharded.placement.Interval;
@@ -28,19 +28,19 @@ import java.util.Set;
 /** A directory server. Any of them answers lookups, and the leader drives the changes. */
 public final class DirectoryNode implements Node<ShardMessage>, LeaderProgram {
   private final Context<ShardMessage> context;
-  private final ShardedCluster cluster;
+  private final ShardedClusterSetup cluster;
   private final ShardDirectoryStateMachine directory;
   private final EmbeddedRaftLog<ToDirectory, Optional<ShardMessage>> log;
   private final Set<ToDirectory> committing = new HashSet<>();
   private final Timer retry;
   private boolean leads;
 
-  public DirectoryNode(Context<ShardMessage> context, ShardedCluster cluster) {
+  public DirectoryNode(Context<ShardMessage> context, ShardedClusterSetup cluster) {
     this.context = context;
     this.cluster = cluster;
     directory =
         new ShardDirectoryStateMachine(
-            cluster, ShardedCluster.topology(context), context::report, this::drive);
+            cluster, ShardedClusterSetup.topology(context), context::report, this::drive);
     EmbeddedRaftContext inner =
         new EmbeddedRaftContext(
             context,

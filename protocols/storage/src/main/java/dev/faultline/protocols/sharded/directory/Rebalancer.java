@@ -2,8 +2,8 @@ package dev.faultline.protocols.sharded.directory;
 
 import dev.faultline.network.Topology;
 import dev.faultline.protocols.sharded.ShardFact.ScheduledChangeSkipped;
-import dev.faultline.protocols.sharded.ShardedCluster;
-import dev.faultline.protocols.sharded.config.ScheduledChange;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
+import dev.faultline.protocols.sharded.config.ScheduledShardChange;
 import dev.faultline.protocols.sharded.placement.Partitioner;
 import dev.faultline.protocols.sharded.placement.PlacementPlanner;
 import dev.faultline.protocols.sharded.placement.Position;
@@ -17,11 +17,11 @@ import java.util.function.Consumer;
 
 /** Begins the scheduled changes, and the moves that balance the shards over the members. */
 final class Rebalancer {
-  private final ShardedCluster cluster;
+  private final ShardedClusterSetup cluster;
   private final Topology topology;
   private final ShardRoutingCatalog catalog;
   private final Consumer<Fact> facts;
-  private final List<ScheduledChange> schedule;
+  private final List<ScheduledShardChange> schedule;
   private final Deque<PlacementPlanner.Relocation> planned;
   private boolean needsPlan;
   private int due;
@@ -33,7 +33,7 @@ final class Rebalancer {
 
   Rebalancer(
       State state,
-      ShardedCluster cluster,
+      ShardedClusterSetup cluster,
       Topology topology,
       ShardRoutingCatalog catalog,
       Consumer<Fact> facts) {
@@ -70,7 +70,7 @@ final class Rebalancer {
   void beginScheduled(Roster roster) {
     Partitioner partitioner = cluster.partitioner();
     for (; begun < due; begun++) {
-      ScheduledChange change = schedule.get(begun);
+      ScheduledShardChange change = schedule.get(begun);
       Position key = partitioner.position(change.key());
       Shard shard =
           catalog

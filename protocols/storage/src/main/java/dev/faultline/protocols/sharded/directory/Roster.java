@@ -4,7 +4,7 @@ import dev.faultline.order.Order;
 import dev.faultline.order.OrderOutcome;
 import dev.faultline.protocols.sharded.ShardMessage.AdminReply;
 import dev.faultline.protocols.sharded.ShardMessage.AdminRequest;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.values.NodeId;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +29,7 @@ record Roster(List<NodeId> members, List<NodeId> removed, AdminReply lastReply) 
     return !Collections.disjoint(removed, nodes);
   }
 
-  Roster after(AdminRequest request, ShardedCluster cluster) {
+  Roster after(AdminRequest request, ShardedClusterSetup cluster) {
     SortedSet<NodeId> next = new TreeSet<>(members);
     Optional<String> refusal = apply(request.order(), next, cluster.directory());
     int replicas = cluster.config().replicas();

@@ -17,7 +17,7 @@ import dev.faultline.protocols.sharded.ShardMessage.ScheduleDue;
 import dev.faultline.protocols.sharded.ShardMessage.SizeRecorded;
 import dev.faultline.protocols.sharded.ShardMessage.SizeReport;
 import dev.faultline.protocols.sharded.ShardMessage.ToDirectory;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 final class ShardDirectoryStateMachine
     implements StateMachine<ToDirectory, Optional<ShardMessage>> {
-  private final ShardedCluster cluster;
+  private final ShardedClusterSetup cluster;
   private final Topology topology;
   private final Consumer<Fact> facts;
   private final Consumer<Change> phaseBegan;
@@ -49,7 +49,7 @@ final class ShardDirectoryStateMachine
       MembersChanged inUse) {}
 
   ShardDirectoryStateMachine(
-      ShardedCluster cluster,
+      ShardedClusterSetup cluster,
       Topology topology,
       Consumer<Fact> facts,
       Consumer<Change> phaseBegan) {

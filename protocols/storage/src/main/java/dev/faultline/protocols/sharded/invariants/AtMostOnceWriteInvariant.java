@@ -17,7 +17,7 @@ final class AtMostOnceWriteInvariant extends NamedInvariant {
 
   AtMostOnceWriteInvariant() {
     super(
-        ShardAssertionExtractor.GROUP,
+        ShardFactSummarizer.GROUP,
         "applied-once",
         "A retry that takes effect again can undo what others wrote in between.",
         List.of(WriteApplied.class));

@@ -19,7 +19,7 @@ final class DeleteAfterCopyInvariant extends NamedInvariant {
 
   DeleteAfterCopyInvariant() {
     super(
-        ShardAssertionExtractor.GROUP,
+        ShardFactSummarizer.GROUP,
         "delete-last",
         "Until the destination has committed a shard, the source has the only durable copy.",
         List.of(ShardActivated.class, SourceDeleted.class, MoveFinished.class));

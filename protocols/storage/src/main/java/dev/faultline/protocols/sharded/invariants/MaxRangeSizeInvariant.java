@@ -5,7 +5,7 @@ import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.protocols.sharded.ShardAudit.ServerStarted;
 import dev.faultline.protocols.sharded.ShardAudit.ShardContents;
 import dev.faultline.protocols.sharded.ShardAudit.WriteApplied;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.invariants.ReferenceTable.Address;
 import dev.faultline.protocols.sharded.placement.Shard;
 import dev.faultline.protocols.sharded.placement.ShardMap;
@@ -37,7 +37,7 @@ final class MaxRangeSizeInvariant extends PropertyChecker {
   /** The current ranges that may be too large. */
   private final ShardMap candidates = new ShardMap(List.of());
 
-  MaxRangeSizeInvariant(ShardedCluster cluster, DataSize limit) {
+  MaxRangeSizeInvariant(ShardedClusterSetup cluster, DataSize limit) {
     super(List.of(ServerStarted.class, ShardContents.class, WriteApplied.class, Crashed.class));
     this.limit = limit;
     this.valueBytes = cluster.valueBytes();

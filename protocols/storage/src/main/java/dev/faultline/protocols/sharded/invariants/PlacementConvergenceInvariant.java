@@ -11,7 +11,7 @@ import dev.faultline.protocols.sharded.ShardAudit.ServerStarted;
 import dev.faultline.protocols.sharded.ShardFact.MoveFinished;
 import dev.faultline.protocols.sharded.ShardFact.MoveStarted;
 import dev.faultline.protocols.sharded.ShardFact.ReshapeStarted;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.protocols.sharded.placement.ShardMap;
 import dev.faultline.trace.Fact;
@@ -46,7 +46,7 @@ final class PlacementConvergenceInvariant extends PropertyChecker {
   private long lastChange;
   private boolean mustBalance;
 
-  PlacementConvergenceInvariant(ShardedCluster cluster) {
+  PlacementConvergenceInvariant(ShardedClusterSetup cluster) {
     super(
         List.of(
             ServerStarted.class,

@@ -2,7 +2,7 @@ package dev.faultline.protocols.sharded.invariants;
 
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.sharded.ShardAudit.WriteApplied;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.placement.Interval;
 import dev.faultline.protocols.sharded.placement.Position;
 import dev.faultline.protocols.sharded.placement.Shard;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** An unpartitioned table with every version of every cell. Its time counts the writes. */
 final class ReferenceTable {
-  private final ShardedCluster cluster;
+  private final ShardedClusterSetup cluster;
   private final Map<String, NavigableMap<Position, List<Version>>> columns = new HashMap<>();
 
   /** Writes are indexed only when the table is read, which most runs never do. */
@@ -33,7 +33,7 @@ final class ReferenceTable {
 
   record Version(int time, RequestId id, Address address, Optional<String> value) {}
 
-  ReferenceTable(ShardedCluster cluster) {
+  ReferenceTable(ShardedClusterSetup cluster) {
     this.cluster = cluster;
   }
 

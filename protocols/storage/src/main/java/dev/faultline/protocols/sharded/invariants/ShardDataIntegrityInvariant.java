@@ -5,7 +5,7 @@ import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.sharded.ShardAudit.ShardContents;
 import dev.faultline.protocols.sharded.ShardAudit.WriteApplied;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.StoredCell;
 import dev.faultline.protocols.sharded.invariants.ReferenceTable.Address;
 import dev.faultline.protocols.sharded.placement.Shard;
@@ -30,9 +30,9 @@ final class ShardDataIntegrityInvariant extends NamedInvariant {
   /** For each shard, the reference's time after 0, 1, 2 and more writes to it. */
   private final Map<ShardVersion, List<Integer>> times = new HashMap<>();
 
-  ShardDataIntegrityInvariant(ShardedCluster cluster) {
+  ShardDataIntegrityInvariant(ShardedClusterSetup cluster) {
     super(
-        ShardAssertionExtractor.GROUP,
+        ShardFactSummarizer.GROUP,
         "data-intact",
         "Moving, splitting or merging a shard must not change what clients read, or let a retry take effect again.",
         List.of(WriteApplied.class, ShardContents.class));

@@ -2,7 +2,7 @@ package dev.faultline.protocols.sharded.invariants;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.SameRule;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,7 +11,7 @@ public final class ShardInvariants {
   private ShardInvariants() {}
 
   /** Creates them for one run. Those about writes and changes are omitted if it has none. */
-  public static List<Invariant> of(ShardedCluster cluster) {
+  public static List<Invariant> of(ShardedClusterSetup cluster) {
     Stream<Invariant> always =
         Stream.of(
             new KeyRangeCoverageInvariant(cluster.partitioner().groups().size()),

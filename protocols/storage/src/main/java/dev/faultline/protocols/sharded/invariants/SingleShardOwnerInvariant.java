@@ -41,7 +41,7 @@ final class SingleShardOwnerInvariant extends NamedInvariant {
 
   SingleShardOwnerInvariant(Partitioner partitioner) {
     super(
-        ShardAssertionExtractor.GROUP,
+        ShardFactSummarizer.GROUP,
         "single-owner",
         "If two owners serve a key, each misses the writes that the other acknowledges.",
         List.of(

@@ -19,7 +19,7 @@ import dev.faultline.protocols.sharded.ShardMessage.ToDirectory;
 import dev.faultline.protocols.sharded.ShardMessage.ToReplica;
 import dev.faultline.protocols.sharded.ShardMessage.Uploaded;
 import dev.faultline.protocols.sharded.ShardMessage.Wake;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.StoredCell;
 import dev.faultline.protocols.sharded.log.ReplicaLog;
 import dev.faultline.protocols.sharded.placement.Shard;
@@ -32,7 +32,7 @@ import java.util.Optional;
 /** A node's part in one replica set: the log, its shards, and the duties of its leader. */
 final class ReplicaGroup implements LeaderProgram {
   private final Context<ShardMessage> context;
-  private final ShardedCluster cluster;
+  private final ShardedClusterSetup cluster;
   private final ShardStore store;
   private final ReplicaLog<ToReplica, Optional<Response>> log;
   private final RequestHandler requests;
@@ -46,14 +46,14 @@ final class ReplicaGroup implements LeaderProgram {
 
   ReplicaGroup(
       Context<ShardMessage> context,
-      ShardedCluster cluster,
+      ShardedClusterSetup cluster,
       List<NodeId> replicas,
       RequestWorkers workers) {
     this.context = context;
     this.cluster = cluster;
     List<Shard> initial =
         cluster
-            .initialReplicaSets(ShardedCluster.topology(context))
+            .initialReplicaSets(ShardedClusterSetup.topology(context))
             .getOrDefault(replicas, List.of());
     store = new ShardStore(cluster, initial, context::report, this::resized);
     log =

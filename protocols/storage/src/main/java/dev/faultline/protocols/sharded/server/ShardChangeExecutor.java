@@ -9,7 +9,7 @@ import dev.faultline.protocols.sharded.ShardMessage.Ingested;
 import dev.faultline.protocols.sharded.ShardMessage.PhaseDone;
 import dev.faultline.protocols.sharded.ShardMessage.RunPhase;
 import dev.faultline.protocols.sharded.ShardMessage.ToReplica;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.log.ReplicaLog;
 import dev.faultline.protocols.sharded.placement.Shard;
 import dev.faultline.values.NodeId;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 /** Carries out the directory's changes on the leader of a replica set. */
 final class ShardChangeExecutor {
   private final Context<ShardMessage> context;
-  private final ShardedCluster cluster;
+  private final ShardedClusterSetup cluster;
   private final ShardStore store;
   private final ReplicaLog<ToReplica, ?> log;
   private final Consumer<PhaseDone> directory;
@@ -34,7 +34,7 @@ final class ShardChangeExecutor {
 
   ShardChangeExecutor(
       Context<ShardMessage> context,
-      ShardedCluster cluster,
+      ShardedClusterSetup cluster,
       ShardStore store,
       ReplicaLog<ToReplica, ?> log,
       Consumer<PhaseDone> directory) {

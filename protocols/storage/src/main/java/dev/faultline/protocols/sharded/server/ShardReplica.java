@@ -7,7 +7,7 @@ import dev.faultline.protocols.sharded.ShardAudit.ReadExecuted;
 import dev.faultline.protocols.sharded.ShardAudit.ShardContents;
 import dev.faultline.protocols.sharded.ShardAudit.WriteApplied;
 import dev.faultline.protocols.sharded.ShardMessage.Request;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.StoredCell;
 import dev.faultline.protocols.sharded.StoredReply;
 import dev.faultline.protocols.sharded.placement.Position;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** One node's copy of one version of a shard. */
 final class ShardReplica {
-  private final ShardedCluster cluster;
+  private final ShardedClusterSetup cluster;
   private final Shard shard;
   private final CellStore cells;
   private final ReplyCache<TableResult> replies = new ReplyCache<>(Integer.MAX_VALUE);
@@ -32,14 +32,15 @@ final class ShardReplica {
   /** Precedes the replica's cells in a snapshot. */
   record Header(Shard shard, ReplicaState state, int writes, List<StoredReply> replies) {}
 
-  ShardReplica(ShardedCluster cluster, Shard shard, ReplicaState state, List<Position> preloaded) {
+  ShardReplica(
+      ShardedClusterSetup cluster, Shard shard, ReplicaState state, List<Position> preloaded) {
     this.cluster = cluster;
     this.shard = shard;
     this.state = state;
     this.cells = new CellStore(cluster.columns(shard), preloaded);
   }
 
-  ShardReplica(ShardedCluster cluster, Header header) {
+  ShardReplica(ShardedClusterSetup cluster, Header header) {
     this(cluster, header.shard(), header.state(), List.of());
     writes = header.writes();
     absorb(List.of(), header.replies());

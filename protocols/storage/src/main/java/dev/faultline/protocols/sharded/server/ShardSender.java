@@ -8,7 +8,7 @@ import dev.faultline.protocols.sharded.ChunkId;
 import dev.faultline.protocols.sharded.ShardMessage;
 import dev.faultline.protocols.sharded.ShardMessage.PhaseDone;
 import dev.faultline.protocols.sharded.ShardMessage.Probed;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.StoredCell;
 import dev.faultline.values.NodeId;
 import java.util.ArrayDeque;
@@ -27,7 +27,7 @@ final class ShardSender {
   private static final int MAX_PASSES = 4;
 
   private final Context<ShardMessage> context;
-  private final ShardedCluster cluster;
+  private final ShardedClusterSetup cluster;
   private final Change move;
   private final ShardReplica replica;
   private final Consumer<PhaseDone> done;
@@ -41,7 +41,7 @@ final class ShardSender {
 
   ShardSender(
       Context<ShardMessage> context,
-      ShardedCluster cluster,
+      ShardedClusterSetup cluster,
       Change move,
       ShardReplica replica,
       Consumer<PhaseDone> done) {

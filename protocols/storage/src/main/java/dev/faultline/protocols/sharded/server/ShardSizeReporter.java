@@ -3,7 +3,7 @@ package dev.faultline.protocols.sharded.server;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.sharded.ShardMessage.SizeReport;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.placement.Position;
 import dev.faultline.protocols.sharded.placement.Shard;
 import dev.faultline.values.DataSize;
@@ -18,7 +18,7 @@ import java.util.function.Function;
 
 /** Tells the directory about a leader's shards that may have to split or merge. */
 final class ShardSizeReporter {
-  private final ShardedCluster cluster;
+  private final ShardedClusterSetup cluster;
   private final Function<Shard, Optional<ShardReplica>> replicas;
   private final Consumer<SizeReport> directory;
   private final Timer timer;
@@ -31,7 +31,7 @@ final class ShardSizeReporter {
 
   ShardSizeReporter(
       Context<?> context,
-      ShardedCluster cluster,
+      ShardedClusterSetup cluster,
       Function<Shard, Optional<ShardReplica>> replicas,
       Consumer<SizeReport> directory) {
     this.cluster = cluster;

@@ -19,7 +19,7 @@ import dev.faultline.protocols.sharded.ShardMessage.RunPhase;
 import dev.faultline.protocols.sharded.ShardMessage.ToReplica;
 import dev.faultline.protocols.sharded.ShardMessage.WrongShard;
 import dev.faultline.protocols.sharded.ShardOwnershipRules;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.StoredCell;
 import dev.faultline.protocols.sharded.placement.Shard;
 import dev.faultline.protocols.sharded.table.TableOperation;
@@ -37,7 +37,7 @@ import java.util.function.Consumer;
  * a response, and {@link Ingest} and {@link RunPhase}, which may be repeated or arrive late.
  */
 final class ShardStore implements StateMachine<ToReplica, Optional<Response>> {
-  private final ShardedCluster cluster;
+  private final ShardedClusterSetup cluster;
   private final Consumer<Fact> facts;
   private final Consumer<Shard> resized;
   private final SortedMap<Integer, ShardReplica> replicas = new TreeMap<>();
@@ -52,7 +52,10 @@ final class ShardStore implements StateMachine<ToReplica, Optional<Response>> {
    * @param resized is told of each new shard and each write
    */
   ShardStore(
-      ShardedCluster cluster, List<Shard> initial, Consumer<Fact> facts, Consumer<Shard> resized) {
+      ShardedClusterSetup cluster,
+      List<Shard> initial,
+      Consumer<Fact> facts,
+      Consumer<Shard> resized) {
     this.cluster = cluster;
     this.facts = facts;
     this.resized = resized;

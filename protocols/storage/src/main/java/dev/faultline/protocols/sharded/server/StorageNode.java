@@ -12,7 +12,7 @@ import dev.faultline.protocols.sharded.ShardMessage.Probed;
 import dev.faultline.protocols.sharded.ShardMessage.ToReplica;
 import dev.faultline.protocols.sharded.ShardMessage.Upload;
 import dev.faultline.protocols.sharded.ShardMessage.Uploaded;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.placement.Shard;
 import dev.faultline.values.NodeId;
 import java.util.LinkedHashMap;
@@ -24,12 +24,12 @@ public final class StorageNode implements Node<ShardMessage> {
   private static final String FORMATTED = "formatted";
 
   private final Context<ShardMessage> context;
-  private final ShardedCluster cluster;
+  private final ShardedClusterSetup cluster;
   private final RequestWorkers workers;
   private final Map<List<NodeId>, ReplicaGroup> groups = new LinkedHashMap<>();
   private boolean lostDisk;
 
-  public StorageNode(Context<ShardMessage> context, ShardedCluster cluster) {
+  public StorageNode(Context<ShardMessage> context, ShardedClusterSetup cluster) {
     this.context = context;
     this.cluster = cluster;
     this.workers = new RequestWorkers(context, cluster.config());
@@ -49,7 +49,7 @@ public final class StorageNode implements Node<ShardMessage> {
       return;
     }
     for (List<NodeId> replicas :
-        cluster.initialReplicaSets(ShardedCluster.topology(context)).keySet()) {
+        cluster.initialReplicaSets(ShardedClusterSetup.topology(context)).keySet()) {
       if (replicas.getFirst().equals(context.self())) {
         open(replicas, true);
       }

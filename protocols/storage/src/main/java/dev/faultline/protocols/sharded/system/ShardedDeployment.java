@@ -20,9 +20,9 @@ import dev.faultline.protocols.sharded.ShardFact.ShardSplit;
 import dev.faultline.protocols.sharded.ShardFact.ShardsMerged;
 import dev.faultline.protocols.sharded.ShardFact.SourceDeleted;
 import dev.faultline.protocols.sharded.ShardMessage;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.client.TableClient;
-import dev.faultline.protocols.sharded.config.ScheduledChange;
+import dev.faultline.protocols.sharded.config.ScheduledShardChange;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.protocols.sharded.directory.DirectoryAdministrator;
 import dev.faultline.protocols.sharded.directory.DirectoryNode;
@@ -44,9 +44,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A sharded store. It tolerates the failure of a minority of each log, and assumes no timing. */
-record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster cluster)
+record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedClusterSetup cluster)
     implements DeclaredDeployment<ShardMessage>, ServiceConfigurer, MetricCollector.Provider {
-  static ShardedDeployment of(ShardedCluster cluster) {
+  static ShardedDeployment of(ShardedClusterSetup cluster) {
     ShardedConfig config = cluster.config();
     List<NodeId> directory = cluster.directory();
     ReplicatedLog<?> log = cluster.log(directory).system();
@@ -58,7 +58,7 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster clust
                 (config.replicas() - 1) / 2,
                 context -> new StorageNode(context, cluster))
             .role(
-                ShardedCluster.DIRECTORY.name(),
+                ShardedClusterSetup.DIRECTORY.name(),
                 directory,
                 log.budget().stopped(),
                 context -> new DirectoryNode(context, cluster))
@@ -67,7 +67,7 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster clust
                     context,
                     config,
                     directory,
-                    cluster.initialRoutes(ShardedCluster.topology(context))))
+                    cluster.initialRoutes(ShardedClusterSetup.topology(context))))
             .leaders(directory)
             .contended()
             .invariants(() -> ShardInvariants.of(cluster))
@@ -124,7 +124,7 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster clust
   public List<Misfit> misfits(RunSettings run) {
     List<Misfit> found = new ArrayList<>(WorkloadTableMismatchFinder.of(cluster.config(), run));
     List<NodeId> storage = cluster.servers();
-    List<ScheduledChange> schedule = cluster.config().schedule();
+    List<ScheduledShardChange> schedule = cluster.config().schedule();
     for (int i = 0; i < schedule.size(); i++) {
       List<NodeId> to = schedule.get(i).to().orElse(List.of());
       if (!storage.containsAll(to)) {

@@ -6,7 +6,7 @@ import dev.faultline.protocols.cache.system.CacheLayerFactory;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.sharded.ShardOwnershipRules;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.config.ConfigValidator;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.protocols.sharded.config.UnusedSettingsFinder;
@@ -37,7 +37,7 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
                         NAME,
                         "A table whose shards are replicated with Raft, and move, split and merge while in use (after Bigtable, Chang and others, 2006, and TiKV).")
                     .services(TableService.NAME)
-                    .tiers(Tier.SERVERS, ShardedCluster.DIRECTORY, CacheLayerFactory.TIER))));
+                    .tiers(Tier.SERVERS, ShardedClusterSetup.DIRECTORY, CacheLayerFactory.TIER))));
   }
 
   @Override
@@ -94,8 +94,8 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
 
   private Deployment<?> deployStore(
       ShardedConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    ShardedCluster cluster =
-        new ShardedCluster(config, nodes, rules(flaw, ShardOwnershipRules::new));
+    ShardedClusterSetup cluster =
+        new ShardedClusterSetup(config, nodes, rules(flaw, ShardOwnershipRules::new));
     ConfigValidator.checkServers(config, cluster.servers());
     return ShardedDeployment.of(cluster);
   }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.sharded.system;
 
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.Recovery;
@@ -25,7 +25,7 @@ final class ShardedRecoveryTimeBounds {
 
   private ShardedRecoveryTimeBounds() {}
 
-  static Recovery of(ShardedCluster cluster) {
+  static Recovery of(ShardedClusterSetup cluster) {
     ShardedConfig config = cluster.config();
     Recovery log =
         cluster

@@ -20,7 +20,7 @@ import dev.faultline.protocols.leaderless.Query;
 import dev.faultline.protocols.leaderless.QuorumFact.HintExpired;
 import dev.faultline.protocols.leaderless.QuorumFact.TombstonePurged;
 import dev.faultline.protocols.leaderless.QuorumFact.WriteAcknowledged;
-import dev.faultline.protocols.leaderless.Source;
+import dev.faultline.protocols.leaderless.RowOrigin;
 import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.ServerSettings;
 import dev.faultline.protocols.leaderless.data.Dot;
@@ -73,7 +73,7 @@ class QuorumInvariantCheckerTest {
     see(
         node,
         new RowMerged(
-            REQUEST, NodeId.of("n1"), Source.WRITE, "k", Row.of(version), Row.of(version)));
+            REQUEST, NodeId.of("n1"), RowOrigin.WRITE, "k", Row.of(version), Row.of(version)));
   }
 
   private Version write(Edit.Kind kind, String... replicas) {

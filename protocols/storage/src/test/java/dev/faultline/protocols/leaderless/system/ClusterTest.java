@@ -19,7 +19,7 @@ import dev.faultline.protocols.leaderless.QuorumFact.ReadReturned;
 import dev.faultline.protocols.leaderless.QuorumFact.RingChanged;
 import dev.faultline.protocols.leaderless.QuorumFact.RowUpdated;
 import dev.faultline.protocols.leaderless.QuorumSafetyRules;
-import dev.faultline.protocols.leaderless.Source;
+import dev.faultline.protocols.leaderless.RowOrigin;
 import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.config.ServerSettings;
@@ -27,9 +27,9 @@ import dev.faultline.protocols.leaderless.config.SpeculativeRetry;
 import dev.faultline.protocols.leaderless.flawed.QuorumFlaws;
 import dev.faultline.protocols.leaderless.ring.Quorum;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
-import dev.faultline.protocols.leaderless.service.StoreOperation.Get;
-import dev.faultline.protocols.leaderless.service.StoreOperation.Put;
-import dev.faultline.protocols.leaderless.service.StoreService;
+import dev.faultline.protocols.leaderless.service.QuorumKvOperation.Get;
+import dev.faultline.protocols.leaderless.service.QuorumKvOperation.Put;
+import dev.faultline.protocols.leaderless.service.QuorumKvService;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.testkit.SteppedSimulationFixture;
 import dev.faultline.values.DataSize;
@@ -48,7 +48,7 @@ class ClusterTest {
     private QuorumSafetyRules rules = new QuorumSafetyRules();
 
     Store(int servers, Object... settings) {
-      super(StoreService.NAME, servers);
+      super(QuorumKvService.NAME, servers);
       config = Configs.with(settings);
     }
 
@@ -107,7 +107,7 @@ class ClusterTest {
         .runUntil(5000)
         .restart(store.replica(0))
         .runUntil(20_000);
-    assertThat(store.facts(RowUpdated.class)).containsOnly(new RowUpdated("k", Source.HINT));
+    assertThat(store.facts(RowUpdated.class)).containsOnly(new RowUpdated("k", RowOrigin.HINT));
     assertThat(store.outcomes()).containsExactly("Unknown", "Ok");
   }
 
@@ -264,7 +264,7 @@ class ClusterTest {
             .put(100, "k", QUORUM);
     store.begin().runUntil(50).crash("n3").runUntil(1000).restart("n3").runUntil(9000);
     assertThat(store.facts("n3", RowUpdated.class))
-        .containsExactly(new RowUpdated("k", Source.ANTI_ENTROPY));
+        .containsExactly(new RowUpdated("k", RowOrigin.ANTI_ENTROPY));
     assertThat(store.times(ChunkSent.class).getLast()).isLessThan(Duration.ofSeconds(3).toNanos());
   }
 }

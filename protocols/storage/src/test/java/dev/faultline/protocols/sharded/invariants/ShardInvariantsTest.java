@@ -14,7 +14,7 @@ import dev.faultline.protocols.sharded.ShardAudit.ServerStarted;
 import dev.faultline.protocols.sharded.ShardFact.MoveStarted;
 import dev.faultline.protocols.sharded.ShardFact.ReshapeStarted;
 import dev.faultline.protocols.sharded.ShardOwnershipRules;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.TestConfigs;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.protocols.sharded.placement.Interval;
@@ -35,11 +35,11 @@ import org.junit.jupiter.api.Test;
 class ShardInvariantsTest {
   private static final List<NodeId> NODES = Tier.SERVERS.numbered(4);
 
-  private ShardedCluster cluster =
-      new ShardedCluster(
+  private ShardedClusterSetup cluster =
+      new ShardedClusterSetup(
           ShardedConfig.DEFAULT,
           NODES,
-          ShardedCluster.DIRECTORY.numbered(1),
+          ShardedClusterSetup.DIRECTORY.numbered(1),
           new ShardOwnershipRules());
   private final List<Shard> shards = cluster.initialShards(Topology.FLAT);
   private final Shard first = shards.getFirst();
@@ -108,7 +108,7 @@ class ShardInvariantsTest {
   @Test
   void aLargeRangeSplitsUnlessItsLogMayHaveNoLeader() {
     cluster =
-        new ShardedCluster(
+        new ShardedClusterSetup(
             TestConfigs.with(Map.of("splitSize", Optional.of(DataSize.parse("25kB")))),
             NODES,
             cluster.directory(),

@@ -3,9 +3,9 @@ package dev.faultline.protocols.sharded.system;
 import dev.faultline.network.Bandwidth;
 import dev.faultline.protocols.sharded.ShardFact.ChunkSent;
 import dev.faultline.protocols.sharded.ShardOwnershipRules;
-import dev.faultline.protocols.sharded.ShardedCluster;
+import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.config.MoveSettings;
-import dev.faultline.protocols.sharded.config.ScheduledChange;
+import dev.faultline.protocols.sharded.config.ScheduledShardChange;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.protocols.sharded.table.TableOperation;
 import dev.faultline.protocols.sharded.table.TableService;
@@ -52,7 +52,7 @@ final class StoreStory extends SteppedSimulationFixture<StoreStory> {
 
   StoreStory moveAt(long millis, String... to) {
     return schedule(
-        new ScheduledChange(
+        new ScheduledShardChange(
             Duration.ofMillis(millis),
             Optional.of("k1"),
             Optional.of(nodes(to)),
@@ -62,7 +62,7 @@ final class StoreStory extends SteppedSimulationFixture<StoreStory> {
 
   StoreStory splitAt(long millis, String key) {
     return schedule(
-        new ScheduledChange(
+        new ScheduledShardChange(
             Duration.ofMillis(millis),
             Optional.empty(),
             Optional.empty(),
@@ -70,7 +70,7 @@ final class StoreStory extends SteppedSimulationFixture<StoreStory> {
             Optional.empty()));
   }
 
-  private StoreStory schedule(ScheduledChange change) {
+  private StoreStory schedule(ScheduledShardChange change) {
     return set("schedule", Stream.concat(config.schedule().stream(), Stream.of(change)).toList());
   }
 
@@ -93,6 +93,6 @@ final class StoreStory extends SteppedSimulationFixture<StoreStory> {
   @Override
   protected Deployment<?> system() {
     return ShardedDeployment.of(
-        new ShardedCluster(config, nodes("n1", "n2", "n3"), nodes("n4"), rules));
+        new ShardedClusterSetup(config, nodes("n1", "n2", "n3"), nodes("n4"), rules));
   }
 }

@@ -1,9 +1,9 @@
 package dev.faultline.protocols.transactions.invariants;
 
 /**
- * @deprecated Use {@link AtomicCommitAssertionExtractor}.
+ * @deprecated Use {@link AtomicCommitFactSummarizer}.
  */
 @Deprecated
-public final class CommitmentClaims extends AtomicCommitAssertionExtractor {
+public final class CommitmentClaims extends AtomicCommitFactSummarizer {
   private CommitmentClaims() {}
 }

@@ -61,7 +61,7 @@ final class BalanceConservationInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaAssertionExtractor.left(fact);
+    return SagaFactSummarizer.left(fact);
   }
 
   @Override
@@ -104,7 +104,7 @@ final class BalanceConservationInvariant extends NamedInvariant {
                 "%s has %d left for %s, where all orders together leave %d",
                 "%s has a balance of %d for %s, but the orders imply a balance of %d",
                 last.node(),
-                SagaAssertionExtractor.shift(last.fact()).orElseThrow().left(),
+                SagaFactSummarizer.shift(last.fact()).orElseThrow().left(),
                 name,
                 balance.expected()));
       }

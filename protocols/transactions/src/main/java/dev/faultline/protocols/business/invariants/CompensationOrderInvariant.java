@@ -36,7 +36,7 @@ final class CompensationOrderInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaAssertionExtractor.order(fact);
+    return SagaFactSummarizer.order(fact);
   }
 
   @Override

@@ -39,7 +39,7 @@ final class ExactlyOnceStepInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaAssertionExtractor.step(fact);
+    return SagaFactSummarizer.step(fact);
   }
 
   @Override

@@ -83,7 +83,7 @@ final class NoDirtyReadRefusalInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaAssertionExtractor.left(fact);
+    return SagaFactSummarizer.left(fact);
   }
 
   @Override

@@ -53,7 +53,7 @@ final class NoLeakedResourcesInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaAssertionExtractor.held(fact, node);
+    return SagaFactSummarizer.held(fact, node);
   }
 
   @Override

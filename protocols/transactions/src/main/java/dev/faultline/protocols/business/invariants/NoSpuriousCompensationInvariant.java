@@ -33,7 +33,7 @@ final class NoSpuriousCompensationInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaAssertionExtractor.request(fact);
+    return SagaFactSummarizer.request(fact);
   }
 
   @Override

@@ -55,7 +55,7 @@ final class OrderAtomicityInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaAssertionExtractor.order(fact);
+    return SagaFactSummarizer.order(fact);
   }
 
   @Override

@@ -40,7 +40,7 @@ final class OrderTerminationInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return SagaAssertionExtractor.order(fact);
+    return SagaFactSummarizer.order(fact);
   }
 
   @Override

@@ -39,7 +39,7 @@ public class WorkflowInvariants {
     return new WriteAheadInvariant<>(
         protocol + "/recorded-first",
         "If the only server that knows an order loses it in a crash, its steps are neither completed nor compensated.",
-        SagaAssertionExtractor::order,
+        SagaFactSummarizer::order,
         Recorded.class,
         Recorded::id,
         CarriedOut.class,

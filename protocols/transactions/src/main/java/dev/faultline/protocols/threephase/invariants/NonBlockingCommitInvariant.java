@@ -9,7 +9,7 @@ import dev.faultline.protocols.threephase.ThreePhaseFact.PreCommitted;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
 import dev.faultline.protocols.transactions.commitment.Txid;
-import dev.faultline.protocols.transactions.invariants.AtomicCommitAssertionExtractor;
+import dev.faultline.protocols.transactions.invariants.AtomicCommitFactSummarizer;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ final class NonBlockingCommitInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return AtomicCommitAssertionExtractor.knowledge(fact);
+    return AtomicCommitFactSummarizer.knowledge(fact);
   }
 
   @Override

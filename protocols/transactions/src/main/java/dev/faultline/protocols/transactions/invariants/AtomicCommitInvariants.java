@@ -22,7 +22,7 @@ public class AtomicCommitInvariants {
     return new WriteAheadInvariant<>(
         protocol + "/recorded-first",
         "A coordinator that announces a decision before it is durable can lose it in a crash, and decide differently afterwards.",
-        AtomicCommitAssertionExtractor::end,
+        AtomicCommitFactSummarizer::end,
         Recorded.class,
         Recorded::id,
         Decided.class,

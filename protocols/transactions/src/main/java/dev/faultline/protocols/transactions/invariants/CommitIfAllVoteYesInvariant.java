@@ -26,7 +26,7 @@ final class CommitIfAllVoteYesInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return AtomicCommitAssertionExtractor.end(fact);
+    return AtomicCommitFactSummarizer.end(fact);
   }
 
   @Override

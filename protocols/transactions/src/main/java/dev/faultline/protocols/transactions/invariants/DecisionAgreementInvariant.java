@@ -38,7 +38,7 @@ final class DecisionAgreementInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return AtomicCommitAssertionExtractor.end(fact);
+    return AtomicCommitFactSummarizer.end(fact);
   }
 
   @Override

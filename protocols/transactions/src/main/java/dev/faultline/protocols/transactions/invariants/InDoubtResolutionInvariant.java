@@ -53,7 +53,7 @@ final class InDoubtResolutionInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return AtomicCommitAssertionExtractor.knowledge(fact);
+    return AtomicCommitFactSummarizer.knowledge(fact);
   }
 
   @Override

@@ -35,7 +35,7 @@ final class MoneyConservationInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return AtomicCommitAssertionExtractor.money(fact);
+    return AtomicCommitFactSummarizer.money(fact);
   }
 
   @Override

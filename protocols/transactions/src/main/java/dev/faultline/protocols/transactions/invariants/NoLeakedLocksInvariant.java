@@ -27,7 +27,7 @@ final class NoLeakedLocksInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return AtomicCommitAssertionExtractor.locks(fact, node);
+    return AtomicCommitFactSummarizer.locks(fact, node);
   }
 
   @Override

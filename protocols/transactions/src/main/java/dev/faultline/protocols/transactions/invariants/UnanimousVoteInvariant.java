@@ -35,7 +35,7 @@ final class UnanimousVoteInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return AtomicCommitAssertionExtractor.end(fact);
+    return AtomicCommitFactSummarizer.end(fact);
   }
 
   @Override

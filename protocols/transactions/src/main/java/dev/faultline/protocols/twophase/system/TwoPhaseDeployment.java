@@ -13,7 +13,7 @@ import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
-import dev.faultline.protocols.kit.UnevenPlacement;
+import dev.faultline.protocols.kit.UnevenPlacementFinder;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.transactions.BankService;
 import dev.faultline.protocols.transactions.Translation;
@@ -144,7 +144,7 @@ record TwoPhaseDeployment(
                     WorkflowConfigWarnings.ofSlowSteps(
                         own.plan(), own.stepTimeout(), "stepTimeout"))
                 .orElse(List.of()));
-    new UnevenPlacement(run.nodes(), run.placement().sites())
+    new UnevenPlacementFinder(run.nodes(), run.placement().sites())
         .describe(coordinators)
         .map(excess ->
             new Misfit(

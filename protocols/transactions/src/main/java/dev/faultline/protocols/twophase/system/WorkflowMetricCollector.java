@@ -4,10 +4,10 @@ import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricUnit;
-import dev.faultline.protocols.business.PartialOrderMetricCollector;
+import dev.faultline.protocols.business.UncompensatedStepMetricCollector;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
-import dev.faultline.protocols.transactions.commitment.RecoveryProbeDetector;
+import dev.faultline.protocols.transactions.commitment.ProbeTransactionDetector;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.LockFact;
@@ -36,7 +36,7 @@ final class WorkflowMetricCollector implements MetricCollector {
       new Metric("longestLockTime", "longest lock time", MetricUnit.NANOSECONDS);
 
   private final long warmUpNanos;
-  private final RecoveryProbeDetector probes;
+  private final ProbeTransactionDetector probes;
 
   /** When each branch got its locks; never iterated. */
   private final Map<Branch, Long> lockedSince = new HashMap<>();
@@ -59,13 +59,13 @@ final class WorkflowMetricCollector implements MetricCollector {
 
   WorkflowMetricCollector(long warmUpNanos, long durationNanos) {
     this.warmUpNanos = warmUpNanos;
-    this.probes = new RecoveryProbeDetector(durationNanos);
+    this.probes = new ProbeTransactionDetector(durationNanos);
   }
 
   @Override
   public List<Metric> metrics() {
     return List.of(
-        PartialOrderMetricCollector.HALF_DONE,
+        UncompensatedStepMetricCollector.HALF_DONE,
         RETRIES,
         LOCK_WAITS,
         MEAN_LOCK_TIME,
@@ -114,7 +114,7 @@ final class WorkflowMetricCollector implements MetricCollector {
   public Measurements measure(long end) {
     return new Measurements(
         List.of(
-            PartialOrderMetricCollector.HALF_DONE.exactly(halfDone.size()),
+            UncompensatedStepMetricCollector.HALF_DONE.exactly(halfDone.size()),
             RETRIES.exactly(retries),
             LOCK_WAITS.exactly(lockWaits),
             MEAN_LOCK_TIME.ratio(

@@ -1,12 +1,12 @@
 package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.WatchdogTaskRunner;
-import dev.faultline.campaign.fuzz.BudgetExcess;
+import dev.faultline.campaign.fuzz.FaultBudgetExcess;
 import dev.faultline.campaign.fuzz.FuzzFailure;
 import dev.faultline.cli.record.ReportPageDataAssembler;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
-import dev.faultline.execution.MemoryReserve;
+import dev.faultline.execution.OutOfMemoryReserve;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.reports.page.PackedRun;
@@ -49,11 +49,13 @@ final class CampaignHtmlReport {
           WatchdogTaskRunner.call(
               hangTimeout, listener -> execution.withListener(listener).record(Progress.NONE));
       CompletedRun run = recorded.run();
-      if (MemoryReserve.isNeededAfter(run.result())) {
+      if (OutOfMemoryReserve.isNeededAfter(run.result())) {
         return;
       }
-      if (MemoryReserve.isNeededAfter(failure.result()) || isSame(failure.result(), run.result())) {
-        String mark = BudgetExcess.of(failure, protocols).isPresent() ? BudgetExcess.MARK : "";
+      if (OutOfMemoryReserve.isNeededAfter(failure.result())
+          || isSame(failure.result(), run.result())) {
+        String mark =
+            FaultBudgetExcess.of(failure, protocols).isPresent() ? FaultBudgetExcess.MARK : "";
         PageRun page = ReportPageDataAssembler.of(recorded, version, replay);
         runs.add(PackedRun.of(page.labelled(name + mark), shown));
       } else {

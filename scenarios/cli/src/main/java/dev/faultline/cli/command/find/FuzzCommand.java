@@ -2,7 +2,7 @@ package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignSettings;
-import dev.faultline.campaign.ReplayCheck;
+import dev.faultline.campaign.FailureReplayVerifier;
 import dev.faultline.campaign.SeedRangeResult;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.CampaignBudget;
@@ -143,8 +143,8 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
         new ShardManifest.Plan(
             environment.version(), command, code(), digest(scenarios, protocols));
     try (ShardOutputWriter writer = new ShardOutputWriter(options.out, shared, shard)) {
-      FuzzShard running =
-          new FuzzShard(environment, shard, writer, settings.seeds(), scenarios.size());
+      FuzzShardRunner running =
+          new FuzzShardRunner(environment, shard, writer, settings.seeds(), scenarios.size());
       environment.interruption().listen();
       CampaignBudget budget = new CampaignBudget(settings, options.time(), scenarios.size());
       for (Scenario scenario : scenarios) {
@@ -296,7 +296,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
               options.classPath,
               protocols,
               folder,
-              new ReplayCheck(protocols, plan.settings().patience()),
+              new FailureReplayVerifier(protocols, plan.settings().patience()),
               seed -> rerun.apply(new Seeds(seed, 1)));
       CampaignReport report =
           new FatalSeedReportMerger(writer).addTo(reporter.report(done.result()), done.fatal());

@@ -1,9 +1,9 @@
 package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.FailureGroup;
+import dev.faultline.campaign.FailureReplayVerifier;
 import dev.faultline.campaign.Hang;
-import dev.faultline.campaign.ReplayCheck;
-import dev.faultline.campaign.fuzz.BudgetExcess;
+import dev.faultline.campaign.fuzz.FaultBudgetExcess;
 import dev.faultline.campaign.fuzz.FuzzFailure;
 import dev.faultline.campaign.fuzz.NondeterministicSeed;
 import dev.faultline.campaign.fuzz.RegressionFailure;
@@ -46,7 +46,7 @@ record FuzzFailureWriter(
     ClassPathOption classPath,
     Protocols protocols,
     CampaignFolder folder,
-    ReplayCheck check,
+    FailureReplayVerifier check,
     LongFunction<String> rerun) {
   private static final String NONDETERMINISM = "nondeterminism";
   private static final Ink INK = new Ink(false, true);
@@ -116,8 +116,9 @@ record FuzzFailureWriter(
     Violation violation =
         minimal.map(Minimal::violation).orElseGet(() -> group.smallest().violation().orElseThrow());
     String name = group.fileName();
-    Optional<BudgetExcess> excess = BudgetExcess.of(new FuzzFailure(group, minimal), protocols);
-    String mark = excess.isPresent() ? BudgetExcess.MARK : "";
+    Optional<FaultBudgetExcess> excess =
+        FaultBudgetExcess.of(new FuzzFailure(group, minimal), protocols);
+    String mark = excess.isPresent() ? FaultBudgetExcess.MARK : "";
     return new Finding(
         Finding.Kind.FAILURE,
         violation.check(),

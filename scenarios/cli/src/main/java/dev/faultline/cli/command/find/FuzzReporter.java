@@ -3,9 +3,9 @@ package dev.faultline.cli.command.find;
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignResult;
 import dev.faultline.campaign.FailureGroup;
+import dev.faultline.campaign.FailureReplayVerifier;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.HangException;
-import dev.faultline.campaign.ReplayCheck;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.FuzzFailure;
 import dev.faultline.campaign.fuzz.FuzzPlan;
@@ -53,7 +53,7 @@ final class FuzzReporter extends TerminalFuzzListener {
             classPath,
             plan.protocols(),
             folder,
-            new ReplayCheck(plan.protocols(), plan.settings().patience()),
+            new FailureReplayVerifier(plan.protocols(), plan.settings().patience()),
             seed -> rerun.apply(plan.seedsLeadingTo(seed)));
   }
 

@@ -3,7 +3,7 @@ package dev.faultline.cli.command.find;
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -24,13 +24,13 @@ record MinimalScenarioPath(Path here, Protocols protocols, Scenario minimal) {
       Set.of(RunFolder.SCENARIO, CampaignFolder.FOUND, CampaignFolder.MINIMAL);
 
   /** Returns {@code minimal.yaml}, in the failure's folder if it has one. */
-  static Path usual(ScenarioSource source) {
+  static Path usual(SelectedScenario selected) {
     Path name = Path.of(CampaignFolder.MINIMAL);
-    return isInFolder(source) ? source.file().resolveSibling(name) : name;
+    return isInFolder(selected) ? selected.file().resolveSibling(name) : name;
   }
 
-  private static boolean isInFolder(ScenarioSource source) {
-    return NAMES_IN_FOLDERS.contains(source.file().getFileName().toString());
+  private static boolean isInFolder(SelectedScenario selected) {
+    return NAMES_IN_FOLDERS.contains(selected.file().getFileName().toString());
   }
 
   /**
@@ -38,14 +38,14 @@ record MinimalScenarioPath(Path here, Protocols protocols, Scenario minimal) {
    * minimal.yaml}, or a name based on the input file if {@code minimal.yaml} already holds another
    * failure.
    */
-  static Path of(ScenarioSource source, Minimal minimal, Path here) {
-    Path name = usual(source);
-    if (isInFolder(source)) {
+  static Path of(SelectedScenario selected, Minimal minimal, Path here) {
+    Path name = usual(selected);
+    if (isInFolder(selected)) {
       return name;
     }
-    String own = source.file().getFileName().toString().replaceAll("\\.ya?ml$", "") + "-minimal";
+    String own = selected.file().getFileName().toString().replaceAll("\\.ya?ml$", "") + "-minimal";
     MinimalScenarioPath place =
-        new MinimalScenarioPath(here, source.protocols(), minimal.scenario());
+        new MinimalScenarioPath(here, selected.protocols(), minimal.scenario());
     Stream<String> numbered = IntStream.iterate(2, i -> i + 1).mapToObj(i -> own + "-" + i);
     return Stream.concat(
             Stream.of(name), Stream.concat(Stream.of(own), numbered).map(x -> Path.of(x + ".yaml")))

@@ -1,8 +1,8 @@
 package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.CancellableTasks;
+import dev.faultline.campaign.FailureReplayVerifier;
 import dev.faultline.campaign.HangException;
-import dev.faultline.campaign.ReplayCheck;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
@@ -13,7 +13,7 @@ import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.ShrinkSummary;
@@ -74,25 +74,25 @@ public final class ShrinkCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Effort effort = shrinkOptions.effort();
-    ScenarioSource source = new ScenarioSource(environment, options);
-    tryOut(out != null ? out : MinimalScenarioPath.usual(source));
+    SelectedScenario selected = new SelectedScenario(environment, options);
+    tryOut(out != null ? out : MinimalScenarioPath.usual(selected));
     environment.interruption().listen();
-    Optional<Minimal> found = shrink(source, effort);
+    Optional<Minimal> found = shrink(selected, effort);
     if (found.isEmpty()) {
-      return nothingFound(source);
+      return nothingFound(selected);
     }
     Minimal minimal = found.get();
-    Path file = out != null ? out : MinimalScenarioPath.of(source, minimal, environment.folder());
+    Path file = out != null ? out : MinimalScenarioPath.of(selected, minimal, environment.folder());
     String replay = environment.commandLine(options.classPath(), "replay", file);
     Optional<String> resume =
         minimal.isCutShort()
             ? Optional.of(environment.commandLine(options.classPath(), "shrink", file))
             : Optional.empty();
     Path destination = environment.folder().resolve(file);
-    String text = MinimalScenarioFormatter.of(minimal, source.protocols(), replay, resume);
-    Optional<String> problem = replayProblem(text, destination, minimal, source);
+    String text = MinimalScenarioFormatter.of(minimal, selected.protocols(), replay, resume);
+    Optional<String> problem = replayProblem(text, destination, minimal, selected);
     if (problem.isPresent()) {
-      return notReproduced(problem.get(), source);
+      return notReproduced(problem.get(), selected);
     }
     AtomicFileWriter.write(destination, text);
     boolean interrupted = minimal.isCutShort() && environment.isCancelled();
@@ -104,25 +104,26 @@ public final class ShrinkCommand implements Callable<Integer> {
 
   /** Runs the text from a temporary file, because the destination may be the only reproduction. */
   private Optional<String> replayProblem(
-      String text, Path destination, Minimal minimal, ScenarioSource source) throws IOException {
+      String text, Path destination, Minimal minimal, SelectedScenario selected)
+      throws IOException {
     Path draft = destination.resolveSibling(".shrink-" + ProcessHandle.current().pid() + ".yaml");
     try {
       AtomicFileWriter.write(draft, text);
-      return new ReplayCheck(source.protocols(), hangTimeout.duration())
+      return new FailureReplayVerifier(selected.protocols(), hangTimeout.duration())
           .problem(draft, minimal.result());
     } finally {
       Files.deleteIfExists(draft);
     }
   }
 
-  private int notReproduced(String problem, ScenarioSource source) {
+  private int notReproduced(String problem, SelectedScenario selected) {
     environment.complain(
         "faultline: "
             + options.scenario()
             + ": the shrunk scenario was not written, because it "
             + problem
             + "; to run the original: "
-            + ShellCommand.run(environment.command(), options, source.scenario().seed(), false));
+            + ShellCommand.run(environment.command(), options, selected.scenario().seed(), false));
     return ExitCode.NONDETERMINISM;
   }
 
@@ -135,16 +136,16 @@ public final class ShrinkCommand implements Callable<Integer> {
     }
   }
 
-  private Optional<Minimal> shrink(ScenarioSource source, Effort effort) {
+  private Optional<Minimal> shrink(SelectedScenario selected, Effort effort) {
     Shrinker shrinker =
-        new Shrinker(source.protocols(), environment.version(), effort)
+        new Shrinker(selected.protocols(), environment.version(), effort)
             .until(environment::isCancelled);
     CancellableTasks tasks =
         new CancellableTasks(
             environment::isCancelled, 1, hangTimeout.duration(), CancellableTasks.LONG_GRACE);
     try (DelayedProgressBar bar = environment.startTask("shrinking")) {
       return tasks
-          .one(listener -> shrinker.withListener(listener).shrink(source.scenario(), bar))
+          .one(listener -> shrinker.withListener(listener).shrink(selected.scenario(), bar))
           .flatMap(minimal -> minimal);
     } catch (HangException hang) {
       environment.complain(
@@ -153,18 +154,18 @@ public final class ShrinkCommand implements Callable<Integer> {
     }
   }
 
-  private int nothingFound(ScenarioSource source) {
+  private int nothingFound(SelectedScenario selected) {
     boolean interrupted = environment.isCancelled();
     environment.complain(
         "faultline: "
             + options.scenario()
             + ": "
-            + (interrupted ? "interrupted before anything smaller was found" : nothing(source)));
+            + (interrupted ? "interrupted before anything smaller was found" : nothing(selected)));
     return interrupted ? ExitCode.UNDECIDED : ExitCode.NOTHING_MATCHED;
   }
 
-  private static String nothing(ScenarioSource source) {
-    return source.scenario().found().isPresent()
+  private static String nothing(SelectedScenario selected) {
+    return selected.scenario().found().isPresent()
         ? "no longer violates a check, even with the other seeds and timings that were tried"
         : "violates no check, so there is nothing to shrink";
   }

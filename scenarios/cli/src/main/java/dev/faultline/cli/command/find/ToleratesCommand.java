@@ -1,6 +1,6 @@
 package dev.faultline.cli.command.find;
 
-import dev.faultline.campaign.ReplayCheck;
+import dev.faultline.campaign.FailureReplayVerifier;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
 import dev.faultline.campaign.tolerance.Cell;
@@ -167,7 +167,7 @@ public final class ToleratesCommand implements Callable<Integer> {
   private String write(List<ToleranceCampaign.Example> examples, Protocols protocols)
       throws IOException {
     Rows rows = new Rows(environment.ink());
-    ReplayCheck check = new ReplayCheck(protocols, hangTimeout.duration());
+    FailureReplayVerifier check = new FailureReplayVerifier(protocols, hangTimeout.duration());
     for (ToleranceCampaign.Example found : examples) {
       Path file = out.resolve("tolerates-" + protocol).resolve(found.fileName());
       ToleranceCampaign.Example example = found;
@@ -186,7 +186,8 @@ public final class ToleratesCommand implements Callable<Integer> {
   }
 
   /** Writes an example, and returns why its file does not reproduce the violation. */
-  private Optional<String> write(ToleranceCampaign.Example example, Path file, ReplayCheck check)
+  private Optional<String> write(
+      ToleranceCampaign.Example example, Path file, FailureReplayVerifier check)
       throws IOException {
     AtomicFileWriter.write(file, text(example, command(example, file), check.protocols()));
     return check.problem(file, example.violation().check());

@@ -13,7 +13,7 @@ import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.support.SelectedScenario;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -64,26 +64,30 @@ public final class DebugCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ScenarioSource source = new ScenarioSource(environment, options);
+    SelectedScenario selected = new SelectedScenario(environment, options);
     BufferedReader in =
         new BufferedReader(new InputStreamReader(environment.in(), Charset.defaultCharset()));
     boolean typed = environment.in() == System.in && Keyboard.isThere();
     PlainLinePrompt lines = new PlainLinePrompt(in, environment.out(), !typed);
     if (typed) {
       try (Keyboard keyboard = Keyboard.ofProcess(lines)) {
-        talk(source, keyboard, keyboard::width);
+        talk(selected, keyboard, keyboard::width);
       }
     } else {
-      talk(source, lines, () -> DEFAULT_WIDTH);
+      talk(selected, lines, () -> DEFAULT_WIDTH);
     }
     return ExitCode.AS_EXPECTED;
   }
 
-  private void talk(ScenarioSource source, Prompt prompt, IntSupplier width) {
+  private void talk(SelectedScenario selected, Prompt prompt, IntSupplier width) {
     Screen screen = new Screen(environment.out(), environment.ink(), width);
     try (DebuggerSession session =
         new DebuggerSession(
-            source.scenario(), source.protocols(), hangTimeout.duration(), screen, this::save)) {
+            selected.scenario(),
+            selected.protocols(),
+            hangTimeout.duration(),
+            screen,
+            this::save)) {
       session.talk(prompt);
     } catch (Stuck atTheStart) {
       throw new HangException(atTheStart.hang());

@@ -7,7 +7,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.ExplanationFormatter;
@@ -52,13 +52,13 @@ public final class ExplainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ScenarioSource source = new ScenarioSource(environment, options);
+    SelectedScenario selected = new SelectedScenario(environment, options);
 
     String replay =
-        ShellCommand.run(environment.command(), options, source.scenario().seed(), false);
+        ShellCommand.run(environment.command(), options, selected.scenario().seed(), false);
     String explanation;
     try (DelayedProgressBar bar = environment.startTask("running")) {
-      Execution execution = new Execution(source.scenario(), source.protocols(), false);
+      Execution execution = new Execution(selected.scenario(), selected.protocols(), false);
       RunRecording recorded =
           WatchdogTaskRunner.call(
               hangTimeout.duration(), listener -> execution.withListener(listener).record(bar));
@@ -66,7 +66,9 @@ public final class ExplainCommand implements Callable<Integer> {
           ExplanationFormatter.of(recorded.account(), recorded.run().names(), environment.ink());
     } catch (HangException hung) {
       Account upTo =
-          HungRunRecorder.record(hung.hang(), source.protocols()).orElseThrow(() -> hung).account();
+          HungRunRecorder.record(hung.hang(), selected.protocols())
+              .orElseThrow(() -> hung)
+              .account();
       explanation = ExplanationFormatter.of(upTo, NodeNames.NONE, environment.ink());
     }
     environment.print(explanation + new Rows(environment.ink()).gap().whole("replay", replay));

@@ -3,7 +3,7 @@ package dev.faultline.cli.command.inspect;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.tree.SecretKeyDetector;
 import java.io.IOException;
@@ -44,24 +44,25 @@ public final class ShowCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     boolean changed =
         options.seed().isPresent() || options.swarm() || !options.overrides().isEmpty();
-    ScenarioSource source = new ScenarioSource(environment, options);
-    environment.print(effective || changed ? withDefaults(source) : withoutSecrets(source));
+    SelectedScenario selected = new SelectedScenario(environment, options);
+    environment.print(effective || changed ? withDefaults(selected) : withoutSecrets(selected));
     return ExitCode.AS_EXPECTED;
   }
 
-  private static String withDefaults(ScenarioSource source) {
-    return new ScenarioWriter(source.protocols()).print(source.scenario(), Optional.empty());
+  private static String withDefaults(SelectedScenario selected) {
+    return new ScenarioWriter(selected.protocols()).print(selected.scenario(), Optional.empty());
   }
 
   /** A key that the run uses, such as a service named secrets, would be printed either way. */
-  private String withoutSecrets(ScenarioSource source) throws IOException {
-    String written = Files.readString(source.file());
+  private String withoutSecrets(SelectedScenario selected) throws IOException {
+    String written = Files.readString(selected.file());
     List<String> secrets = SecretKeyDetector.keysIn(written);
-    if (secrets.isEmpty() || SecretKeyDetector.keysIn(withDefaults(source)).containsAll(secrets)) {
+    if (secrets.isEmpty()
+        || SecretKeyDetector.keysIn(withDefaults(selected)).containsAll(secrets)) {
       return written;
     }
     environment.remark(
         "note: the file seems to have a password, so the effective scenario is shown instead (--effective)");
-    return withDefaults(source);
+    return withDefaults(selected);
   }
 }

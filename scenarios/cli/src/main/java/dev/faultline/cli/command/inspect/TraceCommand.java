@@ -6,7 +6,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.VirtualTimeConverter;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.execution.Execution;
@@ -120,7 +120,7 @@ public final class TraceCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    ScenarioSource source = new ScenarioSource(environment, options);
+    SelectedScenario selected = new SelectedScenario(environment, options);
     TraceFilter filter = new TraceFilter(from, to, nodes, types, hidden);
     boolean explainOnly = explain || story;
     List<TraceEntry> entries = new ArrayList<>();
@@ -129,7 +129,8 @@ public final class TraceCommand implements Callable<Integer> {
           hangTimeout.duration(),
           listener -> {
             Execution execution =
-                new Execution(source.scenario(), source.protocols(), false).withListener(listener);
+                new Execution(selected.scenario(), selected.protocols(), false)
+                    .withListener(listener);
             Consumer<TraceEntry> sink =
                 entry -> {
                   if (filter.keeps(entry) && entries.size() <= MAX_ENTRIES) {

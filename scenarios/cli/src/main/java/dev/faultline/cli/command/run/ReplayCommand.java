@@ -125,7 +125,7 @@ public final class ReplayCommand implements Callable<Integer> {
     Rows rows = new Rows(environment.ink());
     rows.row(
         "replayed", found.check() + (broken ? " is broken, as it was found" : " is not broken"));
-    StaleReproHint.row(run.result(), environment, this.run, classPath, rows);
+    OutdatedReproducerHint.row(run.result(), environment, this.run, classPath, rows);
     print(run, broken, rows);
     return ExitCode.of(run);
   }

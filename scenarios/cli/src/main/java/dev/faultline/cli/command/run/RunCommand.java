@@ -9,13 +9,13 @@ import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.OptimizingJvmLauncher;
 import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.ClientLoadWarnings;
+import dev.faultline.cli.terminal.ClientSessionCountFormatter;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
-import dev.faultline.cli.terminal.SessionPoolFormatter;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import java.nio.file.Path;
@@ -87,15 +87,15 @@ public final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     checkOptions();
-    ScenarioSource source = new ScenarioSource(environment, options);
+    SelectedScenario selected = new SelectedScenario(environment, options);
     List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
     OptimizingJvmLauncher.haltWithParentIfChild();
-    return OptimizingJvmLauncher.delegate(environment, source, arguments)
-        .orElseGet(() -> run(source));
+    return OptimizingJvmLauncher.delegate(environment, selected, arguments)
+        .orElseGet(() -> run(selected));
   }
 
-  private int run(ScenarioSource source) {
-    Execution execution = source.execution(keepGoing);
+  private int run(SelectedScenario selected) {
+    Execution execution = selected.execution(keepGoing);
     CompletedRun run;
     try {
       run = environment.runWatched("running", execution, hangTimeout.duration());
@@ -111,14 +111,15 @@ public final class RunCommand implements Callable<Integer> {
     if (verify) {
       codes.add(
           new RunDeterminismVerifier(environment, rows)
-              .verify(execution, source.file(), options, keepGoing));
+              .verify(execution, selected.file(), options, keepGoing));
     }
     if (!noFiles) {
       RunFolder.Contents contents = record(run, execution, replay);
       codes.add(new RunOutputFiles(environment, rows, open).write(contents, out));
     }
     if (!json) {
-      StaleReproHint.row(run.result(), environment, options.scenario(), options.classPath(), rows);
+      OutdatedReproducerHint.row(
+          run.result(), environment, options.scenario(), options.classPath(), rows);
       environment.print(rows.whole("replay", replay).toString());
     }
     return ExitCode.mostSevere(codes);
@@ -146,7 +147,7 @@ public final class RunCommand implements Callable<Integer> {
   private void printResult(CompletedRun run, String replay) {
     if (json) {
       environment.print(ResultJson.of(run, environment.version(), replay));
-      SessionPoolFormatter.warning(run.result()).ifPresent(environment::warn);
+      ClientSessionCountFormatter.warning(run.result()).ifPresent(environment::warn);
       ClientLoadWarnings.warning(run.result()).ifPresent(environment::warn);
     } else {
       environment.print(RunSummaryFormatter.of(run, environment.ink()));

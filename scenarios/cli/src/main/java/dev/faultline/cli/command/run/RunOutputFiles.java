@@ -8,7 +8,7 @@ import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.execution.MemoryReserve;
+import dev.faultline.execution.OutOfMemoryReserve;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Charts;
 import dev.faultline.reports.ReportException;
@@ -78,7 +78,7 @@ record RunOutputFiles(CliEnvironment environment, Rows rows, boolean openPage) {
 
   /** Draws the charts. A rendering failure is printed, but is not fatal. */
   private void draw(CompletedRun run, Path place) throws IOException {
-    if (MemoryReserve.isNeededAfter(run.result())) {
+    if (OutOfMemoryReserve.isNeededAfter(run.result())) {
       return;
     }
     try {

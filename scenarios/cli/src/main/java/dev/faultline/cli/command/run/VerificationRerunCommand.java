@@ -3,7 +3,7 @@ package dev.faultline.cli.command.run;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
@@ -39,7 +39,7 @@ public final class VerificationRerunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Execution execution = new ScenarioSource(environment, options).execution(keepGoing);
+    Execution execution = new SelectedScenario(environment, options).execution(keepGoing);
     PrintWriter out = environment.out();
     if (steps) {
       execution.run(RunRequest.witnessedBy(Verification.teller(out::println)), Progress.NONE);

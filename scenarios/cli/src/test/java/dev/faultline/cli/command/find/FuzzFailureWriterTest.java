@@ -3,7 +3,7 @@ package dev.faultline.cli.command.find;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.FailureGroup;
-import dev.faultline.campaign.ReplayCheck;
+import dev.faultline.campaign.FailureReplayVerifier;
 import dev.faultline.campaign.Shape;
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.run.SeedRun;
@@ -86,7 +86,9 @@ class FuzzFailureWriterTest {
     String fingerprint = HexFormat.of().toHexDigits(FAILED.result().fingerprint());
     Files.writeString(found, Files.readString(found).replace(fingerprint, "f".repeat(16)));
 
-    assertThat(new ReplayCheck(PROTOCOLS, Duration.ofMinutes(1)).problem(found, FAILED.result()))
+    assertThat(
+            new FailureReplayVerifier(PROTOCOLS, Duration.ofMinutes(1))
+                .problem(found, FAILED.result()))
         .hasValue("replays with another fingerprint");
   }
 
@@ -114,7 +116,7 @@ class FuzzFailureWriterTest {
               new ClassPathOption(),
               PROTOCOLS,
               folder,
-              new ReplayCheck(PROTOCOLS, Duration.ofMinutes(1)),
+              new FailureReplayVerifier(PROTOCOLS, Duration.ofMinutes(1)),
               seed -> "fuzz --seeds " + seed)
           .write(group, Optional.of(minimal));
     }

@@ -2,8 +2,8 @@ package dev.faultline.family.services.importer;
 
 import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.CommandPlugin;
 import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FamilyCommand;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.family.services.importer.traces.TraceReader;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
       "  faultline import kubernetes deploy/ -o shop.yaml",
       "  faultline import traces traces.json --kubernetes deploy/"
     })
-public final class ImportCommand implements FamilyCommand, Callable<Integer> {
+public final class ImportCommand implements CommandPlugin, Callable<Integer> {
 
   private static final int MAX_WARNINGS = 10;
 

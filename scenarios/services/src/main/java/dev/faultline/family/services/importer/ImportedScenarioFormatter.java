@@ -18,7 +18,7 @@ final class ImportedScenarioFormatter {
 
   static List<String> lines(
       List<ImportedServiceDraft> services, IngressTraffic traffic, List<String> remarks) {
-    ClusterSize cluster = ClusterSize.of(services);
+    RequiredClusterSize cluster = RequiredClusterSize.of(services);
     List<String> lines = new ArrayList<>();
     lines.add("# Written by faultline import. Replace each guess before you trust a result.");
     lines.add(

@@ -149,7 +149,7 @@ final class ManifestFiles {
             root.get("metadata", "name").text(),
             root);
     KubernetesManifest earlier = objects.put(object.toString(), object);
-    if (earlier != null && KubernetesImport.IMPORTED.contains(object.kind())) {
+    if (earlier != null && KubernetesWorkloadImporter.IMPORTED.contains(object.kind())) {
       throw root.invalid(
           object
               + " is given twice, first at "

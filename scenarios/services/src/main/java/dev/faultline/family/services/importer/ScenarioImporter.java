@@ -43,7 +43,7 @@ public final class ScenarioImporter {
     ServiceNameAllocator names = new ServiceNameAllocator();
     List<ImportedServiceDraft> services =
         new ArrayList<>(
-            new KubernetesImport(ManifestFiles.read(manifests, in, ignored, warnings))
+            new KubernetesWorkloadImporter(ManifestFiles.read(manifests, in, ignored, warnings))
                 .services(names, traces.isEmpty(), ignored));
     if (services.isEmpty() && !manifests.isEmpty()) {
       throw new InputException(

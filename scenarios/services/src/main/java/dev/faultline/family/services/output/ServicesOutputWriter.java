@@ -3,9 +3,9 @@ package dev.faultline.family.services.output;
 import dev.faultline.callgraph.Alert;
 import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.SampledTrace;
-import dev.faultline.cli.record.FamilyFiles;
 import dev.faultline.cli.record.JsonHelpers;
 import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.record.RunOutputPlugin;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.reports.page.JsonValues;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
 /** Writes the sampled traces, and the JSON members that relate pods and alerts to faults. */
-public final class ServicesOutputWriter implements FamilyFiles {
+public final class ServicesOutputWriter implements RunOutputPlugin {
   private static final String OTLP_TRACES = "traces.otlp.json";
 
   /** The components are the members of the JSON object. */
@@ -84,7 +84,7 @@ public final class ServicesOutputWriter implements FamilyFiles {
     List<SampledTrace> sampled =
         result.readings().callGraph().map(CallGraphFigures::traces).orElse(List.of());
     if (!sampled.isEmpty()) {
-      OtlpFile.write(folder.resolve(OTLP_TRACES), sampled, result.seed());
+      OtlpFileWriter.write(folder.resolve(OTLP_TRACES), sampled, result.seed());
     }
   }
 }

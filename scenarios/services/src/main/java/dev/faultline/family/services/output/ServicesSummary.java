@@ -2,9 +2,9 @@ package dev.faultline.family.services.output;
 
 import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.check.Violation;
-import dev.faultline.cli.terminal.FamilySummary;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.RunSummaryPlugin;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
@@ -12,7 +12,7 @@ import dev.faultline.work.Period;
 import java.util.Optional;
 
 /** The rows that the summary has only for a system of services. */
-public final class ServicesSummary implements FamilySummary {
+public final class ServicesSummary implements RunSummaryPlugin {
 
   @Override
   public void write(Position position, Rows rows, CompletedRun run, Ink ink) {

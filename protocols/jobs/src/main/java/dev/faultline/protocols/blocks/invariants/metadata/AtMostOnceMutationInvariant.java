@@ -3,12 +3,12 @@ package dev.faultline.protocols.blocks.invariants.metadata;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
-import dev.faultline.protocols.blocks.Call;
-import dev.faultline.protocols.blocks.CallResult;
 import dev.faultline.protocols.blocks.Edit;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.MetadataFact.CallAnswered;
 import dev.faultline.protocols.blocks.MetadataFact.EditApplied;
-import dev.faultline.protocols.blocks.Status;
+import dev.faultline.protocols.blocks.NameNodeCall;
+import dev.faultline.protocols.blocks.NameNodeCallResult;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -20,7 +20,7 @@ import java.util.Optional;
 /** A mutation takes effect at most once, and is answered only with the outcome that it had. */
 final class AtMostOnceMutationInvariant extends NamedInvariant {
 
-  private record Applied(int txid, Status status) {}
+  private record Applied(int txid, FileOperationStatus status) {}
 
   private final Map<RequestId, Applied> applied = new HashMap<>();
 
@@ -34,7 +34,7 @@ final class AtMostOnceMutationInvariant extends NamedInvariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    if (fact instanceof EditApplied(int txid, Edit edit, Optional<CallResult> result)
+    if (fact instanceof EditApplied(int txid, Edit edit, Optional<NameNodeCallResult> result)
         && edit.request().isPresent()
         && result.isPresent()) {
       Applied first =
@@ -47,7 +47,8 @@ final class AtMostOnceMutationInvariant extends NamedInvariant {
             first.txid(),
             txid);
       }
-    } else if (fact instanceof CallAnswered answer && answer.call() instanceof Call.Mutation) {
+    } else if (fact instanceof CallAnswered answer
+        && answer.call() instanceof NameNodeCall.Mutation) {
       Applied edit = applied.get(answer.id());
       if (edit == null || edit.status() != answer.result().status()) {
         violated(

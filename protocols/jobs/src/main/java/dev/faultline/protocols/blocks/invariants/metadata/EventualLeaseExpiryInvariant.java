@@ -2,8 +2,8 @@ package dev.faultline.protocols.blocks.invariants.metadata;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Sighting;
-import dev.faultline.protocols.blocks.CallResult.Leased;
 import dev.faultline.protocols.blocks.MetadataFact.EditApplied;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Leased;
 import dev.faultline.protocols.kit.CheckedProperty;
 import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.trace.Fact;

@@ -2,7 +2,7 @@ package dev.faultline.protocols.blocks.invariants.metadata;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.InvariantGroup;
+import dev.faultline.check.InvariantGroupSettings;
 import dev.faultline.protocols.blocks.BlockMessage.EpochPromised;
 import dev.faultline.protocols.blocks.BlockMessage.WriteAck;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
@@ -22,8 +22,8 @@ public final class MetadataInvariants {
    * Returns the group of an invariant whose evidence is about one part of the metadata. A run
    * without clients may give it nothing to check.
    */
-  static InvariantGroup about(Function<Fact, String> subject) {
-    return InvariantGroup.of(
+  static InvariantGroupSettings about(Function<Fact, String> subject) {
+    return InvariantGroupSettings.of(
             "block-store", (fact, node) -> Optional.of(new Claim(subject.apply(fact), node.name())))
         .claimingOnlyObservedFacts()
         .mayBeIdle();

@@ -5,16 +5,16 @@ import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.BlockFact.BlockRemoved;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
-import dev.faultline.protocols.blocks.Call;
-import dev.faultline.protocols.blocks.CallResult;
-import dev.faultline.protocols.blocks.CallResult.Allocated;
-import dev.faultline.protocols.blocks.CallResult.Listing;
-import dev.faultline.protocols.blocks.CallResult.Located;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.LocatedBlock;
 import dev.faultline.protocols.blocks.MetadataFact.CallAnswered;
 import dev.faultline.protocols.blocks.MetadataFact.EditApplied;
 import dev.faultline.protocols.blocks.MetadataFact.WriteAcknowledged;
-import dev.faultline.protocols.blocks.Status;
+import dev.faultline.protocols.blocks.NameNodeCall;
+import dev.faultline.protocols.blocks.NameNodeCallResult;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Allocated;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Listing;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Located;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -70,8 +70,9 @@ final class NamespaceConsistencyInvariant extends NamedInvariant {
     }
   }
 
-  private void apply(Call.Mutation mutation, CallResult result, NodeId node, Verdicts verdicts) {
-    Status expected = reference.apply(mutation, result);
+  private void apply(
+      NameNodeCall.Mutation mutation, NameNodeCallResult result, NodeId node, Verdicts verdicts) {
+    FileOperationStatus expected = reference.apply(mutation, result);
     if (expected != result.status()) {
       violated(
           verdicts,
@@ -88,7 +89,8 @@ final class NamespaceConsistencyInvariant extends NamedInvariant {
               "%s removed blocks in edit %d that differ from those that the edit deletes or abandons",
               node,
               txid));
-    } else if (mutation instanceof Call.Commit commit && commit.block().length() > blockBytes) {
+    } else if (mutation instanceof NameNodeCall.Commit commit
+        && commit.block().length() > blockBytes) {
       violated(
           verdicts,
           ViolationMessage.withSignature(
@@ -112,7 +114,7 @@ final class NamespaceConsistencyInvariant extends NamedInvariant {
   }
 
   private boolean matches(CallAnswered answer) {
-    if (answer.call() instanceof Call.Open(String path)) {
+    if (answer.call() instanceof NameNodeCall.Open(String path)) {
       return reference
           .blocksOf(path)
           .equals(
@@ -120,7 +122,7 @@ final class NamespaceConsistencyInvariant extends NamedInvariant {
                   ? Optional.of(located.blocks().stream().map(LocatedBlock::block).toList())
                   : Optional.empty());
     }
-    return !(answer.call() instanceof Call.ListFiles list)
+    return !(answer.call() instanceof NameNodeCall.ListFiles list)
         || answer.result().equals(new Listing(reference.list(list.path())));
   }
 }

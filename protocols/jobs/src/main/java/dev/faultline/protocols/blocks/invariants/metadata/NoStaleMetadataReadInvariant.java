@@ -2,10 +2,10 @@ package dev.faultline.protocols.blocks.invariants.metadata;
 
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
-import dev.faultline.protocols.blocks.Call;
 import dev.faultline.protocols.blocks.MetadataFact.CallAnswered;
 import dev.faultline.protocols.blocks.MetadataFact.EditApplied;
 import dev.faultline.protocols.blocks.MetadataFact.QueryReceived;
+import dev.faultline.protocols.blocks.NameNodeCall;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -38,7 +38,7 @@ final class NoStaleMetadataReadInvariant extends NamedInvariant {
       latest = Math.max(latest, edit.txid());
     } else if (fact instanceof QueryReceived query) {
       required.put(new Query(node, query.id()), latest);
-    } else if (fact instanceof CallAnswered answer && answer.call() instanceof Call.Query) {
+    } else if (fact instanceof CallAnswered answer && answer.call() instanceof NameNodeCall.Query) {
       int needed =
           Objects.requireNonNullElse(required.remove(new Query(node, answer.id())), latest);
       if (answer.txid() < needed) {

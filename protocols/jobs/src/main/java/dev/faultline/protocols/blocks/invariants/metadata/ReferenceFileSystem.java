@@ -2,13 +2,13 @@ package dev.faultline.protocols.blocks.invariants.metadata;
 
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
-import dev.faultline.protocols.blocks.Call;
-import dev.faultline.protocols.blocks.CallResult;
-import dev.faultline.protocols.blocks.CallResult.Allocated;
-import dev.faultline.protocols.blocks.CallResult.Leased;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.FileStatus;
 import dev.faultline.protocols.blocks.MetadataFact.WriteAcknowledged;
-import dev.faultline.protocols.blocks.Status;
+import dev.faultline.protocols.blocks.NameNodeCall;
+import dev.faultline.protocols.blocks.NameNodeCallResult;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Allocated;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Leased;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -53,17 +53,17 @@ final class ReferenceFileSystem {
   }
 
   /** Applies a mutation, and returns the status that it must have. */
-  Status apply(Call.Mutation mutation, CallResult result) {
+  FileOperationStatus apply(NameNodeCall.Mutation mutation, NameNodeCallResult result) {
     removed.clear();
     return switch (mutation) {
-      case Call.Create create ->
+      case NameNodeCall.Create create ->
           isTaken(create.path())
-              ? Status.ALREADY_EXISTS
+              ? FileOperationStatus.ALREADY_EXISTS
               : open(files.computeIfAbsent(create.path(), path -> new FileState()), result);
-      case Call.Reopen reopen -> open(files.get(reopen.path()), result);
-      case Call.Rename rename -> rename(rename);
-      case Call.Delete delete -> delete(delete.path());
-      case Call.UnderLease write -> write(write, result);
+      case NameNodeCall.Reopen reopen -> open(files.get(reopen.path()), result);
+      case NameNodeCall.Rename rename -> rename(rename);
+      case NameNodeCall.Delete delete -> delete(delete.path());
+      case NameNodeCall.UnderLease write -> write(write, result);
     };
   }
 
@@ -98,64 +98,64 @@ final class ReferenceFileSystem {
     return listing;
   }
 
-  private Status open(@Nullable FileState file, CallResult result) {
+  private FileOperationStatus open(@Nullable FileState file, NameNodeCallResult result) {
     if (file == null || file.lease != null) {
-      return file == null ? Status.NOT_FOUND : Status.LEASE_HELD;
+      return file == null ? FileOperationStatus.NOT_FOUND : FileOperationStatus.LEASE_HELD;
     }
     if (result instanceof Leased(long lease)) {
       file.lease = lease;
       leases.put(lease, file);
     }
-    return Status.OK;
+    return FileOperationStatus.OK;
   }
 
-  private Status rename(Call.Rename rename) {
+  private FileOperationStatus rename(NameNodeCall.Rename rename) {
     Map<String, FileState> moved = below(rename.from());
     boolean replaces =
         rename.overwrite() && files.containsKey(rename.to()) && !moved.containsKey(rename.to());
     if (moved.isEmpty() || (!replaces && isTaken(rename.to()))) {
-      return moved.isEmpty() ? Status.NOT_FOUND : Status.ALREADY_EXISTS;
+      return moved.isEmpty() ? FileOperationStatus.NOT_FOUND : FileOperationStatus.ALREADY_EXISTS;
     }
     delete(rename.to());
     moved.keySet().forEach(files::remove);
     moved.forEach(
         (path, file) -> files.put(rename.to() + path.substring(rename.from().length()), file));
-    return Status.OK;
+    return FileOperationStatus.OK;
   }
 
-  private Status delete(String path) {
+  private FileOperationStatus delete(String path) {
     Map<String, FileState> deleted = below(path);
     deleted.forEach((name, file) -> {
       files.remove(name);
       close(file);
       blocks(file).forEach(block -> removed.add(block.id()));
     });
-    return deleted.isEmpty() ? Status.NOT_FOUND : Status.OK;
+    return deleted.isEmpty() ? FileOperationStatus.NOT_FOUND : FileOperationStatus.OK;
   }
 
-  private Status write(Call.UnderLease write, CallResult result) {
+  private FileOperationStatus write(NameNodeCall.UnderLease write, NameNodeCallResult result) {
     FileState file = leases.get(write.lease());
     if (file == null) {
-      return Status.LEASE_EXPIRED;
+      return FileOperationStatus.LEASE_EXPIRED;
     }
-    if (write instanceof Call.Commit commit) {
+    if (write instanceof NameNodeCall.Commit commit) {
       return commit(file, commit);
     }
-    if (write instanceof Call.Close) {
+    if (write instanceof NameNodeCall.Close) {
       close(file);
-    } else if (write instanceof Call.Allocate) {
+    } else if (write instanceof NameNodeCall.Allocate) {
       abandon(file);
     }
     if (result instanceof Allocated allocated) {
       file.allocation = allocated;
     }
-    return Status.OK;
+    return FileOperationStatus.OK;
   }
 
-  private Status commit(FileState file, Call.Commit commit) {
+  private FileOperationStatus commit(FileState file, NameNodeCall.Commit commit) {
     Block block = commit.block();
     if (file.allocation == null || file.allocation.stamp() != block.stamp()) {
-      return Status.LEASE_EXPIRED;
+      return FileOperationStatus.LEASE_EXPIRED;
     }
     List<Block> blocks = blocks(file);
     Block replaced =
@@ -172,7 +172,7 @@ final class ReferenceFileSystem {
     if (commit.close()) {
       close(file);
     }
-    return Status.OK;
+    return FileOperationStatus.OK;
   }
 
   private void close(FileState file) {

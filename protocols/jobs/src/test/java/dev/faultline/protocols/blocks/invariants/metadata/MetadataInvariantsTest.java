@@ -9,20 +9,20 @@ import dev.faultline.protocols.blocks.BlockFact.BlockRemoved;
 import dev.faultline.protocols.blocks.BlockFact.NameNodeStarted;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
-import dev.faultline.protocols.blocks.Call;
-import dev.faultline.protocols.blocks.CallResult;
-import dev.faultline.protocols.blocks.CallResult.Done;
-import dev.faultline.protocols.blocks.CallResult.Leased;
-import dev.faultline.protocols.blocks.CallResult.Listing;
 import dev.faultline.protocols.blocks.Edit;
+import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.MetadataFact.CallAnswered;
 import dev.faultline.protocols.blocks.MetadataFact.EditApplied;
 import dev.faultline.protocols.blocks.MetadataFact.MutationAccepted;
 import dev.faultline.protocols.blocks.MetadataFact.PromiseSynced;
 import dev.faultline.protocols.blocks.MetadataFact.QueryReceived;
 import dev.faultline.protocols.blocks.MetadataFact.WriteAcknowledged;
+import dev.faultline.protocols.blocks.NameNodeCall;
+import dev.faultline.protocols.blocks.NameNodeCallResult;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Done;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Leased;
+import dev.faultline.protocols.blocks.NameNodeCallResult.Listing;
 import dev.faultline.protocols.blocks.PreloadedFile;
-import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.blocks.config.StorageConfig;
 import dev.faultline.protocols.blocks.namespace.Namespace;
@@ -48,9 +48,10 @@ class MetadataInvariantsTest {
           List.of(),
           List.of(new PreloadedFile("/a/b", 10)));
   private static final RequestId ID = new RequestId(new Session(NodeId.of("c1"), 1), 1);
-  private static final CallResult OK = new Done(Status.OK);
+  private static final NameNodeCallResult OK = new Done(FileOperationStatus.OK);
 
-  private static EditApplied applied(int txid, Call.Mutation mutation, CallResult result) {
+  private static EditApplied applied(
+      int txid, NameNodeCall.Mutation mutation, NameNodeCallResult result) {
     return new EditApplied(txid, new Edit(Optional.of(ID), 1, mutation), Optional.of(result));
   }
 
@@ -60,13 +61,13 @@ class MetadataInvariantsTest {
 
   @Test
   void aRequestIsAppliedTwice() {
-    EditApplied first = applied(1, new Call.Delete("/a"), OK);
+    EditApplied first = applied(1, new NameNodeCall.Delete("/a"), OK);
     assertLastViolates(
         new AtMostOnceMutationInvariant(),
         "m1 applied one request as edit 1 and again as edit 2",
         first,
         first,
-        applied(2, new Call.Delete("/a"), OK));
+        applied(2, new NameNodeCall.Delete("/a"), OK));
   }
 
   @Test
@@ -74,13 +75,13 @@ class MetadataInvariantsTest {
     assertLastViolates(
         new AtMostOnceMutationInvariant(),
         "m1 answered a request with a result that matches no entry of the edit log",
-        new CallAnswered(ID, new Call.Delete("/a"), OK, 0));
+        new CallAnswered(ID, new NameNodeCall.Delete("/a"), OK, 0));
   }
 
   @Test
   void aQueryMayMissOnlyConcurrentEdits() {
-    Fact edit = applied(1, new Call.Delete("/a"), OK);
-    Fact answer = new CallAnswered(ID, new Call.Open("/a"), OK, 0);
+    Fact edit = applied(1, new NameNodeCall.Delete("/a"), OK);
+    Fact answer = new CallAnswered(ID, new NameNodeCall.Open("/a"), OK, 0);
     new InvariantHarness(new NoStaleMetadataReadInvariant())
         .sees("m1", new QueryReceived(ID), edit, answer)
         .findsNothing();
@@ -115,8 +116,8 @@ class MetadataInvariantsTest {
     assertLastViolates(
         new NamespaceConsistencyInvariant(CLUSTER),
         "m1 applied edit 2 with the result OK instead of LEASE_HELD",
-        applied(1, new Call.Reopen("/a/b"), new Leased(1)),
-        applied(2, new Call.Reopen("/a/b"), new Leased(2)));
+        applied(1, new NameNodeCall.Reopen("/a/b"), new Leased(1)),
+        applied(2, new NameNodeCall.Reopen("/a/b"), new Leased(2)));
   }
 
   @Test
@@ -125,7 +126,7 @@ class MetadataInvariantsTest {
         new NamespaceConsistencyInvariant(CLUSTER),
         "m1 removed blocks in edit 1 that differ from those that the edit deletes or abandons",
         new BlockRemoved(1, 0),
-        applied(1, new Call.Rename("/a", "/c", false), OK));
+        applied(1, new NameNodeCall.Rename("/a", "/c", false), OK));
   }
 
   @Test
@@ -133,7 +134,7 @@ class MetadataInvariantsTest {
     assertLastViolates(
         new NamespaceConsistencyInvariant(CLUSTER),
         "m1 answered a query with files or blocks that differ from the namespace after edit 0",
-        new CallAnswered(ID, new Call.ListFiles("/a"), new Listing(List.of()), 0));
+        new CallAnswered(ID, new NameNodeCall.ListFiles("/a"), new Listing(List.of()), 0));
   }
 
   @Test
@@ -146,7 +147,7 @@ class MetadataInvariantsTest {
 
   @Test
   void aLeaseNeverEnds() {
-    EditApplied grant = applied(1, new Call.Reopen("/a/b"), new Leased(1));
+    EditApplied grant = applied(1, new NameNodeCall.Reopen("/a/b"), new Leased(1));
     new InvariantHarness(MetadataInvariants.leasesEnd(CLUSTER))
         .sees("m1", grant)
         .atRest()
@@ -160,19 +161,20 @@ class MetadataInvariantsTest {
     Namespace namespace = new Namespace(CLUSTER, new IgnoredBlocks());
     ReferenceFileSystem reference = new ReferenceFileSystem(CLUSTER);
     SplittableRandom random = new SplittableRandom(1);
-    Set<Status> seen = new TreeSet<>();
+    Set<FileOperationStatus> seen = new TreeSet<>();
     for (int step = 1; step <= 3_000; step++) {
       String path = paths.get(random.nextInt(paths.size()));
       String other = paths.get(random.nextInt(paths.size()));
-      Call.Mutation mutation =
+      NameNodeCall.Mutation mutation =
           switch (random.nextInt(6)) {
-            case 0, 1 -> new Call.Create(path, random.nextBoolean());
-            case 2 -> new Call.Rename(path, other, random.nextBoolean());
-            case 3 -> new Call.Reopen(path);
-            case 4 -> new Call.Close(step - random.nextLong(9));
-            default -> new Call.Delete(path);
+            case 0, 1 -> new NameNodeCall.Create(path, random.nextBoolean());
+            case 2 -> new NameNodeCall.Rename(path, other, random.nextBoolean());
+            case 3 -> new NameNodeCall.Reopen(path);
+            case 4 -> new NameNodeCall.Close(step - random.nextLong(9));
+            default -> new NameNodeCall.Delete(path);
           };
-      CallResult result = namespace.apply(new Edit(Optional.empty(), 0, mutation)).orElseThrow();
+      NameNodeCallResult result =
+          namespace.apply(new Edit(Optional.empty(), 0, mutation)).orElseThrow();
       seen.add(result.status());
 
       assertThat(result.status()).isEqualTo(reference.apply(mutation, result));
@@ -180,11 +182,11 @@ class MetadataInvariantsTest {
     }
     assertThat(seen)
         .contains(
-            Status.OK,
-            Status.NOT_FOUND,
-            Status.ALREADY_EXISTS,
-            Status.LEASE_HELD,
-            Status.LEASE_EXPIRED);
+            FileOperationStatus.OK,
+            FileOperationStatus.NOT_FOUND,
+            FileOperationStatus.ALREADY_EXISTS,
+            FileOperationStatus.LEASE_HELD,
+            FileOperationStatus.LEASE_EXPIRED);
   }
 
   private record IgnoredBlocks() implements Namespace.Listener {

@@ -1,0 +1,60 @@
+package dev.faultline.family.programs;
+
+import dev.faultline.check.Violation;
+import dev.faultline.history.Operation;
+import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.DiagramNodeOrder;
+import dev.faultline.reports.story.ExplanationSentence.Priority;
+import dev.faultline.reports.story.ExplanationSentenceSelector;
+import dev.faultline.reports.story.HistoryAnomalyExplainer;
+import dev.faultline.reports.story.RelevantFaultSelector;
+import dev.faultline.reports.story.RunExplainerPlugin;
+import dev.faultline.reports.story.Story;
+import dev.faultline.reports.story.Story.Picture;
+import dev.faultline.trace.TraceEntry.Reported;
+import dev.faultline.values.NodeId;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Explains runs of programs, whose traffic is byte streams instead of typed messages. */
+public final class ProgramRunExplainer implements RunExplainerPlugin {
+
+  @Override
+  public Optional<Story> explain(Account account) {
+    return account.violation().flatMap(violation -> explain(account, violation));
+  }
+
+  private static Optional<Story> explain(Account account, Violation violation) {
+    if (violation.isOfNodeFailure() && account.recording().step(violation.event()).isPresent()) {
+      return Optional.of(new ProgramFailureExplainer(account, violation).story());
+    }
+    boolean isConflict = violation.stack().isEmpty() && !violation.operations().isEmpty();
+    return isConflict && account.recording().hasPrograms()
+        ? Optional.of(explainConflict(account, new HistoryAnomalyExplainer(account, violation)))
+        : Optional.empty();
+  }
+
+  private static Story explainConflict(Account account, HistoryAnomalyExplainer conflict) {
+    ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
+    ProgramOperationDescriber sentences =
+        new ProgramOperationDescriber(account, builder, conflict.to());
+    for (Operation operation : conflict.included()) {
+      sentences.describe(
+          operation, conflict.isCulprit(operation) ? Priority.CULPRIT : Priority.SUBJECT);
+    }
+    SortedSet<Long> events = new TreeSet<>(sentences.events());
+    for (Reported leader : conflict.leaders()) {
+      builder.fact(leader, Priority.LEADER);
+      events.add(leader.event());
+    }
+    // Any server may have taken part, because the traffic between them cannot be interpreted.
+    SortedSet<NodeId> nodes = account.servers();
+    nodes.addAll(new DiagramNodeOrder(account, events).nodes());
+    RelevantFaultSelector relevant =
+        new RelevantFaultSelector(account, nodes, conflict.from(), 0, conflict.to());
+    relevant.describe(builder);
+    return conflict.assemble(
+        builder.steps(Story.MAX_DETAILED_STEPS), Picture.of(account, events, relevant.faults()));
+  }
+}

@@ -1,0 +1,52 @@
+package dev.faultline.program.bridge;
+
+import org.jspecify.annotations.Nullable;
+
+/** The process that is running, as rewritten code sees it. */
+public interface CurrentGuestProcess {
+
+  long nanoTime();
+
+  long epochNanos();
+
+  /**
+   * Runs the handler of an intercepted method; returns {@code CurrentGuestProcess.class} to let the
+   * original run.
+   */
+  @Nullable Object call(int handler, Object[] arguments) throws Throwable;
+
+  /** Returns what a native method without a handler throws. */
+  Throwable unsupported(String method);
+
+  @Nullable Object getStatic(String field) throws Throwable;
+
+  void putStatic(String field, @Nullable Object value) throws Throwable;
+
+  void initialize(int classId);
+
+  void initialize(Class<?> type);
+
+  boolean isOnClassPath(Class<?> type);
+
+  /** Called at the switch point at which {@link InstrumentationHooks#switchPointsLeft} runs out. */
+  void preempt();
+
+  /** Called in the loop in which {@link InstrumentationHooks#iterationsLeft} runs out. */
+  void busyLoop();
+
+  /** Throws if the process has ended, to unwind the calling thread. */
+  void requireAlive();
+
+  int nextIdentityHash(Class<?> type);
+
+  /** Gives a new thread its id, and the seeds of its {@code ThreadLocalRandom}. */
+  void adopt(Thread thread);
+
+  Thread[] threads();
+
+  /** Keeps a reference from being cleared until the process ends. */
+  void retain(Object reference, Object referent);
+
+  /** Returns the process's substitute for the monitor of a shared object. */
+  Object monitorOf(Object shared);
+}

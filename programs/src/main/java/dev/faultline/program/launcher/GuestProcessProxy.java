@@ -1,0 +1,58 @@
+package dev.faultline.program.launcher;
+
+import dev.faultline.node.Context;
+import dev.faultline.program.wire.ProcessInputEvent;
+import dev.faultline.program.wire.WorkerRequest;
+import dev.faultline.program.wire.WorkerResponse;
+import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** A process in a worker JVM. Its first input is {@link ProcessInputEvent.Start}. */
+public final class GuestProcessProxy implements AutoCloseable {
+
+  private static final AtomicLong IDS = new AtomicLong();
+
+  /** Destroys the processes of simulations that were stepped and never finished. */
+  private static final Cleaner CLEANER = Cleaner.create();
+
+  private final long id = IDS.incrementAndGet();
+  private final WorkerPool.Lease lease = WorkerPool.SHARED.acquire();
+  private final Cleaner.Cleanable cleanup = CLEANER.register(this, new Destruction(id, lease));
+
+  private record Destruction(long id, WorkerPool.Lease lease) implements Runnable {
+    @Override
+    public void run() {
+      try {
+        // An unhealthy worker is killed when its last process is released.
+        if (lease.worker.isHealthy()) {
+          lease.worker.call(
+              new WorkerRequest(id, 0, 0, 0, false, new ProcessInputEvent.Destroy()),
+              WorkerPool.SHARED.fallbackTimeout());
+        }
+      } finally {
+        WorkerPool.SHARED.release(lease);
+      }
+    }
+  }
+
+  /** Runs the process for the current event of its node. */
+  public WorkerResponse handle(ProcessInputEvent input, Context<?> context, boolean isDiskFull) {
+    long epochNanos = Duration.between(Instant.EPOCH, context.clock().instant()).toNanos();
+    try {
+      return lease.worker.call(
+          new WorkerRequest(
+              id, context.nanoTime(), epochNanos, context.random().nextLong(), isDiskFull, input),
+          WorkerPool.SHARED.fallbackTimeout());
+    } finally {
+      Reference.reachabilityFence(this);
+    }
+  }
+
+  @Override
+  public void close() {
+    cleanup.clean();
+  }
+}

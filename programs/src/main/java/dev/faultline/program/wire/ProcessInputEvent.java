@@ -1,0 +1,31 @@
+package dev.faultline.program.wire;
+
+import java.util.List;
+
+/** What happens to a process. */
+public sealed interface ProcessInputEvent {
+
+  record Start(ProcessSpec spec, List<FileChange> files) implements ProcessInputEvent {}
+
+  /** The result of an {@link ProcessOutputAction.Sync}. */
+  record Synced(long id, boolean isDurable) implements ProcessInputEvent {}
+
+  /** A timeout is due. */
+  record Wake() implements ProcessInputEvent {}
+
+  record Receive(String peer, TcpSegment segment) implements ProcessInputEvent {}
+
+  /** All connections to a machine are broken. */
+  record Disconnect(String peer) implements ProcessInputEvent {}
+
+  /**
+   * An operation for the client adapter, encoded so that the guest's class loader can decode it.
+   */
+  record Invoke(long id, String operation, long timeoutNanos) implements ProcessInputEvent {}
+
+  /** SIGTERM. */
+  record Stop() implements ProcessInputEvent {}
+
+  /** The process has ended, and its threads and classes can be released. */
+  record Destroy() implements ProcessInputEvent {}
+}

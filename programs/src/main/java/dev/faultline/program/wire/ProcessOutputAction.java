@@ -1,0 +1,46 @@
+package dev.faultline.program.wire;
+
+/** What a process asks of its node. */
+public sealed interface ProcessOutputAction {
+
+  record Send(String peer, TcpSegment segment) implements ProcessOutputAction {}
+
+  record Change(FileChange change) implements ProcessOutputAction {}
+
+  /** An fsync of one file or directory. */
+  record Sync(long id, int inode) implements ProcessOutputAction {}
+
+  /** The process has noticed a disk fault, which is a legitimate reason to exit. */
+  record DiskError() implements ProcessOutputAction {}
+
+  /** The process begins to run its shutdown hooks. */
+  record Exiting() implements ProcessOutputAction {}
+
+  /** A line on standard output or standard error. */
+  record Log(String line) implements ProcessOutputAction {}
+
+  /** The encoded outcome of an {@link ProcessInputEvent.Invoke}. */
+  record Complete(long id, String outcome) implements ProcessOutputAction {}
+
+  /**
+   * The process has exited.
+   *
+   * @param reason a phrase that follows the node's name
+   */
+  record Exit(String reason, String stack) implements ProcessOutputAction {}
+
+  /** The main thread has ended with an exception; other threads may keep the process alive. */
+  record MainThrew(String reason, String stack) implements ProcessOutputAction {}
+
+  /**
+   * The run cannot continue.
+   *
+   * @param reason a phrase that follows the node's name
+   */
+  record Fail(FailureKind kind, String reason, String stack) implements ProcessOutputAction {}
+
+  /**
+   * Threads of a destroyed process could not be unwound, so the worker must not get another run.
+   */
+  record Leak() implements ProcessOutputAction {}
+}

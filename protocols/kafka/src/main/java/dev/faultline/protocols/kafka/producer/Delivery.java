@@ -1,9 +1,0 @@
-package dev.faultline.protocols.kafka.producer;
-
-/** How the send of a record ended. */
-public enum Delivery {
-  ACKNOWLEDGED,
-  /** The record is certainly not in the log. */
-  FAILED,
-  UNKNOWN
-}

@@ -1,0 +1,167 @@
+package dev.faultline.protocols.services.app;
+
+import dev.faultline.callgraph.CallGraph;
+import dev.faultline.callgraph.Span;
+import dev.faultline.history.Outcome;
+import dev.faultline.node.ConnectionListener;
+import dev.faultline.node.Context;
+import dev.faultline.protocols.balancer.Answer;
+import dev.faultline.protocols.kit.PeriodicTimer;
+import dev.faultline.protocols.services.ApiObject;
+import dev.faultline.protocols.services.ControlPlaneNodeIds;
+import dev.faultline.protocols.services.IngressWorkloadService.Succeeded;
+import dev.faultline.protocols.services.IngressWorkloadService.Visit;
+import dev.faultline.protocols.services.KubernetesSafetyRules;
+import dev.faultline.protocols.services.ServicesMessage;
+import dev.faultline.protocols.services.ServicesMessage.GoAway;
+import dev.faultline.protocols.services.ServicesMessage.RegisterTarget;
+import dev.faultline.protocols.services.ServicesMessage.Response;
+import dev.faultline.protocols.services.ServicesMessage.Scope;
+import dev.faultline.protocols.services.ServicesMessage.Scrape;
+import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
+import dev.faultline.protocols.services.plan.ResolvedCall;
+import dev.faultline.protocols.services.plan.ResolvedCallGraph;
+import dev.faultline.protocols.services.watch.ApiWatch;
+import dev.faultline.protocols.services.watch.EndpointTable;
+import dev.faultline.protocols.services.watch.InitialClusterState;
+import dev.faultline.random.Distribution;
+import dev.faultline.random.RandomValues;
+import dev.faultline.values.Hash;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.Client;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** A client of the workload. It acts as an ingress proxy, which watches the endpoints itself. */
+public final class IngressClient
+    implements Client<ServicesMessage, Visit, Succeeded>, ConnectionListener<ServicesMessage> {
+
+  private static final Outcome<Succeeded> SUCCEEDED = new Outcome.Ok<>(new Succeeded());
+
+  private final Context<ServicesMessage> context;
+  private final ResolvedCallGraph plan;
+  private final EndpointTable endpoints;
+  private final ApiWatch watch;
+  private final Tracer tracer;
+  private final DownstreamClients callers;
+  private final RequestCounters counters;
+  private boolean hasEndpoints;
+  private long requests;
+  private int open;
+
+  private record View(int open, long revision) {}
+
+  public IngressClient(
+      Context<ServicesMessage> context,
+      ResolvedCallGraph plan,
+      InitialClusterState initial,
+      KubernetesSafetyRules rules) {
+    this.context = context;
+    this.plan = plan;
+    this.endpoints = new EndpointTable(context, plan, initial, rules);
+    this.watch = new ApiWatch(context, Scope.NODE, this::changed);
+    this.hasEndpoints = watch.isSynced();
+    this.tracer = new Tracer(context, CallGraph.INGRESS);
+    this.callers = new DownstreamClients(context, plan.ingressEdges(), endpoints, tracer, rules);
+    this.counters = new RequestCounters(plan.latencyBounds());
+  }
+
+  @Override
+  public void start() {
+    watch.start();
+    if (plan.config().monitoring().isPresent()) {
+      RegisterTarget register = new RegisterTarget(watch.isSynced());
+      Runnable announce = () -> context.send(ControlPlaneNodeIds.MONITORING, register);
+      announce.run();
+      Duration interval = plan.config().monitoring().get().scrapeInterval();
+      PeriodicTimer.start(context, "register", interval, announce);
+    }
+  }
+
+  private void changed(List<ApiObject> objects) {
+    endpoints.changed(objects, watch.revision(), !hasEndpoints);
+    hasEndpoints = true;
+  }
+
+  @Override
+  public void invoke(Visit visit, Consumer<Outcome<Succeeded>> done) {
+    invoke(visit, Distribution.MAX_NANOS, done);
+  }
+
+  @Override
+  public void invoke(Visit visit, long timeoutNanos, Consumer<Outcome<Succeeded>> done) {
+    ResolvedCall route = route();
+    long start = context.nanoTime();
+    long trace = nextTrace();
+    long span = tracer.start(trace, 0, Span.Kind.SERVER, route.name());
+    open++;
+    callers.call(
+        route,
+        new RequestContext(Hash.of(visit.key()), start + timeoutNanos, trace, span),
+        answer -> {
+          long latency = context.nanoTime() - start;
+          open--;
+          tracer.end(trace, span, answer);
+          counters.add(answer == Answer.SERVED, latency);
+          // At its own timeout the workload ends the operation, on a clock without drift.
+          if (answer == Answer.SERVED || latency < timeoutNanos) {
+            done.accept(outcome(answer));
+          }
+        });
+  }
+
+  private ResolvedCall route() {
+    double left = context.random().nextDouble();
+    for (ResolvedCall route : plan.routes()) {
+      left -= route.probability();
+      if (left < 0) {
+        return route;
+      }
+    }
+    return plan.routes().getLast();
+  }
+
+  /** Returns a trace id, or 0 if the next request is not sampled. */
+  private long nextTrace() {
+    long bits = Hash.combine(Hash.combine(context.self().key(), callers.session()), ++requests);
+    return RandomValues.chance(bits, plan.config().traceSampling().value())
+        ? Hash.combine(bits, 1) | 1
+        : 0;
+  }
+
+  private static Outcome<Succeeded> outcome(Answer answer) {
+    return switch (answer) {
+      case SERVED -> SUCCEEDED;
+      case GAVE_UP, NONE, RESET -> new Outcome.Unknown<>();
+      case QUEUE_FULL, BREAKER_OPEN, NO_HOST, ERROR, REFUSED ->
+          new Outcome.Failed<>(Tracer.describe(answer));
+    };
+  }
+
+  @Override
+  public void receive(NodeId from, ServicesMessage message) {
+    switch (message) {
+      case Response response -> callers.receive(from, response);
+      case GoAway goAway -> callers.closeIdleConnections(from);
+      case WatchEvents events -> watch.receive(events);
+      case Scrape scrape -> context.send(from, counters.metrics(scrape));
+      default -> {} // No other message is sent to an ingress.
+    }
+  }
+
+  @Override
+  public void refused(NodeId peer, ServicesMessage message) {
+    callers.refused(peer, message);
+  }
+
+  @Override
+  public void disconnected(NodeId peer) {
+    callers.disconnected(peer);
+  }
+
+  @Override
+  public Record view() {
+    return new View(open, watch.revision());
+  }
+}

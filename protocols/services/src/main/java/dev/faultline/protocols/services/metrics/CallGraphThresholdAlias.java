@@ -1,0 +1,144 @@
+package dev.faultline.protocols.services.metrics;
+
+import static dev.faultline.protocols.services.metrics.CallGraphMetrics.ATTEMPTS;
+import static dev.faultline.protocols.services.metrics.CallGraphMetrics.AVAILABILITY;
+import static dev.faultline.protocols.services.metrics.CallGraphMetrics.MAX_READY;
+import static dev.faultline.protocols.services.metrics.CallGraphMetrics.P50;
+import static dev.faultline.protocols.services.metrics.CallGraphMetrics.P99;
+import static dev.faultline.protocols.services.metrics.CallGraphMetrics.READY;
+import static dev.faultline.protocols.services.metrics.CallGraphMetrics.RESTARTS;
+
+import dev.faultline.callgraph.CallGraph;
+import dev.faultline.check.Ending;
+import dev.faultline.figures.Metric;
+import dev.faultline.metrics.MetricThreshold;
+import dev.faultline.metrics.MetricThresholdAlias;
+import dev.faultline.metrics.Threshold;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** The gates {@code service} and {@code edge}, as spellings of the gate {@code figure}. */
+public sealed interface CallGraphThresholdAlias extends MetricThresholdAlias {
+
+  /** The gate {@code { service: { name: api, p99: "< 50ms" } }}. */
+  record OfService() implements CallGraphThresholdAlias {
+    private static final List<SubjectKey> KEYS =
+        List.of(new SubjectKey("name", "The called service.", true));
+
+    @Override
+    public String key() {
+      return CallGraphMetrics.SERVICE;
+    }
+
+    @Override
+    public String about() {
+      return "A limit on a figure of one service of a call graph.";
+    }
+
+    @Override
+    public String what() {
+      return "a service with one limit such as { name: api, availability: \">= 99.9%\" }";
+    }
+
+    @Override
+    public List<Limit> limits() {
+      Stream<Limit> ofPods =
+          Stream.of(
+              limit(
+                  READY,
+                  "The limit on the number of ready pods, which must hold at all times.",
+                  KEYS),
+              limit(RESTARTS, "The limit on the number of container restarts.", KEYS));
+      return Stream.concat(limitsOfCalls(KEYS).stream(), ofPods).toList();
+    }
+
+    /** A limit on the ready pods holds at all times if it holds for the nearer extreme. */
+    @Override
+    public String metricKey(String key, Threshold.Comparison comparison) {
+      boolean isUpper =
+          comparison == Threshold.Comparison.BELOW || comparison == Threshold.Comparison.AT_MOST;
+      return key.equals(READY.key()) && isUpper ? MAX_READY.key() : key;
+    }
+  }
+
+  /** The gate {@code { edge: { from: api, to: db, availability: ">= 99%" } }}. */
+  record OfEdge() implements CallGraphThresholdAlias {
+    @Override
+    public String key() {
+      return CallGraphMetrics.EDGE;
+    }
+
+    @Override
+    public String about() {
+      return "A limit on a figure of the calls from one service to another.";
+    }
+
+    @Override
+    public String what() {
+      return "an edge with one limit such as { from: api, to: db, p99: \"< 50ms\" }";
+    }
+
+    @Override
+    public List<Limit> limits() {
+      return limitsOfCalls(
+          List.of(
+              new SubjectKey("from", "The calling service, or ingress.", true),
+              new SubjectKey("to", "The called service.", true)));
+    }
+
+    @Override
+    public boolean boundsLosses(MetricThreshold gate) {
+      return gate.key().equals(AVAILABILITY.key())
+          && gate.subject().getFirst().equals(CallGraph.INGRESS);
+    }
+  }
+
+  @Override
+  default String absence() {
+    return "has no call graph";
+  }
+
+  @Override
+  default Optional<String> doubt(MetricThreshold gate, Ending ending) {
+    return ThresholdCallSample.of(gate, ending).flatMap(ThresholdCallSample::doubt);
+  }
+
+  @Override
+  default Optional<String> assumption(MetricThreshold gate, Ending ending) {
+    return ThresholdCallSample.of(gate, ending)
+        .flatMap(ThresholdCallSample::missing)
+        .map(missing -> missing.describe() + ", which the limit tolerates");
+  }
+
+  /** Counts all calls, failed ones too, or else the changes of the service's replicas. */
+  @Override
+  default OptionalLong evaluations(MetricThreshold gate, Ending ending) {
+    return OptionalLong.of(
+        ThresholdCallSample.of(gate, ending)
+            .map(gated -> gated.calls().calls())
+            .orElseGet(() ->
+                (long)
+                    ending
+                        .readings()
+                        .callGraph()
+                        .flatMap(all -> all.service(gate.subject().getFirst()))
+                        .orElseThrow()
+                        .replicas()
+                        .size()));
+  }
+
+  private static List<Limit> limitsOfCalls(List<SubjectKey> keys) {
+    return List.of(
+        limit(AVAILABILITY, "The limit on the share of calls that succeeded, after retries.", keys),
+        limit(P50, "The limit on the median latency of the successful calls.", keys),
+        limit(
+            P99, "The limit on the 99th percentile of the latency of the successful calls.", keys),
+        limit(ATTEMPTS, "The limit on the mean number of attempts of a call.", keys));
+  }
+
+  private static Limit limit(Metric metric, String about, List<SubjectKey> keys) {
+    return new Limit(metric.key(), metric.unit(), about, keys);
+  }
+}

@@ -1,0 +1,126 @@
+package dev.faultline.reports.problems;
+
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.fault.IdleFault;
+import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.LazyMeasurements.WriteMetrics;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.Problem;
+import dev.faultline.history.Symptoms;
+import dev.faultline.metrics.MetricThreshold;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Collects the problems of a run that its gates do not cover. */
+public final class UncheckedProblemFinder {
+  private final RunResult result;
+  private final ThresholdCheckCoverage gates;
+  private final NodeNames names;
+
+  private UncheckedProblemFinder(RunResult result, List<Validation> gates, NodeNames names) {
+    this.result = result;
+    this.gates = new ThresholdCheckCoverage(gates, result.traffic().measured().counts());
+    this.names = names;
+  }
+
+  /** Returns the problems, the most serious first; none if the verdict is a violation anyway. */
+  public static List<UncheckedProblem> find(
+      RunResult result, List<Validation> gates, NodeNames names) {
+    return result.verdict() == Verdict.VIOLATION
+        ? List.of()
+        : new UncheckedProblemFinder(result, gates, names).all();
+  }
+
+  private List<UncheckedProblem> all() {
+    List<Problem> own = result.measurements().problems();
+    Symptoms symptoms = result.readings().symptoms();
+    return Stream.of(
+            ofMeters(own, false),
+            unlessReplaced(
+                own,
+                symptom(
+                    ThresholdCheckCoverage.WRITES_LOST,
+                    symptoms.writesLost(),
+                    "acknowledged write",
+                    "lost")),
+            unlessReplaced(own, new AvailabilityProblemFinder(result, gates).all()),
+            ofMeters(own, true),
+            unlessReplaced(
+                own,
+                symptom(
+                    ThresholdCheckCoverage.EXECUTED_TWICE,
+                    symptoms.executedTwice(),
+                    "request",
+                    "executed twice")),
+            idleFaults())
+        .flatMap(problems -> problems)
+        .toList();
+  }
+
+  private Stream<UncheckedProblem> unlessReplaced(
+      List<Problem> own, Stream<UncheckedProblem> general) {
+    return general.filter(
+        problem -> own.stream().flatMap(this::equivalentChecks).noneMatch(problem.kind()::equals));
+  }
+
+  private Stream<String> equivalentChecks(Problem problem) {
+    Optional<Metric> lostWrites =
+        result.readings().figures().flatMap(LazyMeasurements::writes).map(WriteMetrics::lost);
+    return Stream.concat(
+        problem.equivalentChecks().stream(),
+        lostWrites
+            .filter(problem.metric()::equals)
+            .map(figure -> ThresholdCheckCoverage.WRITES_LOST)
+            .stream());
+  }
+
+  /** The problems of aliased metrics have their released place, after those of availability. */
+  private Stream<UncheckedProblem> ofMeters(List<Problem> problems, boolean areAliased) {
+    return problems.stream()
+        .filter(problem -> problem.metric().alias().isPresent() == areAliased)
+        .flatMap(problem -> gates.uncovered(problem, result.measurements()).stream())
+        .filter(problem -> equivalentChecks(problem).noneMatch(gates::has))
+        .map(problem ->
+            new UncheckedProblem(
+                problem.metric().checkName(),
+                names.in(problem.summary()),
+                problem.cause().map(names::in),
+                Optional.of(MetricThreshold.yaml(problem.metric(), problem.limit()))));
+  }
+
+  private Stream<UncheckedProblem> symptom(
+      String check, Optional<Symptoms.Counts> counts, String noun, String fate) {
+    long total = counts.map(Symptoms.Counts::total).orElse(0L);
+    if (total == 0 || gates.has(check)) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        new UncheckedProblem(
+            check,
+            NumberFormats.countWithVerb(total, noun) + " " + fate,
+            Optional.empty(),
+            Optional.of("{ " + check + ": \"<= 0\" }")));
+  }
+
+  private Stream<UncheckedProblem> idleFaults() {
+    List<IdleFault> idle = result.idleFaults();
+    if (idle.isEmpty()) {
+      return Stream.empty();
+    }
+    String subject =
+        idle.size() == 1
+            ? "the fault '" + names.in(idle.getFirst().label()) + "'"
+            : NumberFormats.count(idle.size(), "fault");
+    return Stream.of(
+        new UncheckedProblem(
+            UncheckedProblem.IDLE_FAULTS,
+            subject + " had no effect",
+            Optional.empty(),
+            Optional.empty()));
+  }
+}

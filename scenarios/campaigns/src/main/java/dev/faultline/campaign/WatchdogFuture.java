@@ -1,0 +1,96 @@
+package dev.faultline.campaign;
+
+import dev.faultline.execution.SimulationStartListener;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The future of a task in a {@link CampaignThreadPool}. Waiting for it also detects a hang of the
+ * task.
+ */
+public final class WatchdogFuture<T> {
+  private final Future<Optional<T>> future;
+  private volatile Watchdog.@Nullable ActiveRun latest;
+
+  /** The outcome of a task. */
+  public sealed interface End<T> {
+    /** The task completed. */
+    record Done<T>(T result) implements End<T> {}
+
+    /** The task did not start because the pool was stopped, or the caller abandoned it. */
+    record Skipped<T>() implements End<T> {}
+
+    /** The task threw an exception or an error. */
+    record Threw<T>(Throwable thrown) implements End<T> {}
+
+    /** The task hangs, and its thread is abandoned. */
+    record Stuck<T>(Hang hang) implements End<T> {}
+  }
+
+  WatchdogFuture(
+      Function<SimulationStartListener, T> work, BooleanSupplier skipped, ExecutorService threads) {
+    future =
+        threads.submit(
+            () -> skipped.getAsBoolean() ? Optional.empty() : Optional.of(perform(work)));
+  }
+
+  private T perform(Function<SimulationStartListener, T> work) {
+    Thread thread = Thread.currentThread();
+    try {
+      return work.apply(
+          (scenario, simulation) -> latest = new Watchdog.ActiveRun(thread, scenario, simulation));
+    } finally {
+      // A caller that keeps the task for its result must not retain the whole simulation.
+      latest = null;
+    }
+  }
+
+  /**
+   * Waits until the task ends or hangs.
+   *
+   * @param hangTimeout how long the thread may work or wait without an event
+   * @param abandoned is polled, and returns true when the result is no longer needed
+   */
+  public End<T> await(Duration hangTimeout, BooleanSupplier abandoned) {
+    Watchdog watchdog = new Watchdog(ThreadInspector.OF_JVM, hangTimeout);
+    while (true) {
+      boolean unwanted = abandoned.getAsBoolean();
+      Optional<End<T>> end = poll();
+      if (end.isPresent()) {
+        return end.get();
+      }
+      if (unwanted) {
+        return new End.Skipped<>();
+      }
+      Optional<Hang> hang = watchdog.check(latest);
+      if (hang.isPresent()) {
+        return new End.Stuck<>(hang.get());
+      }
+    }
+  }
+
+  private Optional<End<T>> poll() {
+    try {
+      return Optional.of(
+          future
+              .get(Watchdog.POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
+              .<End<T>>map(End.Done::new)
+              .orElseGet(End.Skipped::new));
+    } catch (TimeoutException e) {
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      return Optional.of(new End.Threw<>(e.getCause() == null ? e : e.getCause()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.of(new End.Skipped<>());
+    }
+  }
+}

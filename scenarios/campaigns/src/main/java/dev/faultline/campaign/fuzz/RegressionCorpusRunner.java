@@ -1,0 +1,113 @@
+package dev.faultline.campaign.fuzz;
+
+import dev.faultline.campaign.CampaignSettings;
+import dev.faultline.campaign.CampaignThreadPool;
+import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.WatchdogFuture;
+import dev.faultline.campaign.run.SeedOutcome;
+import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.check.Violation;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs the regression corpus: the failures of earlier campaigns. */
+final class RegressionCorpusRunner {
+  private final FuzzListener listener;
+  private final SeedRunner runner;
+  private final List<RegressionFailure> regressions = new ArrayList<>();
+  private final List<String> doubts = new ArrayList<>();
+  private int fixed;
+  private int skipped;
+
+  RegressionCorpusRunner(FuzzListener listener, SeedRunner runner) {
+    this.listener = listener;
+    this.runner = runner;
+  }
+
+  /** Runs the scenario files until the time limit of the campaign is reached. */
+  void run(List<Path> files, CampaignSettings settings) {
+    long began = System.nanoTime();
+    ScenarioLoader loader = new ScenarioLoader(runner.protocols());
+    try (CampaignThreadPool pool = new CampaignThreadPool(settings.jobs())) {
+      List<WatchdogFuture<SeedRun>> futures = new ArrayList<>();
+      for (Path file : files) {
+        futures.add(
+            pool.submit(simulationListener ->
+                runner.withListener(simulationListener).run(loader.load(file, List.of()))));
+      }
+      for (int i = 0; i < files.size(); i++) {
+        WatchdogFuture.End<SeedRun> end =
+            futures.get(i).await(settings.patience(), () -> isInterrupted(pool, settings, began));
+        if (end instanceof WatchdogFuture.End.Stuck<SeedRun>) {
+          pool.replaceOne();
+        }
+        recordOutcome(files.get(i), end);
+      }
+    }
+    if (skipped > 0) {
+      listener.note("regression corpus: " + skipped + " of " + files.size() + " were not run");
+    }
+    if (fixed > 0) {
+      listener.note("regression corpus: " + fixed + " of " + files.size() + " no longer fail");
+    }
+  }
+
+  /** Returns whether to abandon runs in progress. After the time limit, no further run starts. */
+  private boolean isInterrupted(CampaignThreadPool pool, CampaignSettings settings, long began) {
+    if (settings.isUp(began)) {
+      pool.dismiss();
+    }
+    return listener.isCancelled();
+  }
+
+  private void recordOutcome(Path file, WatchdogFuture.End<SeedRun> end) {
+    switch (end) {
+      case WatchdogFuture.End.Done<SeedRun>(SeedRun run) -> recordOutcome(file, run);
+      case WatchdogFuture.End.Stuck<SeedRun>(Hang hang) ->
+          regressions.add(new RegressionFailure.Hung(file, hang));
+      case WatchdogFuture.End.Threw<SeedRun>(Throwable thrown) -> recordOutcome(file, thrown);
+      case WatchdogFuture.End.Skipped<SeedRun> skip -> skipped++;
+    }
+  }
+
+  private void recordOutcome(Path file, Throwable thrown) {
+    switch (thrown) {
+      case ScenarioException unfit -> doubts.add("regression corpus: " + unfit.getMessage());
+      case OutOfMemoryError full -> throw full;
+      default -> throw new IllegalStateException(file + " could not be run", thrown);
+    }
+  }
+
+  private void recordOutcome(Path file, SeedRun run) {
+    Optional<Violation> violation = run.violation();
+    if (violation.isPresent()) {
+      regressions.add(new RegressionFailure.Violated(file, violation.get()));
+    } else if (run.outcome() == SeedOutcome.UNDECIDED) {
+      listener.note("regression corpus: " + file + " is undecided: " + undecidedReason(run));
+    } else {
+      fixed++;
+    }
+  }
+
+  private static String undecidedReason(SeedRun run) {
+    return run.result().checks().stream()
+        .filter(SeedRun::gaveUp)
+        .flatMap(check -> check.why().stream())
+        .findFirst()
+        .orElseGet(() -> String.join(", ", run.result().undecided()));
+  }
+
+  List<RegressionFailure> regressions() {
+    return regressions;
+  }
+
+  /** Returns a sentence for each scenario that could not be loaded. */
+  List<String> doubts() {
+    return doubts;
+  }
+}

@@ -1,0 +1,40 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.PluginLoader;
+import java.util.Optional;
+
+/**
+ * Restricts shrinking for a family whose system is the user's own architecture or code. A failure
+ * of any other system would say nothing about it, so the section {@code system} stays as it is.
+ */
+public interface ShrinkRestrictionsPlugin {
+
+  /** Returns the rules of the scenario's family, if it has its own. */
+  static Optional<ShrinkRestrictionsPlugin> of(Scenario scenario, Protocols protocols) {
+    return PluginLoader.providers(ShrinkRestrictionsPlugin.class).stream()
+        .filter(family -> family.appliesTo(scenario, protocols))
+        .findFirst();
+  }
+
+  boolean appliesTo(Scenario scenario, Protocols protocols);
+
+  /** Returns whether a generated workload stays too, so that only faults and duration shrink. */
+  default boolean keepsLoad() {
+    return false;
+  }
+
+  /**
+   * Returns whether only faults and operations are shrunk, and no message is lost to find out
+   * whether it is needed. That suits a system that can afford only dozens of runs.
+   */
+  default boolean isCoarse() {
+    return false;
+  }
+
+  /** Returns whether the scenario's family {@linkplain #isCoarse() shrinks coarsely}. */
+  static boolean isCoarse(Scenario scenario, Protocols protocols) {
+    return of(scenario, protocols).filter(family -> family.isCoarse()).isPresent();
+  }
+}

@@ -1,0 +1,67 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.scenario.Check;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Healing;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Selects the seeds of a campaign that run the user's scenario as written instead of a random one.
+ * The scenario is run unchanged because its faults depend on its own servers, settings, load and
+ * times. The selection depends only on the seed's value, so one seed can be rerun without the
+ * others.
+ */
+public final class BaseScenarioSeedSelector {
+  /**
+   * One seed in this many runs the scenario as written. The share is small because a hand-written
+   * scenario often has thirty times as many events as a generated one.
+   */
+  static final int ONE_IN = 50;
+
+  private BaseScenarioSeedSelector() {}
+
+  /** Returns the first selected seed at or after this one. It wraps around on overflow. */
+  public static long next(long seed) {
+    return seed + Math.floorMod(1 - Math.floorMod(seed, ONE_IN), ONE_IN);
+  }
+
+  /** Returns whether the scenario has faults or a workload that drawn scenarios would replace. */
+  public static boolean applies(Scenario base) {
+    PinnedScenarioSections pinned = PinnedScenarioSections.of(base);
+    return (!base.faults().isEmpty() && !pinned.includes(Kept.FAULTS))
+        || (base.workload().isPresent() && !pinned.includes(Kept.WORKLOAD));
+  }
+
+  /** Returns whether this seed runs the scenario unchanged. */
+  public static boolean includes(Scenario base, long seed) {
+    return next(seed) == seed && applies(base);
+  }
+
+  /**
+   * Returns the scenario as written, with this seed. Its gates are dropped unless {@code fuzz.keep}
+   * lists the checks: a gate may hold only for the original seed, and missing one is not a protocol
+   * bug.
+   */
+  static Scenario of(Scenario base, long seed, boolean beyondBudget) {
+    return base.edited(draft -> {
+      draft.seed = seed;
+      draft.recorded = Optional.empty();
+      draft.fuzz = Optional.empty();
+      draft.expect = new Expectation.Pass();
+      draft.recovery = beyondBudget ? Healing.NONE : base.recovery();
+      draft.checks = checks(base);
+    });
+  }
+
+  public static List<Check> checks(Scenario base) {
+    if (PinnedScenarioSections.of(base).includes(Kept.CHECKS)) {
+      return base.checks();
+    }
+    List<Check> rules =
+        base.checks().stream().filter(check -> !(check instanceof Check.Limit)).toList();
+    return rules.isEmpty() ? List.of(new Check.Rules(base.system().protocol())) : rules;
+  }
+}

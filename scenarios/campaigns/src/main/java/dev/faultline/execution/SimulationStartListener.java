@@ -1,0 +1,17 @@
+package dev.faultline.execution;
+
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Simulation;
+import java.util.Optional;
+
+/** A listener for each simulation that a thread starts, so that a watchdog can detect hangs. */
+public interface SimulationStartListener {
+  SimulationStartListener NONE = (scenario, simulation) -> {};
+
+  /**
+   * Is called before a run is set up, after each step of that, and before it starts or resumes.
+   *
+   * @param simulation the run; empty while it is set up, which includes the start of its nodes
+   */
+  void onProgress(Scenario scenario, Optional<Simulation> simulation);
+}

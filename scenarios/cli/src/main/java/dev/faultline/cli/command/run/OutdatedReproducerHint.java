@@ -1,0 +1,24 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.scenario.Found;
+import dev.faultline.simulation.RunResult;
+
+/** Suggests shrinking again when a minimal scenario no longer exercises its bug. */
+final class OutdatedReproducerHint {
+  private OutdatedReproducerHint() {}
+
+  /** Adds a row with the {@code shrink} command if the run missed the facts that led to the bug. */
+  static void row(
+      RunResult result,
+      CliEnvironment environment,
+      String scenario,
+      ClassPathOption classPath,
+      Rows rows) {
+    if (Found.isMissedBy(result)) {
+      rows.whole("shrink again", environment.commandLine(classPath, "shrink", scenario));
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.Target;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.ExtraNodeNames;
+import dev.faultline.values.About;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Share;
+import java.util.List;
+
+/** Describes the {@code errors} fault, a grey failure of pods. */
+record PodErrorFaultDescriptor() implements ContainerFaultDescriptor<Effect.Errors> {
+
+  private record Errors(
+      @About("A service, or some of its pods.") Target target,
+      @About("The share of requests that fail; above 0%.") Share share) {
+    Errors {
+      if (share.isNone()) {
+        throw new IllegalArgumentException("share: expected more than 0%");
+      }
+    }
+  }
+
+  @Override
+  public String about() {
+    return "Makes pods fail a share of their requests, while they still pass their probes.";
+  }
+
+  @Override
+  public Codec<Effect.Errors> codec(FaultCodecs codecs) {
+    ExtraNodeNames names = codecs.all().roster().familyNames();
+    return codecs
+        .all()
+        .record(Errors.class)
+        .with("target", codecs.servers().as(target -> requirePods(target, names), target -> target))
+        .orElse("share", Share.ALL)
+        .as(
+            keys -> new Effect.Errors(keys.target(), keys.share()),
+            effect -> new Errors(effect.target(), effect.share()));
+  }
+
+  private static Target requirePods(Target target, ExtraNodeNames names) {
+    boolean isPods =
+        switch (target) {
+          case Target.Named(List<NodeId> nodes) ->
+              nodes.stream().map(NodeId::name).allMatch(names::isGroupOrMember);
+          case Target.RandomOf(int count, String group) -> names.isGroup(group);
+          default -> false;
+        };
+    if (!isPods) {
+      throw new IllegalArgumentException(
+          names.groups().isEmpty()
+              ? "the system runs no containers, which this fault needs"
+              : "expected a service, its pods, or { random: 1, of: "
+                  + names.groups().getFirst()
+                  + " }");
+    }
+    return target;
+  }
+
+  @Override
+  public Effect.Errors draw(FaultParameterSource parameters, SeededRandom random) {
+    NodeId service = random.at("service").pick(parameters.scene().services());
+    Target target =
+        random.at("whole").chance(0.5)
+            ? new Target.Named(List.of(service))
+            : new Target.RandomOf(1, service.name());
+    return new Effect.Errors(target, parameters.share(random.at("share")));
+  }
+
+  @Override
+  public long strangeness(Effect.Errors effect) {
+    return 2;
+  }
+}

@@ -1,0 +1,64 @@
+package dev.faultline.cli.support;
+
+import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
+import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.budget.FaultBudgetCheck;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The scenario that a command's options select, with its file and the available protocols. */
+public final class SelectedScenario {
+  private final CliEnvironment environment;
+  private final Protocols protocols;
+  private final Scenario scenario;
+  private final Path file;
+  private final List<String> overrides;
+  private final boolean drawn;
+
+  /** Finds and loads the scenario, or throws {@link dev.faultline.scenario.ScenarioException}. */
+  public SelectedScenario(CliEnvironment environment, ScenarioOptions options) {
+    this.environment = environment;
+    this.protocols = options.classPath().protocols();
+    this.file = environment.findScenario(options.scenario());
+    this.overrides = options.overrides();
+    // The parent JVM has printed the same notes.
+    Consumer<String> notes = OptimizingJvmLauncher.isChild() ? note -> {} : environment::remark;
+    Scenario loaded = new ScenarioLoader(protocols, notes).load(file, overrides);
+    Scenario seeded = options.seed().map(loaded::withSeed).orElse(loaded);
+    this.drawn = options.swarm() && !BaseScenarioSeedSelector.includes(seeded, seeded.seed());
+    this.scenario = options.swarm() ? new Swarm(protocols).scenario(seeded, seeded.seed()) : seeded;
+  }
+
+  public Protocols protocols() {
+    return protocols;
+  }
+
+  public Scenario scenario() {
+    return scenario;
+  }
+
+  public Path file() {
+    return file;
+  }
+
+  /**
+   * Prepares the execution and prints the scenario's warnings. A randomly drawn (swarm) scenario
+   * gets them only for stated faults beyond the fault budget: generated faults may interrupt
+   * service, but stay within the protocol's guarantees.
+   */
+  public Execution execution(boolean keepGoing) {
+    if (drawn) {
+      FaultBudgetCheck.excess(scenario, protocols).forEach(environment::warn);
+    } else {
+      ScenarioWarnings.of(scenario, protocols).forEach(environment::warn);
+      ScenarioWarnings.ofOverrides(scenario, overrides).forEach(environment::warn);
+    }
+    return new Execution(scenario, protocols, keepGoing);
+  }
+}

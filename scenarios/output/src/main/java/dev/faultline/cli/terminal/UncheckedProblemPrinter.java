@@ -1,0 +1,57 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.reports.problems.UncheckedProblem;
+import dev.faultline.reports.problems.UncheckedProblems;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Prints the problems that no check covers, and the gates that would. */
+public final class UncheckedProblemPrinter {
+  private static final String LABEL = "unchecked";
+
+  private UncheckedProblemPrinter() {}
+
+  /** Adds the details of a run's headline. Faults without effect have a row of their own. */
+  static void write(Rows rows, UncheckedProblems problems) {
+    if (problems.yaml().isEmpty()) {
+      return;
+    }
+    rows.sentences(
+            LABEL,
+            problems.all().stream()
+                .filter(problem -> problem.gate().isPresent())
+                .map(UncheckedProblem::sentence)
+                .toList())
+        .row("", problems.instruction())
+        .row("", problems.yaml())
+        .gap();
+  }
+
+  /** Adds problems of several runs, which are already worded, and each of their gates once. */
+  public static void write(Rows rows, List<String> sentences, List<UncheckedProblem> problems) {
+    rows.sentences(LABEL, sentences);
+    Map<String, String> gateByKind = new LinkedHashMap<>();
+    for (UncheckedProblem problem : problems) {
+      problem.gate().ifPresent(gate -> gateByKind.putIfAbsent(problem.kind(), "  - " + gate));
+    }
+    if (!gateByKind.isEmpty()) {
+      rows.row("", "to fail such runs, list in checks, beside the invariants:")
+          .row("", List.copyOf(gateByKind.values()));
+    }
+  }
+
+  /** Adds the problems and the timeout warnings of runs that are shown side by side. */
+  static void compared(Rows rows, List<String> names, List<CompletedRun> runs) {
+    List<UncheckedProblems> problems = runs.stream().map(CompletedRun::uncheckedProblems).toList();
+    write(
+        rows,
+        MetricsPrinter.attributed(
+            names, i -> problems.get(i).all().stream().map(UncheckedProblem::sentence).toList()),
+        problems.stream().flatMap(each -> each.all().stream()).toList());
+    rows.sentences(
+        "warning",
+        MetricsPrinter.attributed(names, i -> runs.get(i).timeoutWarning().stream().toList()));
+  }
+}

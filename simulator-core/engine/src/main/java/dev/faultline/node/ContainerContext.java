@@ -1,0 +1,20 @@
+package dev.faultline.node;
+
+/** What the program in a container can use beside its {@link Context}. */
+public interface ContainerContext {
+
+  /** Uses so much CPU time, concurrently with other work; {@code done} runs as a new handler. */
+  void compute(long nanos, Runnable done);
+
+  /** Ends the process after the current handler. */
+  void exit();
+
+  /** Returns whether a {@code slow} fault currently multiplies the time that its work takes. */
+  boolean isSlowed();
+
+  /** Returns the share of requests that the active {@code errors} faults make fail. */
+  double injectedErrorRate();
+
+  /** Notes that a request has failed because of {@link #injectedErrorRate}. */
+  void errorInjected();
+}

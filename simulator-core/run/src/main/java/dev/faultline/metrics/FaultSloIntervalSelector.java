@@ -1,0 +1,138 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.Tally.Span;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Selects the time intervals on which a per-fault SLO gate ({@code during: faults}) is evaluated,
+ * and finds reasons why a pass on them is inconclusive.
+ */
+record FaultSloIntervalSelector(
+    Validation gate, SloGateIntervalEvaluator reader, List<FaultImpact> impacts, Ending ending) {
+  /** The shortest interval to evaluate, in nanoseconds; less has too few operations for a ratio. */
+  private static final long MIN_INTERVAL = 1_000_000_000;
+
+  private long warmUp() {
+    return ending.readings().period().from();
+  }
+
+  Stream<Span> spans() {
+    FaultImpactPeriods periods = new FaultImpactPeriods(impacts, ending.duration());
+    return impacts.stream()
+        .flatMap(impact ->
+            Stream.concat(
+                spans(impact, impact.until(), periods.nextFault(impact)), duringFault(impact)));
+  }
+
+  private Stream<Span> spans(FaultImpact impact, long until, long next) {
+    return LongStream.of(until, slowUntil(until, next))
+        .distinct()
+        .mapToObj(
+            to -> new Span(Math.max(warmUp(), impact.fault().from()), Math.max(warmUp(), to)));
+  }
+
+  /** Extends a latency gate's interval while responses stay slow, which alone is no service dip. */
+  private long slowUntil(long until, long next) {
+    if (!(gate instanceof LatencyThreshold latency)) {
+      return until;
+    }
+    ToLongFunction<Disruptions.Bucket> slow =
+        bucket ->
+            reader
+                .dueIn(bucket.from(), bucket.to())
+                .filter(entry ->
+                    entry.succeeded() && !latency.threshold().admits((double) entry.latency()))
+                .count();
+    double share = Math.min(Disruptions.SLOW_SHARE, latency.tolerated());
+    return Traffic.of(ending).disruptions().slowUntil(until, next, slow, share);
+  }
+
+  /** Returns the fault's own duration as an interval, which a long recovery cannot dilute. */
+  private Stream<Span> duringFault(FaultImpact impact) {
+    long from = impact.fault().from();
+    Span span =
+        new Span(Math.max(warmUp(), from), Math.max(impact.fault().spent(), from + MIN_INTERVAL));
+    return span.from() < span.to() && span.to() < impact.until() ? Stream.of(span) : Stream.empty();
+  }
+
+  /** Returns the first reason why a pass is inconclusive. */
+  Optional<String> caveat(RequiredSampleSize sample) {
+    return faultInWarmUp()
+        .or(this::interrupted)
+        .or(this::dilution)
+        .or(() -> sample.shortfall(operations(), "operations during the faults", "workload.rate"));
+  }
+
+  /** Counts the operations that the gate evaluates, each once although intervals overlap. */
+  private long operations() {
+    long operations = 0;
+    long counted = 0;
+    for (Span span : spans().sorted(Comparator.comparingLong(Span::from)).toList()) {
+      if (span.to() > counted) {
+        Span rest = new Span(Math.max(counted, span.from()), span.to());
+        operations += reader.read(rest).map(SloGateMeasurement::operations).orElse(0L);
+        counted = span.to();
+      }
+    }
+    return operations;
+  }
+
+  private Optional<String> faultInWarmUp() {
+    return impacts.stream()
+        .filter(impact -> impact.until() <= warmUp() && impact.lost() > 0)
+        .findFirst()
+        .map(impact -> impact.inWords() + " lost operations in the warm-up, which is not measured");
+  }
+
+  /**
+   * Returns a reason for an undecided verdict if the gate does not pass once the operations that
+   * were open at a fault's start are included. They cannot cause a violation, because operations
+   * that hang for other reasons are over-represented among them.
+   */
+  private Optional<String> interrupted() {
+    return withOpen(spans())
+        .filter(reading -> reading.verdict() != Verdict.PASS)
+        .map(SloGateMeasurement::words)
+        .findFirst()
+        .map(words -> "with those that were open at the fault's start: " + words);
+  }
+
+  /**
+   * Returns why the verdict is undecided if a fault lasts to the end of the run and the threshold
+   * is missed before the service recovers. The healthy time after that would hide the miss.
+   */
+  private Optional<String> dilution() {
+    return impacts.stream()
+        .filter(impact -> impact.fault().spent() >= ending.duration())
+        .flatMap(impact -> {
+          long back = impact.fault().from() + impact.recover().nanos();
+          List<Span> dips = spans(impact, back, ending.duration()).toList();
+          return Stream.concat(
+                  dips.stream().flatMap(span -> reader.read(span).stream()),
+                  withOpen(dips.stream()))
+              .filter(reading -> reading.verdict() == Verdict.VIOLATION)
+              .map(SloGateMeasurement::words)
+              .map(words ->
+                  impact.inWords()
+                      + " lasts to the end of the run, which dilutes the figure ("
+                      + words
+                      + "); end the fault sooner, or use window");
+        })
+        .findFirst();
+  }
+
+  private Stream<SloGateMeasurement> withOpen(Stream<Span> spans) {
+    return spans
+        .filter(span -> span.from() < span.to())
+        .flatMap(span -> reader.readWithOpen(span).stream());
+  }
+}

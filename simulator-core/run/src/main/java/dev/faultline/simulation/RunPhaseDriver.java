@@ -1,0 +1,142 @@
+package dev.faultline.simulation;
+
+import dev.faultline.check.CheckResult;
+import dev.faultline.check.Ending;
+import dev.faultline.check.InvariantRunner;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Operation;
+import dev.faultline.metrics.Traffic;
+import dev.faultline.service.ConvergenceValidation;
+import dev.faultline.workload.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Takes a run through its phases: faults, recovery and final checks. */
+final class RunPhaseDriver {
+  private final Simulation simulation;
+  private final InvariantRunner invariantRunner;
+  private final List<CheckResult> checks = new ArrayList<>();
+  private final List<String> undecided = new ArrayList<>();
+
+  private Optional<Validation.Judgement> convergence = Optional.empty();
+  private long messages;
+  private long syncs;
+
+  RunPhaseDriver(Simulation simulation) {
+    this.simulation = simulation;
+    this.invariantRunner = simulation.judges();
+  }
+
+  RunResult toEnd() {
+    simulation.runFaultPhase();
+    countMessagesAndSyncs();
+    Workload workload = simulation.workload();
+    if (!simulation.isStopped()
+        && simulation.settings().recovery() != Healing.NONE
+        && workload != null) {
+      workload.endFaultPhase(simulation.metrics().isSaturated(simulation.cluster()));
+      RecoveryPhase recovery = new RecoveryPhase(simulation);
+      checks.addAll(recovery.run(workload));
+      convergence = recovery.convergence();
+    }
+    return result();
+  }
+
+  RunResult endNow() {
+    countMessagesAndSyncs();
+    return result();
+  }
+
+  private void countMessagesAndSyncs() {
+    messages = simulation.network().sent();
+    simulation.cluster().all().forEach(machine -> syncs += machine.syncs());
+  }
+
+  private RunResult result() {
+    Workload workload = simulation.workload();
+    if (workload != null) {
+      workload.end();
+    }
+    List<Operation> history = workload == null ? List.of() : workload.history().operations();
+    RunSettings settings = simulation.settings();
+    long now = simulation.engine().now();
+    simulation.contract().checkEnd(simulation.cluster(), invariantRunner, now);
+    simulation.releaseNodes();
+    List<FaultSpan> spans = simulation.faults().spans();
+    Ending ending =
+        new Ending(
+            history,
+            Math.min(now, settings.duration().toNanos()),
+            now,
+            messages,
+            syncs,
+            simulation.gauges().curves(),
+            simulation
+                .metrics()
+                .read(
+                    simulation.world(),
+                    simulation.cluster(),
+                    simulation.network(),
+                    spans,
+                    history,
+                    now),
+            spans);
+    simulation.recorder().exceeded().ifPresent(undecided::add);
+    if (workload != null) {
+      checkOperations(workload, Traffic.of(ending));
+    }
+    checks.addAll(0, invariantRunner.results());
+    for (Validation validation : simulation.options().validations()) {
+      validate(validation, ending);
+    }
+
+    long planned = settings.duration().toNanos();
+    return RunResult.builder(settings.seed(), verdict(), ending)
+        .findings(invariantRunner.violations(), checks, undecided)
+        .duration(planned)
+        .events(simulation.recorder().events(), simulation.recorder().fingerprint())
+        .recording(
+            simulation.faults().recording(), workload == null ? List.of() : workload.recording())
+        .idleFaults(now < planned ? List.of() : simulation.faults().idle())
+        .leaders(simulation.faults().leaders(spans, now))
+        .build();
+  }
+
+  private void validate(Validation validation, Ending ending) {
+    Validation.Judgement judgement =
+        validation instanceof ConvergenceValidation && convergence.isPresent()
+            ? convergence.get()
+            : validation.judge(ending);
+    judgement.violation().ifPresent(invariantRunner::add);
+    checks.add(
+        new CheckResult(
+            validation.name(),
+            judgement.verdict(),
+            judgement.evaluations(),
+            judgement.why(),
+            judgement.worst()));
+  }
+
+  private void checkOperations(Workload workload, Traffic traffic) {
+    workload.ledger().reconcile(traffic.classes());
+    // Only the fault phase counts: successes during recovery would hide a phase without any.
+    if (simulation.options().validations().stream().noneMatch(Validation::seesPurpose)
+        && !traffic.anySucceeded()) {
+      undecided.add(RunResult.NOTHING_SUCCEEDED);
+    }
+  }
+
+  private Verdict verdict() {
+    if (invariantRunner.hasViolations() || anyCheck(Verdict.VIOLATION)) {
+      return Verdict.VIOLATION;
+    }
+    return undecided.isEmpty() && !anyCheck(Verdict.UNDECIDED) ? Verdict.PASS : Verdict.UNDECIDED;
+  }
+
+  private boolean anyCheck(Verdict verdict) {
+    return checks.stream().anyMatch(check -> check.verdict() == verdict);
+  }
+}

@@ -1,0 +1,76 @@
+package dev.faultline.workload;
+
+import dev.faultline.history.Latencies;
+import dev.faultline.history.Operation;
+
+/**
+ * Decides how long an operation must have waited, when the end of the load or run cuts it off, to
+ * count against availability. The limits are learned from early successes, because later latencies
+ * grow with the very backlog that is to be detected. Times are virtual nanoseconds.
+ */
+final class OverdueOperationPolicy {
+
+  /**
+   * Caps the fixed part of the grace period for operations that are in progress when the run ends.
+   * Every run has such operations, and they should not count as lost.
+   */
+  private static final long LONGEST_GRACE = 100_000_000;
+
+  /** The minimum wait that counts as a backlog or a hang, however fast the system was. */
+  private static final long LONG_WAIT = 1_000_000_000;
+
+  private static final int MEAN_LATENCY_FACTOR = 3;
+
+  private final long end;
+  private final Latencies firstQuarter = Latencies.fine();
+  private long firstTenth;
+  private double firstTenthNanos;
+  private long fastest = Long.MAX_VALUE;
+
+  OverdueOperationPolicy(long end) {
+    this.end = end;
+  }
+
+  /** Records the latency of an operation that has just succeeded. */
+  void recordSuccess(Operation success, long firstFault) {
+    long now = success.completed();
+    long took = now - success.invoked();
+    if (now < end && now < firstFault) {
+      fastest = Math.min(fastest, took);
+    }
+    if (now < end / 4 && now < firstFault) {
+      // Only a p99 above half of LONG_WAIT matters; storing 0 for the rest keeps them in cache.
+      firstQuarter.add(took < LONG_WAIT / 2 ? 0 : took);
+    }
+    if (now < end / 10) {
+      firstTenth++;
+      firstTenthNanos += (double) took;
+    }
+  }
+
+  /** Returns the age below which an operation cut off at the end counts as running, not lost. */
+  long grace(boolean started) {
+    return Math.max(typicalLimit(), Math.min(started ? LONGEST_GRACE : LONG_WAIT, end / 100));
+  }
+
+  /** Returns the age of a client's oldest operation from which its queue counts as a backlog. */
+  long backlog() {
+    return Math.max(LONG_WAIT, typicalLimit());
+  }
+
+  /** Returns the waiting time from which an operation counts as overdue: far longer than normal. */
+  long overdue() {
+    long p99 = firstQuarter.max() == 0 ? 0 : firstQuarter.percentile(99);
+    return Math.max(LONG_WAIT, Math.max(2 * p99, lowerBound()));
+  }
+
+  private long typicalLimit() {
+    long early = (long) (MEAN_LATENCY_FACTOR * firstTenthNanos / (double) Math.max(1, firstTenth));
+    return Math.max(lowerBound(), Math.min(early, end / 10));
+  }
+
+  /** Returns a floor for the limits, from the fastest success, for runs without early successes. */
+  private long lowerBound() {
+    return fastest == Long.MAX_VALUE ? 0 : fastest + Math.min(fastest, end / 10);
+  }
+}
