@@ -28,9 +28,9 @@ import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.Threshold;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
-import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
+import dev.faultline.values.RecordExtensions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -183,7 +183,8 @@ class UsersCollectorsTest {
     Deployment<?> system =
         new Measured<>(new Stage(), List.of(new LosesOnCrash(), new LosesNothing()));
 
-    assertThatThrownBy(() -> MetricCollectorLookup.of(system, Extensions.NONE, 0, 1, List.of()))
+    assertThatThrownBy(
+            () -> MetricCollectorLookup.of(system, RecordExtensions.NONE, 0, 1, List.of()))
         .hasMessageContaining("at most one LostWritesMetricCollector");
   }
 
