@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Violation;
+import dev.faultline.network.Domain.Extent;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.random.SeededRandom;
@@ -90,8 +91,19 @@ class UserProtocolTest {
         case "error" -> throw new NoClassDefFoundError("Absent");
         case "nothing" -> null;
         case "other" -> new Leases.Acquired();
-        default -> new Faulty("rejected");
+        case "conflict" -> new Faulty("rejected");
+        default -> this;
       };
+    }
+
+    @Override
+    public List<NodeId> drawServers(List<NodeId> servers, SeededRandom random) {
+      return draws.equals("noServers") ? List.of() : servers;
+    }
+
+    @Override
+    public List<String> regions() {
+      return draws.equals("sameRegion") ? List.of("eu", "eu") : List.of();
     }
 
     @Override
@@ -101,7 +113,7 @@ class UserProtocolTest {
 
     @Override
     public Duration maxServiceTime() {
-      return Duration.ZERO;
+      return Duration.ofMillis(draws.equals("negative") ? -1 : 0);
     }
   }
 
@@ -134,18 +146,27 @@ class UserProtocolTest {
       delimiter = '|',
       textBlock =
           """
-          exception | threw java.lang.IllegalStateException: broken
-          error     | threw java.lang.NoClassDefFoundError: Absent
-          nothing   | returned null
-          other     | must return its own class
-          conflict  | must return settings that the protocol accepts, but draws must not be rejected
+          exception | draw() threw java.lang.IllegalStateException: broken
+          error     | draw() threw java.lang.NoClassDefFoundError: Absent
+          nothing   | draw() returned null
+          other     | draw() must return its own class
+          negative  | maxServiceTime() must not return a negative time
+          noServers | drawServers() must return all the given servers
+          conflict  | draw() must return settings that the protocol accepts, but draws must not be rejected
           """)
   void aDrawThatViolatesItsContractStopsTheCampaign(String draws, String problem) {
     Scenario base = load("system={ protocol: faulty, config: { draws: " + draws + " } }");
 
     assertThatThrownBy(() -> campaign(base))
         .isInstanceOf(ScenarioException.class)
-        .hasMessageContaining("Faulty.draw() " + problem);
+        .hasMessageContaining("Faulty." + problem);
+  }
+
+  @Test
+  void aRegionThatTheSettingsNameTwiceIsDeclaredOnce() {
+    assertThat(campaign(load("system={ protocol: faulty, config: { draws: sameRegion } }")))
+        .allSatisfy(scenario ->
+            assertThat(scenario.network().geography().domains().of(Extent.REGION)).hasSize(1));
   }
 
   record Policy(@About("What its variants are.") String offers) implements Varied {

@@ -44,12 +44,21 @@ public final class GuardedRandomizableConfig implements RandomizableConfig {
 
   @Override
   public Duration maxServiceTime() {
-    return call(config, "maxServiceTime", config::maxServiceTime);
+    Duration time = call(config, "maxServiceTime", config::maxServiceTime);
+    if (time.isNegative()) {
+      throw violation(config, "maxServiceTime", "must not return a negative time");
+    }
+    return time;
   }
 
   @Override
   public List<NodeId> drawServers(List<NodeId> servers, SeededRandom random) {
-    return callForList(config, "drawServers", () -> config.drawServers(servers, random));
+    List<NodeId> drawn =
+        callForList(config, "drawServers", () -> config.drawServers(servers, random));
+    if (!drawn.containsAll(servers)) {
+      throw violation(config, "drawServers", "must return all the given servers");
+    }
+    return drawn;
   }
 
   @Override
@@ -59,7 +68,7 @@ public final class GuardedRandomizableConfig implements RandomizableConfig {
 
   @Override
   public List<String> regions() {
-    return callForList(config, "regions", config::regions);
+    return callForList(config, "regions", config::regions).stream().distinct().toList();
   }
 
   @Override

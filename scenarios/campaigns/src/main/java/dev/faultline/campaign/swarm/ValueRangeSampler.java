@@ -58,7 +58,7 @@ public final class ValueRangeSampler {
    */
   private static double drawInteger(double low, double high, SeededRandom random) {
     double shift = Math.min(0, low - 1);
-    double size = random.logUniform(low - shift, high - shift + 1);
+    double size = random.logUniform(Math.max(1, low - shift), high - shift + 1);
     return Math.min(high, Math.floor(size) + shift);
   }
 
