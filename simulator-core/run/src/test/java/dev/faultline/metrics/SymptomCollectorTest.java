@@ -2,19 +2,51 @@ package dev.faultline.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.check.LostWrites;
 import dev.faultline.history.FaultTimes;
 import dev.faultline.history.Symptoms;
 import dev.faultline.trace.Effectuation;
+import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Symptoms that show only in the recovery. */
 class SymptomCollectorTest {
   private static final long END = 10_000_000_000L;
 
   record Executed(long requestKey) implements Effectuation {}
+
+  record Discarded(long writes) implements Fact {}
+
+  private static final class DiscardedWrites implements LostWrites {
+    @Override
+    public List<Class<? extends Fact>> observes() {
+      return List.of(Discarded.class);
+    }
+
+    @Override
+    public long on(Fact fact, NodeId node) {
+      return ((Discarded) fact).writes();
+    }
+  }
+
+  @Test
+  void lossesInTheSameSlotAreAdded() {
+    SymptomCollector collector =
+        new SymptomCollector(
+            new Period(0, END, END / 10),
+            true,
+            false,
+            Optional.of(new DiscardedWrites()),
+            new FaultTimes());
+    collector.on(new Discarded(2), NodeId.of("n1"), END / 2);
+    collector.on(new Discarded(3), NodeId.of("n2"), END / 2);
+
+    assertThat(collector.measure(END).value(collector.lostWrites().name()).orElseThrow().amount())
+        .isEqualTo(5);
+  }
 
   @Test
   void aDuplicateInTheRecoveryCountsInTheLastSlotOfTheFaultPhase() {

@@ -22,11 +22,13 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.HistoryMetricCollector;
+import dev.faultline.metrics.ImpactThreshold.ExecutedTwice;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
 import dev.faultline.metrics.MetricLimit;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.Threshold;
 import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Effectuation;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
@@ -143,6 +145,23 @@ class UsersCollectorsTest {
     }
   }
 
+  private record Reports(MetricValue value) implements MetricCollector {
+    @Override
+    public List<Metric> metrics() {
+      return List.of(value.metric());
+    }
+
+    @Override
+    public void on(Fact fact, NodeId node, long time) {}
+
+    @Override
+    public Measurements measure(long end) {
+      return of(value);
+    }
+  }
+
+  private record Executed(long requestKey) implements Effectuation {}
+
   private static Measurements of(MetricValue value) {
     return new Measurements(List.of(value), List.of(), List.of());
   }
@@ -157,6 +176,10 @@ class UsersCollectorsTest {
         new Stage()
             .opening((node, context) -> context.report(new Stage.Seen("start")))
             .serving((context, operation, done) -> done.accept(new Outcome.Failed<>("no")));
+    return run(stage, collector, gates);
+  }
+
+  private static RunResult run(Stage stage, MetricCollector collector, Validation... gates) {
     Runs runs =
         new Runs()
             .workload(Runs.kv(1, Optional.of(new Rate(20))))
@@ -210,6 +233,37 @@ class UsersCollectorsTest {
 
     assertThat(check.verdict()).isEqualTo(Verdict.UNDECIDED);
     assertThat(check.why().orElseThrow()).contains(".onHistory() threw", "must be from 0 to 100");
+  }
+
+  @Test
+  void aCollectorOfLostWritesLeavesDuplicatesToTheBuiltInCount() {
+    Stage repeating =
+        new Stage()
+            .opening((node, context) -> context.report(new Executed(7)))
+            .serving((context, operation, done) -> done.accept(new Outcome.Failed<>("no")));
+
+    RunResult result =
+        run(repeating, new LosesOnCrash(), new ExecutedTwice(Threshold.parse("<= 0")));
+
+    assertThat(result.violations()).extracting(Violation::check).containsExactly("executedTwice");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1.0, >= 99.9%, 1000, PASS",
+    "1.0, >= 99.9%, 100, UNDECIDED",
+    "0.0, <= 0.1%, 1000, PASS",
+    "0.0, <= 0.1%, 100, UNDECIDED"
+  })
+  void aLimitOnAShareNeedsEnoughSamplesToShowOneToleratedFailure(
+      double share, String limit, long samples, Verdict verdict) {
+    MetricValue value =
+        new Metric("share", "share", MetricUnit.SHARE).exactly(share).withSample(samples, "calls");
+    MetricThreshold gate =
+        new MetricThreshold(
+            Optional.empty(), List.of(), "share", List.of(MetricLimit.of(Threshold.parse(limit))));
+
+    assertThat(run(new Reports(value), gate).checks().getLast().verdict()).isEqualTo(verdict);
   }
 
   @Test
