@@ -40,7 +40,8 @@ class FuzzCommandTest extends Fuzzing {
 
     assertThat(fuzz(scenario, "--seeds", "3", "--set", few).out())
         .contains("seeds         3 passed · 0 failed\n")
-        .containsPattern("clients +[0-9]+ operations never started: their clients were busy");
+        .containsPattern("clients +[0-9]+ operations never started: their clients were busy")
+        .containsPattern("not\\s+counting\\s+those\\s+behind\\s+a\\s+failed\\s+one");
     JsonNode told = campaign(fuzz(scenario, "--seeds", "3", "--set", few, "--json"));
     assertThat(told.get("clientBusy").asInt()).isPositive();
     assertThat(fuzz(scenario, "--seeds", "3", "--set", "workload.rate=3/s").out())

@@ -47,8 +47,10 @@ public final class CampaignSummary {
     findings();
     rows.gap();
     rows.row("seeds", seeds());
+    // A run's summary also counts those that waited behind a failure, which campaigns cause on
+    // purpose.
     ClientLoadWarnings.inAll(report.result().clientBusy())
-        .ifPresent(busy -> rows.row("clients", busy));
+        .ifPresent(busy -> rows.row("clients", busy + ", not counting those behind a failed one"));
     rows.row("doubts", report.verdict().doubts());
     // Coverage shows how much a pass proves; it is noise after a stop at a failure.
     if (report.result().counts().total() > 0
