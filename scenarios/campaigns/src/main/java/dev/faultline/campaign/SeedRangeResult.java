@@ -47,14 +47,17 @@ public record SeedRangeResult(
   /**
    * A seed that could not be run to its end.
    *
-   * @param what a predicate for the seed, such as {@code ran out of memory}; for a hang, the whole
-   *     of {@link Hang#describe}
+   * @param message says what happened and names the seed
+   * @param what the message without the seed, such as {@code ran out of memory}; empty for a hang
    */
-  public record Abort(long seed, String what, Optional<HangSite> hang) {
+  public record Abort(long seed, String message, Optional<HangSite> hang, Optional<String> what) {
 
-    /** Says what happened, and names the seed. */
-    public String message() {
-      return hang.isPresent() ? what : "seed " + seed + " " + what;
+    public static Abort of(long seed, String what) {
+      return new Abort(seed, "seed " + seed + " " + what, Optional.empty(), Optional.of(what));
+    }
+
+    public static Abort ofHang(long seed, String message, HangSite site) {
+      return new Abort(seed, message, Optional.of(site), Optional.empty());
     }
   }
 

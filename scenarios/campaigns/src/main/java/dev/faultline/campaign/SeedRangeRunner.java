@@ -86,11 +86,11 @@ public final class SeedRangeRunner {
   }
 
   private static Optional<Abort> abort(long seed, String what) {
-    return Optional.of(new Abort(seed, what, Optional.empty()));
+    return Optional.of(Abort.of(seed, what));
   }
 
   private static Abort abort(Hang hang) {
-    return new Abort(hang.scenario().seed(), hang.describe(), Optional.of(HangSite.of(hang)));
+    return Abort.ofHang(hang.scenario().seed(), hang.describe(), HangSite.of(hang));
   }
 
   private SeedRangeResult unfinished(CampaignResult result) {

@@ -59,7 +59,7 @@ class RangesTest {
 
   @Test
   void failuresAfterAnAbortAreReportedAsIgnored() {
-    Abort abort = new Abort(1, "could not be run", Optional.empty());
+    Abort abort = Abort.of(1, "could not be run");
 
     Merged merged =
         merge(empty(1, End.ERROR, Optional.of(abort), 0), run(new Seeds(2, 2), checkpoint -> {}));

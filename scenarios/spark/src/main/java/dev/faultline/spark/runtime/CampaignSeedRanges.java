@@ -193,7 +193,7 @@ final class CampaignSeedRanges
   /** Merges the hung seed alone, which derives its scenario without running it. */
   private Hang hang(long seed, SeedRangeResult.HangSite site) {
     Seeds one = new Seeds(seed, 1);
-    SeedRangeResult.Abort abort = new SeedRangeResult.Abort(seed, "", Optional.of(site));
+    SeedRangeResult.Abort abort = SeedRangeResult.Abort.ofHang(seed, "", site);
     SeedRangeResult hung = SeedRangeResult.empty(one, SeedRangeResult.End.HUNG, Optional.of(abort));
     FuzzResult alone =
         FuzzCampaign.merge(withoutLimits(one, false), List.of(hung), new FuzzListener() {});

@@ -122,7 +122,8 @@ final class WorkerRequestRunner {
     // A run in which the system under test exhausts the heap is counted as a failure.
     boolean isViolation =
         range.end() == SeedRangeResult.End.OUT_OF_MEMORY && failed.offsets.contains(offset);
-    return WorkerResponse.of(WorkerResponse.Trouble.of(offset, abort.what(), isViolation));
+    return WorkerResponse.of(
+        WorkerResponse.Trouble.of(offset, abort.what().orElseThrow(), isViolation));
   }
 
   /** Notes the positions of a range's failed seeds. */
