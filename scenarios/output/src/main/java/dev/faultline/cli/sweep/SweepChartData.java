@@ -314,7 +314,7 @@ final class SweepChartData {
             scenarios().map(each -> report.protocols().guarded(each.system().protocol()).tiers()))
         .filter(tiers -> tiers.size() == 1)
         .map(tiers -> tiers.getFirst().name())
-        .filter(plural -> plural.endsWith("s"))
+        .filter(plural -> plural.endsWith("s") && !plural.endsWith("ies"))
         .map(plural -> plural.substring(0, plural.length() - 1))
         .orElse("server");
   }

@@ -51,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 public final class QuorumStoreMetricCollector implements LostWritesMetricCollector {
   private static final int CHART_POINTS = 500;
 
+  @SuppressWarnings("ImmutableEnumChecker") // a unit is immutable
   private enum Measure {
     LOST_WRITES("lostWrites", "acknowledged writes lost"),
     LOST_UPDATES("lostUpdates", "acknowledged appends lost"),

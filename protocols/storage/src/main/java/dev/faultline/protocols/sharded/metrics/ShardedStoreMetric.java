@@ -11,6 +11,7 @@ import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 
 /** The figures of a sharded store; its manual page defines them. */
+@SuppressWarnings("ImmutableEnumChecker") // a unit is immutable
 enum ShardedStoreMetric {
   MOVES("moves", "moves finished", COUNT),
   BYTES_MOVED("bytesMoved", "bytes moved", BYTES),
