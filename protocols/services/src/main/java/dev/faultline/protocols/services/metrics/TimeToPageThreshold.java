@@ -53,8 +53,7 @@ public record TimeToPageThreshold(Optional<String> fault, Threshold threshold)
     Optional<FaultPage> missed =
         pages.stream().filter(page -> page.page().isEmpty() && isOverdue(page, ending)).findFirst();
     if (missed.isPresent()) {
-      return judgement(
-          false, pages, missed.get().impact().inWords() + " triggered no page", ending);
+      return judgement(false, pages, missed.get().impact().inWords() + " never paged", ending);
     }
     Optional<FaultPage> worst =
         pages.stream()

@@ -44,12 +44,13 @@ class PagingGatesTest {
 
   @Test
   void aDipThatNeverPagesIsAViolation() {
+    // The message is the signature of stored failures, so its words must not change.
     run.outage("a", 10, 20).page("Errors", 12, 22, 0).outage("b", 50, 55);
 
     assertJudged(
         timeToPage("< 30s"),
         Verdict.VIOLATION,
-        "the crash fault at 50s triggered no page, expected < 30s");
+        "the crash fault at 50s never paged, expected < 30s");
   }
 
   @Test

@@ -46,12 +46,12 @@ public final class StaleEntryMetricCollector implements MetricCollector {
     }
 
     MetricValue value(Metric figure, long amount) {
+      // The reason is part of the signature of a missed gate, so its words must not change.
       return uncertain == 0
           ? figure.exactly(amount)
           : figure.atLeast(
               amount,
-              uncertain
-                  + " more may be stale, but the order of their concurrent writes is unknown");
+              "clients cannot tell the order of concurrent writes for " + uncertain + " more");
     }
   }
 

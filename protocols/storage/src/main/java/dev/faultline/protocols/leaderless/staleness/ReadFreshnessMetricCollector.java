@@ -93,9 +93,10 @@ public final class ReadFreshnessMetricCollector implements MetricCollector {
       }
       if (tally.staleShare() > STALE_TARGET) {
         if (later == null) {
-          return TIME_TO_FRESH.atLeast(
-              tally.delay,
+          notes.add(
               "too many reads were still stale at the longest delay of 'freshnessProbe'; add a longer one");
+          // The reason is part of the signature of a missed gate, so its words must not change.
+          return TIME_TO_FRESH.atLeast(tally.delay, "freshnessProbe has no longer delay");
         }
         notes.add(
             "t for 99.9 % is interpolated between "

@@ -56,6 +56,12 @@ class ReadFreshnessMetricCollectorTest {
   }
 
   @Test
+  void keepsTheReasonOfItsLowerBoundWhichNamesStoredFailures() {
+    assertThat(measure(10_000, 90, 50, 11).values().getLast().caveat())
+        .contains("freshnessProbe has no longer delay");
+  }
+
+  @Test
   void measuresEachFigureOnlyWithEnoughReads() {
     Measurements few = measure(999, 0, 0, 0);
     assertThat(few.values()).allMatch(value -> !value.isMeasured());
