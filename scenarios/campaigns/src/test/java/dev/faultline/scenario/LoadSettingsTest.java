@@ -144,7 +144,8 @@ class LoadSettingsTest {
           """
           time 1 2   | file: line 2: expected a time such as 1.5s
           t_s 1,500  | can mean 1.500 or 1500
-          id,x 1,2   | no heading has 'time', 'date' or 'arriv' in it
+          id,x 1,2   | no heading is recognised as one of arrivals (typical words are 'time', 'date' or 'arriv')
+          id,timeout 1,2 | no heading is recognised as one of arrivals
           time       | expected at least one time
           9s         | it ends at 3s, and the first arrival is at 9s
           """)

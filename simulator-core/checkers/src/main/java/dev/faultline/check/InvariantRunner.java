@@ -242,7 +242,7 @@ public class InvariantRunner implements Verdicts {
   public Sighting sighting() {
     if (fact == null || node == null) {
       throw new IllegalStateException(
-          "this method may be called only while an invariant is being checked");
+          "sighting() must be called only while a fact is checked, not in atRest()");
     }
     if (sighting == null) {
       sighting = new Sighting(fact, node, time, event);

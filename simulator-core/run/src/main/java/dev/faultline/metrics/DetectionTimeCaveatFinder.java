@@ -58,7 +58,8 @@ final class DetectionTimeCaveatFinder {
     return hiddenDegradation
         .get()
         .caveat(impact -> impact.detect().stayedOut() && impact.detect().nanos() > limit)
-        .map(why -> "the fault was not detected, although service may have depended on it; " + why);
+        .map(why ->
+            "the fault was not detected, and recovery may have required its detection; " + why);
   }
 
   /** Finds a fault that degraded service to its end while some of its nodes were not suspected. */

@@ -113,7 +113,7 @@ final class LeaseSafetyInvariant extends RootCauseInvariant {
           inOrder(evidence.toArray(Sighting[]::new)),
           ViolationMessage.withSignature(
               "%s took the lock %s with %d of the %d grants that it needs",
-              "%s took the lock %s, although only %d servers had granted it and it needs %d",
+              "%s took the lock %s with unexpired grants from only %d of the %d servers that it needs",
               client,
               locked.lock(),
               grants,

@@ -58,7 +58,8 @@ class TimedLockInvariantsTest {
   void aHolderNeedsAMajority() {
     grantedByN1()
         .sees("c1", new Locked("k1", C1))
-        .finds("c1 took the lock k1, although only 1 servers had granted it and it needs 2");
+        .finds(
+            "c1 took the lock k1 with unexpired grants from only 1 of the 2 servers that it needs");
   }
 
   @Test

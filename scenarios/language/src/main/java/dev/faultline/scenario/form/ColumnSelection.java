@@ -70,9 +70,11 @@ record ColumnSelection(
         columns.count() == 1 ? List.of(0) : kind.candidates(columns.headings());
     if (candidates.isEmpty()) {
       throw new IllegalArgumentException(
-          "cannot tell which column to read: no heading has "
+          "cannot tell which column to read: no heading is recognised as one of "
+              + kind.plural()
+              + " (typical words are "
               + kind.examples()
-              + " in it; add the key 'column' beside 'file', with "
+              + "); add the key 'column' beside 'file', with "
               + columns.all());
     }
     return candidates;

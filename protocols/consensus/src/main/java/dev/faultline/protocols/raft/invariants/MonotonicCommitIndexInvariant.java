@@ -46,7 +46,7 @@ public class MonotonicCommitIndexInvariant extends ConsensusInvariant {
           List.of(before, now),
           ViolationMessage.withSignature(
               "the commit index of %s went from %d to %d",
-              "the commit index of %s went back from %d to %d",
+              "the commit index of %s went from %d to %d, but each commit must raise it",
               node,
               earlier.index(),
               committed.index()));

@@ -304,9 +304,18 @@ class InvariantsTest {
     void findsADecreasingCommitIndex() {
       harness.sees("n1", new Committed(3, 1, 1, true), new Committed(2, 1, 1, false));
       harness.finds(
-          "the commit index of n1 went back from 3 to 2",
+          "the commit index of n1 went from 3 to 2, but each commit must raise it",
           new Committed(3, 1, 1, true),
           new Committed(2, 1, 1, false));
+    }
+
+    @Test
+    void findsARepeatedCommitIndex() {
+      harness.sees("n1", new Committed(3, 1, 1, true), new Committed(3, 1, 1, false));
+      harness.finds(
+          "the commit index of n1 went from 3 to 3, but each commit must raise it",
+          new Committed(3, 1, 1, true),
+          new Committed(3, 1, 1, false));
     }
   }
 

@@ -124,7 +124,7 @@ public final class PacketFlowInvariant extends NamedInvariant {
               ? null
               : ViolationMessage.withSignature(
                   "sent an acknowledgement that was not the next one due",
-                  "sent an acknowledgement out of order: it does not match the oldest unacknowledged packet");
+                  "sent an acknowledgement for a packet that is not the oldest one awaiting acknowledgement");
       default -> null;
     };
   }

@@ -207,7 +207,7 @@ class InvariantsTest {
     afterPublish(sent(new Publish(B, 2, 2, false)))
         .finds("has more unacknowledged messages in flight than 'maxInflight' allows");
     afterPublish(sent(new Publish(B, 1, 2, false))).finds("QoS 1 instead of 2");
-    afterPublish(sent(new PubAck(1))).finds("acknowledgement out of order");
+    afterPublish(sent(new PubAck(1))).finds("not the oldest one awaiting acknowledgement");
     afterPublish(new Connected(BROKER, false, 0)).finds("lost its persistent session");
     new Run("packet-flow", 1, true)
         .at(DEVICE, RESUMED)

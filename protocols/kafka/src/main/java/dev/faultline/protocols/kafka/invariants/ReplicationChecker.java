@@ -120,7 +120,7 @@ final class ReplicationChecker {
       invariants.logMatching.violated(
           ViolationMessage.withSignature(
               "%s has two different logs in epoch %s",
-              "the log of %s has diverged within leader epoch %s: two different batches were appended at one offset",
+              "the log of %s has diverged within leader epoch %s: an appended batch does not continue that epoch's earlier records",
               partition,
               entry.leaderEpoch()));
     }

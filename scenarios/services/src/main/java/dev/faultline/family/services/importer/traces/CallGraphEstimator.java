@@ -74,7 +74,7 @@ final class CallGraphEstimator {
           file,
           "a request could cause more than "
               + MAX_CALLS
-              + " calls, so a repeated call is always made its mean number of times");
+              + " calls, so a repeated call is made at most its mean number of times, rounded up");
       graph
           .services
           .values()
