@@ -1,12 +1,17 @@
 package dev.faultline.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.faultline.network.Locality;
 import dev.faultline.network.Placement;
 import dev.faultline.network.Topology;
 import dev.faultline.protocols.hashing.Modulo;
 import dev.faultline.protocols.kit.FailureDomains;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.ForwardingDeployment;
 import dev.faultline.simulation.Misfit;
@@ -27,7 +32,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The installed protocols conform, and a protocol that breaks any one rule does not. */
 class VocabularyConformanceTest {
@@ -136,6 +145,47 @@ class VocabularyConformanceTest {
     record Dangling(int batch) {}
 
     assertThat(violations(new Dangling(1))).singleElement().asString().contains("the alias size");
+  }
+
+  static Stream<Arguments> wrongAnnotations() {
+    record Unit(@PlainUnit("milliseconds") Duration tick) {}
+    record Bytes(@PlainUnit("bytes") Optional<Duration> tick) {}
+    record Nested(List<Unit> timers) {}
+    record Text(@PlainUnit("ms") String tick) {}
+    record TwoKeys(@Alias("a, b") int size) {}
+    record Outside(@Alias("/seed") int size) {}
+    record AliasUnit(@Alias(value = "tick_ms", unit = "millis") Duration tick) {}
+    @Alias(value = "n", of = "sise")
+    record Dangling(int size) {}
+    @NotSimulated("a, b")
+    record Commas(int size) {}
+    @NotSimulated(value = "a", see = "sise")
+    record See(int size) {}
+    return Stream.of(
+        arguments(
+            new Unit(Duration.ZERO),
+            "the @PlainUnit of tick must be ms, seconds, minutes or hours, got 'milliseconds'"),
+        arguments(new Bytes(Optional.empty()), "the @PlainUnit of tick must be"),
+        arguments(new Nested(List.of()), "the @PlainUnit of timers.tick must be"),
+        arguments(new Text(""), "tick has @PlainUnit, so it must be a Duration"),
+        arguments(new TwoKeys(1), "each @Alias of size must be one key, got 'a, b'"),
+        arguments(new Outside(1), "the alias /seed of size must be a key of the configuration"),
+        arguments(new AliasUnit(Duration.ZERO), "the unit in the @Alias of tick must be"),
+        arguments(new Dangling(1), "got 'sise'; did you mean 'size'?"),
+        arguments(new Commas(1), "the @NotSimulated of Commas must list keys"),
+        arguments(new See(1), "of See must be an existing setting, got 'sise'"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("wrongAnnotations")
+  void aWrongAnnotationIsAViolationAndAnErrorInScenarios(Record config, String error) {
+    assertThat(violations(config)).singleElement().asString().startsWith("own: ").contains(error);
+    ScenarioLoader loader =
+        new ScenarioLoader(Protocols.of(List.of(new Own<>(config))), remark -> {});
+    assertThatThrownBy(() -> loader.parse("system: { protocol: own }", "test", List.of()))
+        .isInstanceOf(ScenarioException.class)
+        .hasMessageContaining("own cannot be used: ")
+        .hasMessageContaining(error);
   }
 
   @Test

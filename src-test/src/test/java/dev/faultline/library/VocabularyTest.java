@@ -11,11 +11,14 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.TierNames;
 import dev.faultline.testkit.scenario.Scenarios;
+import dev.faultline.values.AcceptedConfigKeys;
+import dev.faultline.values.CommonConfigKey;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.PropertySection;
@@ -247,13 +250,25 @@ class VocabularyTest {
           quorum-store  | hdfs: { dfs.replication: 3 } | in quorum-store, hdfs.dfs.replication is called replicas
           block-store   | replicationFactor: 3         | in block-store, replicationFactor is called replicas
           raft          | heartbeatInterval: 1s        | in raft, heartbeatInterval is called heartbeat
-          raft          | replicas: 3                  | raft has no replication factor; system.nodes sets the number of servers
+          raft          | replicas: 3                  | raft has no setting for the replication factor; system.nodes sets the number of servers
+          raft          | n: 3                         | raft has no setting for the replication factor
+          generals      | gossipInterval: 1s           | generals has no setting for the gossip interval
+          raft          | backoff: 1s..2s              | clientRetry sets how long
           raft          | qos: 1                       | it is a setting of mqtt, but not of raft
           quorum-store  | replication: 3               | for a single number write replicas
           services      | services: { a: { replication_factor: 3 } } | it is called replicas
           quorum-store  | work: 1ms                    | it belongs at workload.work
           block-store   | dfs.namenode.handler.count: 1 | it belongs at system.config.hdfs.dfs.namenode.handler.count
           block-store   | failureTimeout: 5s           | recheck-interval for data nodes, or failoverTimeout
+          raft          | failureTimeout: 5s           | set electionTimeout
+          raft          | heartbeatTimeout: 5s         | set electionTimeout
+          sharded-store | heartbeat: 1s                | set electionTimeout; the heartbeat interval is a third
+          sharded-store | failureTimeout: 5s           | set electionTimeout
+          quorum-store  | heartbeat: 1s                | set gossipInterval for servers, or clientHeartbeat
+          quorum-store  | failureTimeout: 5s           | set phi_convict_threshold
+          quorum-store  | minInSync: 2                 | set writeConsistency, or w
+          raft          | recoverWithin: 5s            | the check timeToRecover limits it
+          coap          | gossipInterval: 1s           | coap has no setting for the gossip interval; omit the key
           stream        | groups: { a: {} }            | it is a setting of
           mqtt          | cleansession: true           | did you mean 'cleanSession'?
           block-store   | hdfs: { dfs.replication.factor: 3 } | unknown key
@@ -323,6 +338,40 @@ class VocabularyTest {
 
   static List<String> protocols() {
     return PROTOCOLS.names().stream().filter(name -> !name.equals("program")).toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("protocols")
+  void aCommonKeyIsAcceptedOrGetsAdviceInsteadOfAListOfKeys(String protocol) {
+    Class<?> config = PROTOCOLS.require(protocol).defaults().getClass();
+    for (CommonConfigKey common : CommonConfigKey.values()) {
+      if (!AcceptedConfigKeys.of(config)
+          .accepts(RenamedScenarioKeys.of(config).former(common.key()))) {
+        assertThatThrownBy(() -> parse(system(protocol, common.key() + ": 1")))
+            .hasMessageContaining(common.key() + ": unknown key")
+            .hasMessageNotContainingAny("expected", "it is a setting of", "did you mean");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          raft         | nodes       | got 'nodes'; did you mean 'servers'?
+          raft         | [nodes]     | got 'nodes'; did you mean 'servers'?
+          raft         | { random: 1, of: nodes } | expected servers, got 'nodes'; did you mean 'servers'?
+          raft         | [server]    | did you mean 'servers'?
+          raft         | machines    | a group (servers)
+          quorum-store | machines    | a group (replicas or servers)
+          mapreduce    | nodemanager | did you mean 'nodemanagers'?
+          """)
+  void anUnknownTargetGetsTheNamesOfTheTiers(String protocol, String target, String error) {
+    assertThatThrownBy(() ->
+            parse(system(protocol, "") + "faults: [{ at: 1s, crash: { target: " + target + " } }]"))
+        .hasMessageContaining(error);
   }
 
   @ParameterizedTest

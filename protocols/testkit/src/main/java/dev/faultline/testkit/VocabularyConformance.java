@@ -7,8 +7,8 @@ import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
 import dev.faultline.simulation.TierNames;
 import dev.faultline.values.AcceptedConfigKeys;
-import dev.faultline.values.AcceptedConfigKeys.Spelling;
 import dev.faultline.values.CommonConfigKey;
+import dev.faultline.values.ConfigAnnotationValidator;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.RecordShape;
@@ -52,10 +52,14 @@ public final class VocabularyConformance {
   /** Returns a line for each rule that a protocol breaks, which says what to change. */
   public static <C extends Record> List<String> violations(Protocol<C> protocol) {
     VocabularyConformance check = new VocabularyConformance();
-    check.tiers(protocol);
-    check.commonKeys(protocol.defaults().getClass());
-    check.section("", protocol.defaults());
-    check.violations.addAll(PlacementConformance.violations(protocol));
+    check.violations.addAll(ConfigAnnotationValidator.errors(protocol.defaults().getClass()));
+    // The other rules read the annotations.
+    if (check.violations.isEmpty()) {
+      check.tiers(protocol);
+      check.commonKeys(protocol.defaults().getClass());
+      check.section("", protocol.defaults());
+      check.violations.addAll(PlacementConformance.violations(protocol));
+    }
     return check.violations.stream().map(line -> protocol.name() + ": " + line).toList();
   }
 
@@ -97,17 +101,6 @@ public final class VocabularyConformance {
 
   private void section(String prefix, Record defaults) {
     AcceptedConfigKeys declared = AcceptedConfigKeys.of(defaults.getClass());
-    for (Spelling spelling : declared.aliases()) {
-      if (declared.steps(spelling.setting()).isEmpty()) {
-        violations.add(
-            "the alias "
-                + prefix
-                + spelling.alias()
-                + " must be of an existing setting, got '"
-                + spelling.setting()
-                + "'");
-      }
-    }
     if (defaults instanceof PropertySection
         && declared.ignoredKeys().isEmpty()
         && declared.ignoredPrefixes().isEmpty()) {

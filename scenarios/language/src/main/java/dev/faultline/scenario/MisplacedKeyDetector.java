@@ -24,6 +24,9 @@ final class MisplacedKeyDetector {
   /** Limits the search of nested sections, because a section can contain its own type. */
   private static final int MAX_DEPTH = 4;
 
+  /** A common key that is this close to a setting is taken for a typo of it. */
+  private static final int MAX_TYPO_EDITS = 2;
+
   /** Stands in a path prefix for a name that the user chooses, such as that of a service. */
   private static final String ANY_NAME = "NAME.";
 
@@ -182,6 +185,12 @@ final class MisplacedKeyDetector {
             .or(() -> commonKey(section, key).map(common -> "it is called " + common));
     if (equivalent.isPresent() || !section.startsWith(CONFIG)) {
       return equivalent.map(pointer -> "; " + pointer);
+    }
+    boolean isTypo = SpellingSuggester.isWithin(MAX_TYPO_EDITS, key, known);
+    Optional<String> lacking =
+        elsewhere.filter(keys -> !isTypo).flatMap(keys -> keys.withoutEquivalent(key));
+    if (lacking.isPresent()) {
+      return Optional.of("; " + lacking.get());
     }
     Optional<String> nested = hint.isEmpty() ? nestedHint(section, key) : Optional.empty();
     return elsewhere

@@ -39,22 +39,54 @@ final class OtherProtocolKeyHints {
                     || CommonConfigKey.meantBy(key).isPresent());
     return Stream.concat(itself, inner)
         .flatMap(word ->
-            synonyms(word)
+            candidates(word)
                 .filter(key -> accepts(protocol, key))
                 .map(key -> "in " + protocol + ", " + word + " is called " + key))
         .findFirst();
   }
 
+  /**
+   * Returns the keys that may mean the same as a word. A common key is not translated into another
+   * protocol's own key, such as {@code round}, which may mean something else here.
+   */
+  private Stream<String> candidates(String word) {
+    Optional<CommonConfigKey> common = CommonConfigKey.meantBy(word);
+    if (common.isEmpty()) {
+      return synonyms(word);
+    }
+    Stream<String> own =
+        Optional.ofNullable(configs.get(protocol)).stream()
+            .flatMap(config -> AcceptedConfigKeys.of(config).components().keySet().stream())
+            .filter(key -> CommonConfigKey.meantBy(key).equals(common));
+    return Stream.concat(Stream.of(common.get().key()), own);
+  }
+
+  /** Says what to write for a key with a common meaning, for which this protocol has no setting. */
+  Optional<String> withoutEquivalent(String key) {
+    // Other protocols' own keys, such as groups and window, have further meanings.
+    return CommonConfigKey.meantBy(key)
+        .or(() ->
+            Optional.of(CommonConfigKey.REPLICAS)
+                .filter(replicas -> synonyms(key).anyMatch(replicas.key()::equals)))
+        .map(common ->
+            protocol + " has no setting for the " + common.meaning() + "; " + advice(common));
+  }
+
+  private String advice(CommonConfigKey lacking) {
+    return switch (lacking) {
+      case REPLICAS -> "system.nodes sets the number of servers";
+      case CLIENT_RETRY -> "workload.timeout sets how long a client waits for an operation";
+      case RECOVER_WITHIN -> "the check timeToRecover limits it";
+      case BACKOFF ->
+          accepts(protocol, CommonConfigKey.CLIENT_RETRY.key())
+              ? "clientRetry sets how long a client waits for a response"
+              : "omit the key";
+      default -> "omit the key";
+    };
+  }
+
   /** Returns the protocols that have a key for which this one has no equivalent. */
   Optional<String> owners(String key) {
-    Optional<CommonConfigKey> common =
-        CommonConfigKey.meantBy(key)
-            .or(() ->
-                synonyms(key).flatMap(word -> CommonConfigKey.meantBy(word).stream()).findFirst());
-    if (common.equals(Optional.of(CommonConfigKey.REPLICAS))) {
-      return Optional.of(
-          protocol + " has no replication factor; system.nodes sets the number of servers");
-    }
     List<String> owners =
         configs.entrySet().stream()
             .filter(other ->

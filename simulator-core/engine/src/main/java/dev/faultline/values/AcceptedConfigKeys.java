@@ -55,7 +55,7 @@ public final class AcceptedConfigKeys {
     return ALL.get(record);
   }
 
-  private static <A extends Annotation> Stream<A> annotations(Class<?> record, Class<A> kind) {
+  static <A extends Annotation> Stream<A> annotations(Class<?> record, Class<A> kind) {
     return Stream.concat(
         Stream.of(record.getAnnotationsByType(kind)),
         Stream.of(record.getRecordComponents())
@@ -78,8 +78,12 @@ public final class AcceptedConfigKeys {
     }
   }
 
+  static List<String> keys(NotSimulated list) {
+    return List.of(String.join(" ", list.value()).strip().split("\\s+", -1));
+  }
+
   private void add(NotSimulated list) {
-    for (String key : String.join(" ", list.value()).strip().split("\\s+", -1)) {
+    for (String key : keys(list)) {
       if (!components.containsKey(key) && !isAlias(key)) {
         notSimulated.merge(key, list.see(), (one, other) -> one.isEmpty() ? other : one);
       }

@@ -9,29 +9,38 @@ import java.util.stream.Stream;
 public enum CommonConfigKey {
   REPLICAS(
       "replicas",
+      "replication factor",
       "replicationFactor replication numReplicas replicaCount rf copies dfs.replication default.replication.factor"),
-  MIN_IN_SYNC("minInSync", "min.insync.replicas minIsr"),
-  SHARDS("shards", "numShards shardCount partitions num.partitions"),
-  VALUE_SIZE("valueSize", "valueBytes recordBytes recordSize writeBytes"),
-  HEARTBEAT("heartbeat", "heartbeatInterval heartbeatPeriod heartbeatEvery"),
-  FAILURE_TIMEOUT("failureTimeout", "heartbeatTimeout"),
-  GOSSIP_INTERVAL("gossipInterval", "gossipPeriod gossipEvery"),
-  CLIENT_RETRY("clientRetry", "rpcRetry clientRetryInterval"),
-  BACKOFF("backoff", "retryBackoff reconnectBackoff"),
-  MAX_INFLIGHT("maxInflight", "maxOutstanding pipeline NSTART"),
-  SNAPSHOT_EVERY("snapshotEvery", "compactEvery snapshotCount snapshotThreshold"),
-  RECOVER_WITHIN("recoverWithin", "recoversWithin");
+  MIN_IN_SYNC("minInSync", "minimum of in-sync replicas", "min.insync.replicas minIsr"),
+  SHARDS("shards", "number of shards", "numShards shardCount partitions num.partitions"),
+  VALUE_SIZE("valueSize", "size of values", "valueBytes recordBytes recordSize writeBytes"),
+  HEARTBEAT("heartbeat", "heartbeat interval", "heartbeatInterval heartbeatPeriod heartbeatEvery"),
+  FAILURE_TIMEOUT("failureTimeout", "timeout of a failure detector", "heartbeatTimeout"),
+  GOSSIP_INTERVAL("gossipInterval", "gossip interval", "gossipPeriod gossipEvery"),
+  CLIENT_RETRY("clientRetry", "wait before a request is repeated", "rpcRetry clientRetryInterval"),
+  BACKOFF("backoff", "backoff before a retry", "retryBackoff reconnectBackoff"),
+  MAX_INFLIGHT("maxInflight", "limit on unacknowledged messages", "maxOutstanding pipeline NSTART"),
+  SNAPSHOT_EVERY(
+      "snapshotEvery", "snapshot interval", "compactEvery snapshotCount snapshotThreshold"),
+  RECOVER_WITHIN("recoverWithin", "time that recovery may take", "recoversWithin");
 
   private final String key;
+  private final String meaning;
   private final String synonyms;
 
-  CommonConfigKey(String key, String synonyms) {
+  CommonConfigKey(String key, String meaning, String synonyms) {
     this.key = key;
+    this.meaning = meaning;
     this.synonyms = synonyms;
   }
 
   public String key() {
     return key;
+  }
+
+  /** Returns what the key sets, as a noun without an article. */
+  public String meaning() {
+    return meaning;
   }
 
   /** Returns whether a key is that of a time for which the real systems have different units. */

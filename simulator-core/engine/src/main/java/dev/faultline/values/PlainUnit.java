@@ -16,8 +16,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public @interface PlainUnit {
   /**
-   * One of {@code ms}, {@code seconds}, {@code minutes} and {@code hours}; for an int also {@code
-   * bytes}.
+   * One of {@code ms}, {@code seconds}, {@code minutes} and {@code hours}; for an int or a long
+   * also {@code bytes}.
    */
   String value();
 }

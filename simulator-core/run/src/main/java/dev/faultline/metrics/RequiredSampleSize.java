@@ -60,7 +60,7 @@ public record RequiredSampleSize(long required) {
                 + NumberFormats.count(required)
                 + " "
                 + unit
-                + ", but there were only "
+                + ", and there were only "
                 + NumberFormats.count(size)
                 + "; raise "
                 + settings);

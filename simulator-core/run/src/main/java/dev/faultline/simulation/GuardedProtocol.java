@@ -8,8 +8,8 @@ import dev.faultline.node.OwnThread;
 import dev.faultline.node.ThreadConfinementGuard;
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
+import dev.faultline.values.ConfigAnnotationValidator;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordShape;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
@@ -83,7 +83,10 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
                 () -> Optional.ofNullable(protocol.defaults()),
                 Optional.<C>empty())
             .orElseThrow(() -> new IllegalArgumentException(why(violations)));
-    RecordShape.of(defaults.getClass()); // Rejects a key that occurs twice.
+    List<String> errors = ConfigAnnotationValidator.errors(defaults.getClass());
+    if (!errors.isEmpty()) {
+      throw new IllegalArgumentException(errors.getFirst());
+    }
     return defaults;
   }
 

@@ -14,6 +14,7 @@ import dev.faultline.values.DefinesWork;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
+import dev.faultline.values.UnknownKeyHint;
 import dev.faultline.work.QueuePolicy;
 import java.time.Duration;
 import java.util.Collections;
@@ -22,6 +23,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The settings of the load balancing protocol. Those that have no effect cause a warning. */
+@UnknownKeyHint(keys = "heartbeat", advice = "set health.check.interval, the time between probes")
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set health.check.timeout and health.check.unhealthyThreshold")
+@UnknownKeyHint(keys = "valueSize", advice = "set bytes.request and bytes.answer")
+@UnknownKeyHint(keys = "clientRetry", advice = "set clients.attemptTimeout and clients.retries")
 public record BalancerConfig(
     @About(
             "The load balancing policy: random, round-robin, weighted-random, "

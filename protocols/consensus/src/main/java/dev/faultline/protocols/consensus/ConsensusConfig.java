@@ -9,10 +9,17 @@ import dev.faultline.values.Alias;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The settings of the protocol {@code consensus}: Paxos with hierarchical quorums. */
+@UnknownKeyHint(
+    keys = "minInSync",
+    advice = "set quorum, which says how many servers must accept a value")
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set groupTimeout, the wait for a group's leader, or timeout, the wait for a quorum")
 public record ConsensusConfig(
     @About(
             "The quorum system: groups defines the groups; any other kind treats all servers as one group.")

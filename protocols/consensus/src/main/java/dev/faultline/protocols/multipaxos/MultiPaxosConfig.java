@@ -11,6 +11,7 @@ import dev.faultline.values.Alias;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import org.apiguardian.api.API;
 
@@ -39,6 +40,12 @@ import org.apiguardian.api.API;
  *     (dissertation, section 6.4)
  */
 @API(status = API.Status.STABLE)
+@UnknownKeyHint(
+    keys = "minInSync",
+    advice = "set quorum, which says how many servers must accept a value")
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set electionTimeout, the silence after which a leader is replaced")
 public record MultiPaxosConfig(
     @About(
             "How long a server waits without hearing from a leader before it starts an"

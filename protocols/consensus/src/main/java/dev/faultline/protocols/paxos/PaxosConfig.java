@@ -8,11 +8,18 @@ import dev.faultline.values.Alias;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The settings of single-decree Paxos. */
+@UnknownKeyHint(
+    keys = "minInSync",
+    advice = "set quorum, which says how many servers must accept a value")
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set timeout, the wait for a quorum before the next ballot")
 public record PaxosConfig(
     @About("The servers that propose client values; all if the list is empty.")
         List<NodeId> proposers,

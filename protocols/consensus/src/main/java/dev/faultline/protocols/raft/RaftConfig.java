@@ -10,6 +10,7 @@ import dev.faultline.values.Alias;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
@@ -40,6 +41,12 @@ import org.apiguardian.api.API;
  *     (dissertation, section 6.4)
  */
 @API(status = API.Status.STABLE)
+@UnknownKeyHint(
+    keys = "minInSync",
+    advice = "a write needs a majority of the servers, whose number is system.nodes")
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set electionTimeout, the silence after which a leader is replaced")
 public record RaftConfig(
     @About(
             "How long a follower waits for a leader, or a candidate for votes, before it"

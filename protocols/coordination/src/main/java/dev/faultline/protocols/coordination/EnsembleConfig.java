@@ -9,11 +9,15 @@ import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
 /** The configuration of the servers and sessions of a coordination service. */
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set lease for the sessions of clients, or electionTimeout for the leader")
 public record EnsembleConfig(
     @About(LogSettings.LOG) LogKind log,
     @About(LogSettings.ELECTION_TIMEOUT) DurationRange electionTimeout,

@@ -10,9 +10,13 @@ import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 
 /** The configuration of the registry, the service instances and their clients. */
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set lease for the registrations of instances, or electionTimeout for the leader")
 public record DiscoveryConfig(
     @About(LogSettings.LOG) LogKind log,
     @About(LogSettings.ELECTION_TIMEOUT) DurationRange electionTimeout,

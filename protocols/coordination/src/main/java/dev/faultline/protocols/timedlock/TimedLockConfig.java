@@ -7,10 +7,14 @@ import dev.faultline.values.Alias;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The configuration of a lock that expires after a fixed lease. */
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set lease, the time after which a lock that is not released expires")
 public record TimedLockConfig(
     @About(
             "How long a server keeps a lock that is not released; 10ms to 24h, and holders leave the last quarter unused as a safety margin. On a slow network the default is twenty round trips.")

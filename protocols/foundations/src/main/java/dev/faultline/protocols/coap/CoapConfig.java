@@ -9,6 +9,7 @@ import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +18,9 @@ import java.util.List;
 @NotSimulated("DEFAULT_LEISURE PROBING_RATE NON_LIFETIME PROCESSING_DELAY")
 @NotSimulated(value = "EXCHANGE_LIFETIME MAX_RTT", see = "MAX_LATENCY")
 @NotSimulated(value = "MAX_TRANSMIT_SPAN MAX_TRANSMIT_WAIT", see = "MAX_RETRANSMIT")
+@UnknownKeyHint(
+    keys = {"clientRetry", "backoff"},
+    advice = "set ACK_TIMEOUT, the first wait before a retransmission, which then doubles")
 public record CoapConfig(
     @Spelled("ACK_TIMEOUT")
         @About("The shortest wait for the first acknowledgement; at least 1ms.")

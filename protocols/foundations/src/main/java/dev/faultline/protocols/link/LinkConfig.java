@@ -10,11 +10,16 @@ import dev.faultline.values.About;
 import dev.faultline.values.Alias;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The configuration of the protocol {@code link}. */
+@UnknownKeyHint(
+    keys = {"clientRetry", "backoff"},
+    advice = "set timeout, the wait before a frame is retransmitted")
+@UnknownKeyHint(keys = "valueSize", advice = "set frameTime, the time to transmit one frame")
 public record LinkConfig(
     @About(
             "What is retransmitted after a timeout: the only outstanding frame, all outstanding frames, or just the missing one.")

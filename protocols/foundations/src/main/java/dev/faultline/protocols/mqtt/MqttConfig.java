@@ -11,6 +11,7 @@ import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,10 @@ import java.util.List;
 @NotSimulated(value = "max_qos maximum_qos", see = "qos")
 @NotSimulated(value = "local_cleansession", see = "cleanSession")
 @NotSimulated(value = "restart_timeout", see = "reconnectBackoff")
+@UnknownKeyHint(
+    keys = {"heartbeat", "failureTimeout"},
+    advice =
+        "set keepAlive; an idle client pings after it, and the broker disconnects a silent one after 1.5 times as long")
 public record MqttConfig(
     @About("The QoS at which devices publish: 0, 1 or 2.") int qos,
     @About(

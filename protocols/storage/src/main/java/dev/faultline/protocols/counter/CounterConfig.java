@@ -9,10 +9,18 @@ import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.values.About;
 import dev.faultline.values.Alias;
 import dev.faultline.values.DurationRange;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The configuration of the protocol {@code counter}. */
+@UnknownKeyHint(
+    keys = "heartbeat",
+    advice =
+        "set gossipInterval for gossip, or electionTimeout for a log, whose heartbeat interval is a third of its minimum")
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set detector and phi for gossip, or electionTimeout for a log")
 public record CounterConfig(
     @About(
             "How counters are stored: on a single server with a lock, in a replicated log, or by gossip as a g-counter, which only grows, or a pn-counter.")

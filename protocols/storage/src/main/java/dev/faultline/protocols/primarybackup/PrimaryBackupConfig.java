@@ -13,10 +13,15 @@ import dev.faultline.values.Drift;
 import dev.faultline.values.Durations;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The configuration of primaries, backups and monitors. */
+@UnknownKeyHint(
+    keys = "replicas",
+    advice =
+        "set system.nodes and groups; the servers are divided among the groups, and each holds a replica")
 public record PrimaryBackupConfig(
     @About(
             "The replication mode: before it responds, a primary waits for all in-sync backups, for the number set by acknowledgements, or for none.")

@@ -12,12 +12,20 @@ import dev.faultline.values.DefinesWork;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import dev.faultline.values.Shared;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /** The configuration of two-phase commit. */
+@UnknownKeyHint(
+    keys = "heartbeat",
+    advice =
+        "set electionTimeout; a leader of the replicated coordinator sends three heartbeats within its minimum")
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set timeout for participants, or electionTimeout for a replicated coordinator")
 public record TwoPhaseConfig(
     @About(
             "How the coordinator is deployed: with alone, n1 coordinates and nothing is decided while it is down; with raft or multi-paxos, several servers replicate the decisions and their leader coordinates.")

@@ -144,7 +144,7 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
                 roster.familyNames().words())
             .flatMap(Collection::stream)
             .toList();
-    throw value.unknownWord(what(), words);
+    throw roster.unknownName(value, what(), words);
   }
 
   /** Returns whether a target names whole regions, zones or racks. */
@@ -168,7 +168,8 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
         Stream.of(
                 levels,
                 codecs.roster().groupsAndClients().keySet().stream(),
-                codecs.roster().familyNames().groups().stream())
+                codecs.roster().familyNames().groups().stream(),
+                codecs.roster().tierTargets().stream())
             .flatMap(names -> names)
             .toList());
   }

@@ -19,9 +19,14 @@ record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups,
 
   @Override
   public String what() {
-    return groups.isEmpty()
+    List<String> names = groupsAndTiers();
+    return names.isEmpty()
         ? node.what()
-        : node.what() + " or a group (" + WordListFormatter.either(groups.keySet()) + ")";
+        : node.what() + " or a group (" + WordListFormatter.either(names) + ")";
+  }
+
+  private List<String> groupsAndTiers() {
+    return Stream.concat(groups.keySet().stream(), roster.tierTargets().stream()).toList();
   }
 
   @Override
@@ -36,7 +41,7 @@ record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups,
       return tier.get();
     }
     if (middle < 0) {
-      return List.of(node.find(text).orElseThrow(() -> value.unknownWord(what(), words())));
+      return List.of(node.find(text).orElseThrow(() -> roster.unknownName(value, what(), words())));
     }
     String first = text.substring(0, middle);
     String last = text.substring(middle + TO.length());
@@ -50,7 +55,7 @@ record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups,
   }
 
   private List<String> words() {
-    return Stream.concat(groups.keySet().stream(), node.familyNames().words().stream()).toList();
+    return Stream.concat(groupsAndTiers().stream(), node.familyNames().words().stream()).toList();
   }
 
   /** Returns the inclusive range; empty if an end is unknown or the ends are reversed. */

@@ -5,6 +5,7 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.ClassValues;
+import dev.faultline.values.CommonConfigKey;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.RecordShape;
@@ -164,8 +165,14 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
 
   /**
    * Returns the {@link UnknownKeyHint} of this record, or of an inlined one, for an unknown key.
+   * The hint for a common key applies to its synonyms too.
    */
   public Optional<String> hint(String key) {
+    return declaredHint(key)
+        .or(() -> CommonConfigKey.meantBy(key).flatMap(common -> declaredHint(common.key())));
+  }
+
+  private Optional<String> declaredHint(String key) {
     return layout.components().stream()
         .map(RecordComponent::getDeclaringRecord)
         .distinct()

@@ -3,8 +3,11 @@ package dev.faultline.scenario.form;
 import dev.faultline.fault.Target;
 import dev.faultline.network.Domains;
 import dev.faultline.network.Placement;
+import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree;
+import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,7 +82,7 @@ public record Roster(
   /**
    * Returns the servers of the tier that a word names, unless a group or site has that name.
    *
-   * @throws dev.faultline.scenario.tree.InputException if the tier has no servers
+   * @throws InputException if the tier has no servers
    */
   public Optional<List<NodeId>> tier(Value word) {
     String name = word.tree() instanceof Tree.Scalar scalar ? scalar.text() : "";
@@ -94,6 +97,25 @@ public record Roster(
       throw word.error("there is no server in " + name + "; set system.nodes." + name);
     }
     return Optional.of(nodes);
+  }
+
+  /** Returns the names of the tiers that have servers, unless a group has the name. */
+  public List<String> tierTargets() {
+    return tierNames.entrySet().stream()
+        .filter(tier -> !tier.getValue().isEmpty() && !groups.containsKey(tier.getKey()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns the error for a word that names no nodes, with the nearest of the known words. */
+  public InputException unknownName(Value word, String what, Collection<String> known) {
+    String servers = Tier.SERVERS.name();
+    // Scenarios count the servers under system.nodes, so users try that word as a target.
+    return word.tree() instanceof Tree.Scalar scalar
+            && scalar.text().equals("nodes")
+            && known.contains(servers)
+        ? word.error("expected " + what + ", got 'nodes'; did you mean '" + servers + "'?")
+        : word.unknownWord(what, known);
   }
 
   /** Returns the server groups, the sites including their clients, and {@code clients} if any. */

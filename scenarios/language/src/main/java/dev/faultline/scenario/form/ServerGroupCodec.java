@@ -11,8 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
 record ServerGroupCodec(Roster roster) implements Codec<String> {
   @Override
   public String what() {
-    String names = WordListFormatter.either(known());
-    return roster.groups().isEmpty()
+    String names = WordListFormatter.either(withTiers());
+    return roster.groups().isEmpty() && roster.tierTargets().isEmpty()
         ? (names.isEmpty() ? "no group" : names) + ", because the system has no groups of servers"
         : names;
   }
@@ -22,9 +22,16 @@ record ServerGroupCodec(Roster roster) implements Codec<String> {
     String name = value.scalar(this, Kind.TEXT);
     Set<String> known = known();
     if (!known.contains(name)) {
-      throw value.unknownWord(what(), known);
+      throw roster.unknownName(value, what(), withTiers());
     }
     return name;
+  }
+
+  /** Callers resolve a tier's name before they read a group's, so errors list both. */
+  private Set<String> withTiers() {
+    Set<String> names = known();
+    names.addAll(roster.tierTargets());
+    return names;
   }
 
   private Set<String> known() {

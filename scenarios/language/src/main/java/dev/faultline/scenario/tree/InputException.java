@@ -7,6 +7,9 @@ public final class InputException extends RuntimeException {
   private static final int MAX_LENGTH = 600;
   private static final int KEPT_TAIL = 150;
 
+  /** A long message is cut between words, unless that would drop more than this. */
+  private static final int MAX_WORD = 80;
+
   private final Place place;
   private final String problem;
   private final String line;
@@ -36,11 +39,17 @@ public final class InputException extends RuntimeException {
 
   /** Omits the middle of a long message; the end has the input and the spelling hint. */
   private static String shortened(String text) {
-    return text.length() <= MAX_LENGTH
-        ? text
-        : text.substring(0, MAX_LENGTH - KEPT_TAIL)
-            + " … "
-            + text.substring(text.length() - KEPT_TAIL);
+    if (text.length() <= MAX_LENGTH) {
+      return text;
+    }
+    int end = MAX_LENGTH - KEPT_TAIL;
+    int start = text.length() - KEPT_TAIL;
+    int spaceBefore = text.lastIndexOf(' ', end);
+    int spaceAfter = text.indexOf(' ', start - 1);
+    return text.substring(0, end - spaceBefore <= MAX_WORD ? spaceBefore : end)
+        + " … "
+        + text.substring(
+            spaceAfter >= 0 && spaceAfter - start <= MAX_WORD ? spaceAfter + 1 : start);
   }
 
   public Place place() {

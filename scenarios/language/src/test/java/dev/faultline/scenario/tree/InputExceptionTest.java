@@ -15,4 +15,11 @@ class InputExceptionTest {
 
     assertThat(line).hasSizeLessThan(700).startsWith("a.yaml:1:2: expected Word, ").endsWith(hint);
   }
+
+  @Test
+  void aLongListIsCutBetweenWords() {
+    String list = "write_request_timeout, ".repeat(60).strip();
+    assertThat(new InputException(new Place("a.yaml", 1, 2), list).problem().split(" ", -1))
+        .containsOnly("write_request_timeout,", "…");
+  }
 }

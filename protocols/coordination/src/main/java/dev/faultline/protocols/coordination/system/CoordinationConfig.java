@@ -7,9 +7,13 @@ import dev.faultline.values.About;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 
 /** The settings of the protocol {@code coordination}. */
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set lease for the sessions of clients, or electionTimeout for the leader")
 public record CoordinationConfig(
     @About(LogSettings.LOG) LogKind log,
     @About(LogSettings.ELECTION_TIMEOUT) DurationRange electionTimeout,

@@ -25,6 +25,12 @@ import java.util.Optional;
     keys = "failureTimeout",
     advice =
         "set hdfs.dfs.namenode.heartbeat.recheck-interval for data nodes, or failoverTimeout for the name node")
+@UnknownKeyHint(
+    keys = "minInSync",
+    advice =
+        "set hdfs.dfs.namenode.replication.min, the fewest replicas with which a write succeeds")
+@UnknownKeyHint(keys = "valueSize", advice = "set fileSize or appendSize")
+@UnknownKeyHint(keys = "shards", advice = "set hdfs.dfs.blocksize, which divides files into blocks")
 public record BlockStoreConfig(
     @Inline @About("The name nodes, data nodes and clients.") StorageConfig storage,
     @About(

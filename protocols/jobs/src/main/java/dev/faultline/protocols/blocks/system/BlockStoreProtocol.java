@@ -36,7 +36,8 @@ public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
                 .tiers(
                     BlockStoreServerRoles.DATA_NODES,
                     BlockStoreServerRoles.NAME_NODES,
-                    BlockStoreServerRoles.JOURNAL_NODES)));
+                    BlockStoreServerRoles.JOURNAL_NODES)
+                .tierAlias("chunkservers", BlockStoreServerRoles.DATA_NODES)));
   }
 
   @Override

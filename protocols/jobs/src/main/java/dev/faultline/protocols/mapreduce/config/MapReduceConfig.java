@@ -14,6 +14,7 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +22,13 @@ import java.util.stream.Stream;
 
 /** The configuration of the protocol {@code mapreduce}. */
 @Alias(value = "failureTimeout", of = "hadoop." + HadoopConfig.WORKER_EXPIRY)
+@UnknownKeyHint(
+    keys = "minInSync",
+    advice =
+        "set hdfs.dfs.namenode.replication.min, the fewest replicas with which a write succeeds")
+@UnknownKeyHint(
+    keys = "shards",
+    advice = "set job.mapreduce.job.reduces, the number of partitions of the map output")
 public record MapReduceConfig(
     @About("The job that each operation submits.") JobSettings job,
     @About("When slow tasks get a backup attempt.") SpeculationSettings speculation,

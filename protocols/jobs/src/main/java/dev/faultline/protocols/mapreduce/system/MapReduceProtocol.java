@@ -48,7 +48,9 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
                     MapReduceServerRoles.RESOURCE_MANAGERS,
                     BlockStoreServerRoles.NAME_NODES,
                     BlockStoreServerRoles.JOURNAL_NODES)
-                .tierAlias(BlockStoreServerRoles.DATA_NODES.name(), MapReduceServerRoles.WORKERS)));
+                .tierAlias(BlockStoreServerRoles.DATA_NODES.name(), MapReduceServerRoles.WORKERS)
+                .tierAlias("nodemanagers", MapReduceServerRoles.WORKERS)
+                .tierAlias("applicationmasters", MapReduceServerRoles.MASTERS)));
     this.jobs = new JobRegistry(custom);
   }
 

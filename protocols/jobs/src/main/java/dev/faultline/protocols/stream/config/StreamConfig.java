@@ -13,6 +13,7 @@ import dev.faultline.values.DefinesWork;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,16 @@ import java.util.Optional;
 @Alias(value = "failureTimeout", of = "flink.heartbeat.timeout")
 @Alias(value = "maxInflight", of = "producer.max.in.flight.requests.per.connection")
 @Alias(value = "slots", of = "flink.taskmanager.numberOfTaskSlots")
+@UnknownKeyHint(
+    keys = "clientRetry",
+    advice = "set producer.request.timeout.ms or consumer.request.timeout.ms")
+@UnknownKeyHint(
+    keys = "backoff",
+    advice =
+        "set flink.restart-strategy.type for restarts, or producer.retry.backoff.ms for requests")
+@UnknownKeyHint(
+    keys = "snapshotEvery",
+    advice = "set flink.execution.checkpointing.interval, the time between checkpoints")
 public record StreamConfig(
     @About("Flink's options, or the name of a file with one 'key: value' on each line.")
         FlinkConfig flink,

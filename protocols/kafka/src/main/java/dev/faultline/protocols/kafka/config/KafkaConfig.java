@@ -9,6 +9,7 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,13 @@ import java.util.TreeMap;
 @Alias(value = "heartbeat", of = "broker.broker.heartbeat.interval.ms")
 @Alias(value = "failureTimeout", of = "broker.broker.session.timeout.ms")
 @Alias(value = "maxInflight", of = "producer.max.in.flight.requests.per.connection")
+@UnknownKeyHint(
+    keys = "clientRetry",
+    advice = "set producer.request.timeout.ms or consumer.request.timeout.ms")
+@UnknownKeyHint(
+    keys = "backoff",
+    advice =
+        "set producer.retry.backoff.ms and producer.retry.backoff.max.ms, or the same keys under consumer")
 public record KafkaConfig(
     @About("The settings of brokers and controllers, or the name of their properties file.")
         BrokerConfig broker,

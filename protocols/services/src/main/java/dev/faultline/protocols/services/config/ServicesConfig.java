@@ -3,6 +3,7 @@ package dev.faultline.protocols.services.config;
 import dev.faultline.values.About;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The settings of the protocol {@code services}. */
+@UnknownKeyHint(
+    keys = "heartbeat",
+    advice = "set periodSeconds in a service's readinessProbe or livenessProbe")
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set cluster.nodeMonitorGracePeriod for hosts, or a service's livenessProbe for pods")
+@UnknownKeyHint(
+    keys = {"clientRetry", "backoff"},
+    advice = "set timeout and retries under a service's edges, or under ingress.edges")
 public record ServicesConfig(
     @About("The services by name; at most 1000, with at most 20000 pods in total.")
         SortedMap<String, ServiceSpec> services,

@@ -12,6 +12,7 @@ import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import dev.faultline.values.Semantics;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +21,19 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** The configuration of the protocol {@code quorum-store}. */
+@UnknownKeyHint(
+    keys = "heartbeat",
+    advice = "set gossipInterval for servers, or clientHeartbeat for clients")
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set phi_convict_threshold; each unit is 2.3 mean heartbeat intervals of silence")
+@UnknownKeyHint(keys = "minInSync", advice = "set writeConsistency, or w with mode: dynamo")
+@UnknownKeyHint(
+    keys = "shards",
+    advice = "set num_tokens, the number of ranges of the ring for each server")
+@UnknownKeyHint(
+    keys = "clientRetry",
+    advice = "set clientHeartbeat; a client fails over after two to three such intervals")
 public record QuorumConfig(
     @About("The system whose rules apply.") Mode mode,
     @Inline DynamoSettings dynamo,

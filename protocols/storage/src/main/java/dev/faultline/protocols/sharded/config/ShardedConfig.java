@@ -13,6 +13,7 @@ import dev.faultline.values.Alias;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,15 @@ import java.util.Optional;
 /** The configuration of the protocol {@code sharded-store}. */
 @Alias(value = "valueSize", of = "table.valueSize")
 @Alias(value = "maxCopies", of = "moves.concurrency")
+@UnknownKeyHint(
+    keys = "heartbeat",
+    advice = "set electionTimeout; the heartbeat interval is a third of its minimum")
+@UnknownKeyHint(
+    keys = "failureTimeout",
+    advice = "set electionTimeout, the silence after which a leader is replaced")
+@UnknownKeyHint(
+    keys = "minInSync",
+    advice = "a write needs a majority of a shard's replicas; set replicas")
 public record ShardedConfig(
     @About(
             "How the table is divided: into key ranges, into hash slots that are placed modulo the number of servers or on a ring, or into column groups with key ranges in each.")
