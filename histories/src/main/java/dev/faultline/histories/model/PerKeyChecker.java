@@ -40,9 +40,9 @@ public record PerKeyChecker(HistoryChecker checker) implements HistoryChecker {
     return HistoryReport.undecided(
         model,
         report.operations(),
-        "each key passes separately, which does not suffice: processes interleave the keys, and "
+        "each key passes separately, which does not suffice: processes use several keys in turn, and the model '"
             + model.key()
-            + " also orders operations on different keys");
+            + "' also orders operations on different keys");
   }
 
   private static boolean ordersSessionsAcrossKeys(ConsistencyModel model) {

@@ -169,7 +169,7 @@ class LoadSettingsTest {
           workload.arrivals={ times: [2s, 1s] } | times[1]: expected times in ascending order
           workload.think=1s & workload.rate=1/s | a think time applies only to a closed loop
           system.protocol=raft | operations of kv take no processing time
-          system.protocol=raft & workload.open=1001 | must be at most 1000; use more clients
+          system.protocol=raft & workload.open=1001 | expected at most 1000 concurrent operations for each client
           system.nodes={ balancer: 2 } | did you mean 'balancers'?
           faults[0].crash.target=n1 | s1 to s4
           workload.open=1000000 | a closed loop must have at most 1000000 open operations

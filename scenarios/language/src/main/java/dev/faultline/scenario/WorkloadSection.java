@@ -69,9 +69,9 @@ record WorkloadSection(
         && open.filter(most -> !most.isUnlimited() && most.most() > SessionPool.LIMIT)
             .isPresent()) {
       throw new IllegalArgumentException(
-          "open: a client of this protocol needs a session for each concurrent operation, so it must be at most "
+          "open: expected at most "
               + SessionPool.LIMIT
-              + "; use more clients");
+              + " concurrent operations for each client, because each needs its own session; use more clients");
     }
     if (work.isPresent() && used.usualWork().isEmpty()) {
       throw new IllegalArgumentException(

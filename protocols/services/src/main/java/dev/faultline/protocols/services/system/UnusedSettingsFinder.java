@@ -105,7 +105,7 @@ record UnusedSettingsFinder(ServicesConfig config, RunSettings run) {
     return Stream.of(
             unless(
                 resources.requests().memory().isEmpty(),
-                "requests.memory to be omitted: it is only that setting's default, as memory use is not simulated",
+                "requests.memory to be omitted, because memory use is not simulated and the limit is only the default of the request",
                 "resources.limits.memory"),
             resources.limits().cpu().filter(limit -> limit.millicores() > 1000L * cores).stream()
                 .map(limit ->
