@@ -19,7 +19,7 @@ public interface PropertySection {
 
   /** Describes the keys of other sections, and the syntax of values. */
   @API(status = API.Status.INTERNAL)
-  default UnsimulatedPropertyCatalog catalog() {
-    return new UnsimulatedPropertyCatalog() {};
+  default PropertyKeyCatalog catalog() {
+    return new PropertyKeyCatalog() {};
   }
 }

@@ -43,7 +43,7 @@ final class ViolationStepLister {
   /** The disk syncs that are steps of their own, instead of part of the step that wrote. */
   private final Set<Long> lateSyncs = new HashSet<>();
 
-  private final FaultDescriptionIndex faults;
+  private final FaultsByStartEvent faults;
 
   private final List<Step> steps = new ArrayList<>();
 
@@ -53,7 +53,7 @@ final class ViolationStepLister {
     this.service = service;
     this.trace = trace;
     this.end = sample.stepsEnd();
-    this.faults = new FaultDescriptionIndex(sample, trace.events());
+    this.faults = new FaultsByStartEvent(sample, trace.events());
     for (Reported fact : trace.facts()) {
       facts.computeIfAbsent(fact.event(), event -> new ArrayList<>()).add(fact.fact().inWords());
     }

@@ -7,8 +7,8 @@ import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.values.AcceptedConfigKeys;
+import dev.faultline.values.PropertyKeyCatalog;
 import dev.faultline.values.PropertySection;
-import dev.faultline.values.UnsimulatedPropertyCatalog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,10 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param own the keys of the record
  */
 record PropertySectionReader(
-    List<String> own,
-    AcceptedConfigKeys declared,
-    UnsimulatedPropertyCatalog catalog,
-    Path folder) {
+    List<String> own, AcceptedConfigKeys declared, PropertyKeyCatalog catalog, Path folder) {
   /** A key in a file that is further than this from every known key is taken for a plugin's. */
   private static final int MAX_TYPO_EDITS = 3;
 

@@ -7,10 +7,10 @@ import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PlainUnit;
+import dev.faultline.values.PropertyKeyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
-import dev.faultline.values.UnsimulatedPropertyCatalog;
 import java.time.Duration;
 
 /** The settings that have the keys and defaults of Hadoop MapReduce and YARN. */
@@ -128,7 +128,7 @@ public record HadoopConfig(
   }
 
   @Override
-  public UnsimulatedPropertyCatalog catalog() {
+  public PropertyKeyCatalog catalog() {
     return new UnsimulatedHadoopKeys();
   }
 }

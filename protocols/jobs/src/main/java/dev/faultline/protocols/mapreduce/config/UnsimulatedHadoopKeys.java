@@ -1,10 +1,10 @@
 package dev.faultline.protocols.mapreduce.config;
 
-import dev.faultline.values.UnsimulatedPropertyCatalog;
+import dev.faultline.values.PropertyKeyCatalog;
 import java.util.Optional;
 
 /** The keys of Hadoop that belong in another section. */
-record UnsimulatedHadoopKeys() implements UnsimulatedPropertyCatalog {
+record UnsimulatedHadoopKeys() implements PropertyKeyCatalog {
 
   @Override
   public Optional<String> placeOf(String key) {

@@ -5,10 +5,10 @@ import dev.faultline.values.DataSize;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NotSimulated;
+import dev.faultline.values.PropertyKeyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
-import dev.faultline.values.UnsimulatedPropertyCatalog;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -208,7 +208,7 @@ public record FlinkConfig(
   }
 
   @Override
-  public UnsimulatedPropertyCatalog catalog() {
+  public PropertyKeyCatalog catalog() {
     return new UnsimulatedFlinkOptions();
   }
 }

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.stream.config;
 
 import dev.faultline.values.DataSize;
+import dev.faultline.values.PropertyKeyCatalog;
 import dev.faultline.values.RealSystemValueSyntax;
-import dev.faultline.values.UnsimulatedPropertyCatalog;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Flink's former names of options, and its syntax for values. */
-final class UnsimulatedFlinkOptions implements UnsimulatedPropertyCatalog {
+final class UnsimulatedFlinkOptions implements PropertyKeyCatalog {
   private static final Map<Class<?>, RealSystemValueSyntax> SYNTAX =
       Map.of(
           Duration.class,

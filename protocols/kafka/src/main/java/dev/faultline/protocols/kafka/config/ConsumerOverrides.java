@@ -3,9 +3,9 @@ package dev.faultline.protocols.kafka.config;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.NotSimulated;
+import dev.faultline.values.PropertyKeyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Spelled;
-import dev.faultline.values.UnsimulatedPropertyCatalog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ public record ConsumerOverrides(
   }
 
   @Override
-  public UnsimulatedPropertyCatalog catalog() {
+  public PropertyKeyCatalog catalog() {
     return KafkaConfigKeyCatalog.GROUP;
   }
 }

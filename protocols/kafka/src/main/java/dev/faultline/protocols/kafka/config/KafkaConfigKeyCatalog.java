@@ -1,13 +1,13 @@
 package dev.faultline.protocols.kafka.config;
 
 import dev.faultline.values.AcceptedConfigKeys;
-import dev.faultline.values.UnsimulatedPropertyCatalog;
+import dev.faultline.values.PropertyKeyCatalog;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the section to which one of Kafka's keys belongs. */
-enum KafkaConfigKeyCatalog implements UnsimulatedPropertyCatalog {
+enum KafkaConfigKeyCatalog implements PropertyKeyCatalog {
   BROKER("broker", BrokerConfig.class),
   PRODUCER("producer", ProducerConfig.class),
   CONSUMER("consumer", ConsumerConfig.class),

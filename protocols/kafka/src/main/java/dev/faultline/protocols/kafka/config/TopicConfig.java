@@ -4,10 +4,10 @@ import dev.faultline.values.About;
 import dev.faultline.values.Alias;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.NotSimulated;
+import dev.faultline.values.PropertyKeyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
-import dev.faultline.values.UnsimulatedPropertyCatalog;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -61,7 +61,7 @@ public record TopicConfig(
   }
 
   @Override
-  public UnsimulatedPropertyCatalog catalog() {
+  public PropertyKeyCatalog catalog() {
     return KafkaConfigKeyCatalog.TOPIC;
   }
 }

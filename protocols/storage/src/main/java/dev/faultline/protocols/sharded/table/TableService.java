@@ -123,7 +123,7 @@ public final class TableService implements Service, MultiPartOperationService {
 
   @Override
   public Parts decompose(List<Operation> history) {
-    return new QueryDecomposer(history, settings).parts();
+    return new QueryHistoryRewriter(history, settings).parts();
   }
 
   @Override

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Describes the faults of a run, indexed by the event that starts each one. */
-final class FaultDescriptionIndex {
+final class FaultsByStartEvent {
   private final Map<String, FaultAction> actions = new HashMap<>();
   private final Map<Long, FaultSpan> spans = new HashMap<>();
 
-  FaultDescriptionIndex(ScenarioWithResult sample, List<Handled> events) {
+  FaultsByStartEvent(ScenarioWithResult sample, List<Handled> events) {
     ScenarioEditor.actions(sample.scenario()).forEach(action -> actions.put(action.id(), action));
     List<FaultSpan> left = new ArrayList<>(sample.result().faults());
     left.removeIf(span -> !span.skipped().isEmpty());

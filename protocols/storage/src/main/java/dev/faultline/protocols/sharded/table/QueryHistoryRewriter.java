@@ -32,14 +32,14 @@ import java.util.stream.Stream;
  * Replaces each query of a history by a get of every cell that it returned or might have returned.
  * A cell can exist only if it was preloaded or written, so the cost is that of complete answers.
  */
-final class QueryDecomposer {
+final class QueryHistoryRewriter {
   private final List<Operation> history;
   private final NavigableSet<String> keys = new TreeSet<>(NaturalOrder::compare);
   private final SortedSet<String> columns = new TreeSet<>();
   private final int preloadedRows;
   private long lastProcess;
 
-  QueryDecomposer(List<Operation> history, Optional<TableSettings> table) {
+  QueryHistoryRewriter(List<Operation> history, Optional<TableSettings> table) {
     this.history = history;
     preloadedRows = table.map(TableSettings::rows).orElseGet(() -> lastPreloadedRowSeen(history));
     table.ifPresent(known -> columns.addAll(known.columns()));

@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * What a {@link PropertySection} knows about the keys of other sections, and about their syntax.
  */
-public interface UnsimulatedPropertyCatalog {
+public interface PropertyKeyCatalog {
   /** Returns where a key of another section belongs, in words that follow "it belongs ". */
   default Optional<String> placeOf(String key) {
     return Optional.empty();
