@@ -21,9 +21,11 @@ import dev.faultline.simulation.Tier;
 import dev.faultline.testkit.ProbeProtocol;
 import dev.faultline.testkit.VocabularyConformance;
 import dev.faultline.values.Alias;
+import dev.faultline.values.AsText;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PlainUnit;
+import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
@@ -33,6 +35,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import jdk.net.UnixDomainPrincipal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -186,6 +189,53 @@ class VocabularyConformanceTest {
         .isInstanceOf(ScenarioException.class)
         .hasMessageContaining("own cannot be used: ")
         .hasMessageContaining(error);
+  }
+
+  private static Record load(Record defaults, String config) {
+    return new ScenarioLoader(Protocols.of(List.of(new Own<>(defaults))), remark -> {})
+        .parse("system: { protocol: own, config: { " + config + " } }", "test", List.of())
+        .system()
+        .config();
+  }
+
+  /** Holds a record of a module that is closed to reflection. */
+  @AsText(what = "a name", pattern = ".*")
+  public record Owner(String name, Optional<UnixDomainPrincipal> principal) {
+    public static Owner parse(String name) {
+      return new Owner(name, Optional.empty());
+    }
+
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  @Test
+  void theComponentsOfARecordThatIsWrittenAsTextAreNotSettings() {
+    record Owned(Owner owner) {}
+
+    assertThat(load(new Owned(Owner.parse("a")), "owner: b"))
+        .isEqualTo(new Owned(Owner.parse("b")));
+  }
+
+  @Test
+  void aWholeNumberOfAPropertySectionMayHaveItsUnit() {
+    record Sizes(@PlainUnit("bytes") int buffer, @PlainUnit("ms") long linger)
+        implements PropertySection {}
+    Sizes defaults = new Sizes(1, 1);
+
+    assertThat(load(defaults, "buffer: 2KiB, linger: 3s")).isEqualTo(new Sizes(2048, 3000));
+    assertThat(load(defaults, "buffer: '5', linger: 6")).isEqualTo(new Sizes(5, 6));
+  }
+
+  @Test
+  void aCommonKeyIsNotCalledMissingIfASettingHasItInItsName() {
+    record Timers(Duration leaderHeartbeatDelay) {}
+
+    assertThatThrownBy(() -> load(new Timers(Duration.ZERO), "heartbeat: 1s"))
+        .hasMessageContaining("leaderHeartbeatDelay")
+        .hasMessageNotContaining("has no setting");
   }
 
   @Test

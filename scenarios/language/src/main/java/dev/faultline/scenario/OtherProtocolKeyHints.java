@@ -54,11 +54,13 @@ final class OtherProtocolKeyHints {
     if (common.isEmpty()) {
       return synonyms(word);
     }
-    Stream<String> own =
-        Optional.ofNullable(configs.get(protocol)).stream()
-            .flatMap(config -> AcceptedConfigKeys.of(config).components().keySet().stream())
-            .filter(key -> CommonConfigKey.meantBy(key).equals(common));
+    Stream<String> own = ownKeys().filter(key -> CommonConfigKey.meantBy(key).equals(common));
     return Stream.concat(Stream.of(common.get().key()), own);
+  }
+
+  private Stream<String> ownKeys() {
+    return Optional.ofNullable(configs.get(protocol)).stream()
+        .flatMap(config -> AcceptedConfigKeys.of(config).components().keySet().stream());
   }
 
   /** Says what to write for a key with a common meaning, for which this protocol has no setting. */
@@ -68,6 +70,7 @@ final class OtherProtocolKeyHints {
         .or(() ->
             Optional.of(CommonConfigKey.REPLICAS)
                 .filter(replicas -> synonyms(key).anyMatch(replicas.key()::equals)))
+        .filter(common -> ownKeys().noneMatch(common::isPartOf))
         .map(common ->
             protocol + " has no setting for the " + common.meaning() + "; " + advice(common));
   }

@@ -108,14 +108,19 @@ public final class AcceptedConfigKeys {
     return components.containsKey(key) || isAlias(key);
   }
 
-  /** Returns the record of a key: its section, or that of each entry of its list or map. */
+  /**
+   * Returns the record of a key: its section, or that of each entry of its list or map. An {@link
+   * AsText} record has no keys, so it does not count.
+   */
   public Optional<Class<?>> recordAt(String key) {
     RecordComponent component = components.get(key);
     Type held = component == null ? null : component.getGenericType();
     while (held instanceof ParameterizedType generic) {
       held = List.of(generic.getActualTypeArguments()).getLast();
     }
-    return held instanceof Class<?> inner && inner.isRecord()
+    return held instanceof Class<?> inner
+            && inner.isRecord()
+            && !inner.isAnnotationPresent(AsText.class)
         ? Optional.of(inner)
         : Optional.empty();
   }

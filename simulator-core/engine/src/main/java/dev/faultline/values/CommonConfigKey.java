@@ -53,6 +53,11 @@ public enum CommonConfigKey {
     return Stream.of(values()).filter(common -> common.words().contains(letters(word))).findFirst();
   }
 
+  /** Returns whether another key, such as {@code heartbeatMillis}, contains this one. */
+  public boolean isPartOf(String other) {
+    return letters(other).contains(letters(key));
+  }
+
   private List<String> words() {
     return Stream.of((key + " " + synonyms).split(" ")).map(CommonConfigKey::letters).toList();
   }

@@ -24,9 +24,11 @@ record PropertyValueCodec<T>(Codec<T> typed, Class<?> type) implements Codec<T> 
     PlainUnit unit = component.getAnnotation(PlainUnit.class);
     String key = RecordShape.key(component);
     String name = unit == null ? key.substring(key.lastIndexOf('.') + 1) : unit.value();
-    return type == Duration.class && (unit != null || DefaultUnitCodec.isTime(name))
-        ? UnitSuffixedTimeCodec.in(name)
-        : new PropertyValueCodec<>(typed, type);
+    if (type == Duration.class && (unit != null || DefaultUnitCodec.isTime(name))) {
+      return UnitSuffixedTimeCodec.in(name);
+    }
+    Codec<?> plain = new PropertyValueCodec<>(typed, type);
+    return unit == null ? plain : new DefaultUnitCodec<>(plain, /* isDuration= */ false, name);
   }
 
   @Override
