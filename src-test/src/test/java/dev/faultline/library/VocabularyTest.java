@@ -288,6 +288,16 @@ class VocabularyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"system.upgrade", "fuzz.config"})
+  void upgradesAndCampaignsGetTheAdviceForAMissingCommonKeyToo(String section) {
+    assertThatThrownBy(() -> parse(system("raft", ""), section + ".replicas=3"))
+        .hasMessageContaining(
+            section + ".replicas: unknown key; raft has no setting for the replication factor");
+    assertThatThrownBy(() -> parse(system("balancer", ""), section + ".backoff=1s..2s"))
+        .hasMessageContaining("it belongs at " + section + ".clients.retries.backoff");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"system.upgrade", "fuzz.config"})
   void upgradesAndCampaignsGetThePointerToo(String section) {
     assertThatThrownBy(() -> parse(system("sharded-store", ""), section + ".replication_factor=3"))
         .hasMessageEndingWith(

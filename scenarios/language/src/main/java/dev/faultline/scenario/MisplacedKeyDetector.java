@@ -130,9 +130,14 @@ final class MisplacedKeyDetector {
       } else if (!has(CONFIG, key) && !hasHint(CONFIG, key)) {
         protocol
             .flatMap(name -> new OtherProtocolKeyHints(name, protocols).equivalent(entry))
-            .ifPresent(pointer -> {
+            .map(pointer -> "; " + pointer)
+            .or(() ->
+                CommonConfigKey.meantBy(key)
+                    .flatMap(common -> advice(CONFIG, entry, config.names())))
+            .map(advice -> advice.replace(" " + CONFIG, " " + settings.path() + "."))
+            .ifPresent(advice -> {
               throw new InputException(
-                  entry.place(), settings.child(key) + ": unknown key; " + pointer);
+                  entry.place(), settings.child(key) + ": unknown key" + advice);
             });
       }
     }

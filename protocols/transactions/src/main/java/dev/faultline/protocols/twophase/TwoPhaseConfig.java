@@ -25,7 +25,8 @@ import java.util.Optional;
         "set electionTimeout; a leader of the replicated coordinator sends three heartbeats within its minimum")
 @UnknownKeyHint(
     keys = "failureTimeout",
-    advice = "set timeout for participants, or electionTimeout for a replicated coordinator")
+    advice =
+        "set timeout, the coordinator's wait for participants, or electionTimeout for a replicated coordinator")
 public record TwoPhaseConfig(
     @About(
             "How the coordinator is deployed: with alone, n1 coordinates and nothing is decided while it is down; with raft or multi-paxos, several servers replicate the decisions and their leader coordinates.")
