@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -333,9 +334,11 @@ class CampaignTest {
     Strategy strategy = new Same(scenario(Behaviour.SOUND));
     Thread caller = Thread.currentThread();
     Semaphore blocked = new Semaphore(0);
+    // The abandoned run goes on, and must not interrupt the next test on this thread.
+    AtomicBoolean isFirstCall = new AtomicBoolean(true);
     SeedRunner interrupting =
         runner.withListener((scenario, simulation) -> {
-          if (simulation.isEmpty()) {
+          if (isFirstCall.getAndSet(false)) {
             caller.interrupt();
             blocked.acquireUninterruptibly();
           }
