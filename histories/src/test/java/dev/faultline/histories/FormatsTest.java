@@ -47,7 +47,7 @@ class FormatsTest extends HistoryFileFixture {
 
     RecordedHistory skewed = read("register", stale.replace("30", "20"));
     assertThat(skewed.hasRealTimes()).isFalse();
-    assertThat(skewed.warnings().getFirst()).startsWith("line 4: the time");
+    assertThat(skewed.warnings().getFirst()).startsWith("line 4: the field 'time' does not follow");
     assertThat(skewed.check().verdict()).isEqualTo(Verdict.VIOLATION);
   }
 

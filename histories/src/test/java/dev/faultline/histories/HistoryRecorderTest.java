@@ -73,7 +73,7 @@ class HistoryRecorderTest {
     assertThatThrownBy(assertion::run)
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll(
-            "UNDECIDED linearizable: a strict", "read anything", "never completed");
+            "UNDECIDED linearizable", "a strict check", "read anything", "never completed");
     read.ok(false);
     assertion.run();
     recorder.invoke(0, "write", true).ok();

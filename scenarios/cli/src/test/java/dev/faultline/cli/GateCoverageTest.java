@@ -184,7 +184,7 @@ class GateCoverageTest extends GateScenarios {
                 "faults=[{ at: 30s, for: 100ms, upgrade: { target: s1 } }]",
                 "checks=[{ " + check + " }]"))
         .startsWith("UNDECIDED")
-        .containsPattern("perhaps a (lasting|late) effect");
+        .containsPattern("may be a lasting effect|perhaps a late effect");
   }
 
   @Test

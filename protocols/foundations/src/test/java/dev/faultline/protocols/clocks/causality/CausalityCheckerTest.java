@@ -109,6 +109,7 @@ class CausalityCheckerTest {
 
     assertThat(run.invariantRunner.results())
         .extracting(CheckResult::why)
-        .containsOnly(Optional.of("the servers stamped more than 2 events"));
+        .containsOnly(
+            Optional.of("the servers stamped more than 2 events, the most that can be checked"));
   }
 }
