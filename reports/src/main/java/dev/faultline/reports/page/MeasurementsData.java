@@ -71,7 +71,7 @@ record MeasurementsData(
                 .toList());
     return new MeasurementsData(
         measured.sectionsAt(MetricReportSection.Position.SYSTEM).stream()
-            .flatMap(section -> section.rows().stream())
+            .flatMap(section -> section.format().rows().stream())
             .toList(),
         measured.withoutInapplicable().values().stream()
             .map(

@@ -2,13 +2,14 @@ package dev.faultline.campaign;
 
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.CoreModules;
+import dev.faultline.values.BuiltInCode;
 import java.util.List;
 
 /** Tells the simulator and its built-in protocols from the code that users bring. */
 final class BuiltInCodeDetector {
   private static final String OURS = "dev.faultline.";
   private static final List<String> PROTOCOLS_AND_LIBRARIES =
-      List.of(OURS + "protocols.", "org.HdrHistogram.");
+      List.of(BuiltInCode.PROTOCOLS_PACKAGE, "org.HdrHistogram.");
 
   private BuiltInCodeDetector() {}
 

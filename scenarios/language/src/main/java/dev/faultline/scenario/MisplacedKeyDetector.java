@@ -8,6 +8,7 @@ import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.KubernetesManifestDetector;
 import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.scenario.tree.Tree;
+import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.CommonConfigKey;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,9 +24,6 @@ final class MisplacedKeyDetector {
 
   /** Limits the search of nested sections, because a section can contain its own type. */
   private static final int MAX_DEPTH = 4;
-
-  /** A common key that is this close to a setting is taken for a typo of it. */
-  private static final int MAX_TYPO_EDITS = 2;
 
   /** Stands in a path prefix for a name that the user chooses, such as that of a service. */
   private static final String ANY_NAME = "NAME.";
@@ -191,7 +189,7 @@ final class MisplacedKeyDetector {
     if (equivalent.isPresent() || !section.startsWith(CONFIG)) {
       return equivalent.map(pointer -> "; " + pointer);
     }
-    boolean isTypo = SpellingSuggester.isWithin(MAX_TYPO_EDITS, key, known);
+    boolean isTypo = SpellingSuggester.isWithin(AcceptedConfigKeys.MAX_TYPO_EDITS, key, known);
     Optional<String> lacking =
         elsewhere.filter(keys -> !isTypo).flatMap(keys -> keys.withoutEquivalent(key));
     if (lacking.isPresent()) {

@@ -18,6 +18,7 @@ import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Upgradable;
+import dev.faultline.values.BuiltInCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,10 @@ final class PreparedRunBuilder {
     GuardedDeployment.tryOut(deployment);
     scenario.workload().ifPresent(load -> deployment.isLinearizable(load.service()));
     RunSettings settings = settings(scenario, deployment, upgrade(protocol, scenario.system()));
-    deployment.misfits(settings); // called only to fail early if the protocol throws
+    if (!BuiltInCode.includes(protocols.require(scenario.system().protocol()))) {
+      // Fails early if it throws. For a call graph it would take 6 % of a campaign's time.
+      deployment.misfits(settings);
+    }
     List<BugPreconditionCheck> witness =
         scenario.found().map(BugPreconditionCheck::new).stream().toList();
     return new PreparedRun(

@@ -5,7 +5,6 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.SameRule;
 import dev.faultline.fault.TriggerDefinitions;
 import dev.faultline.figures.MetricCollector;
-import dev.faultline.figures.MetricCollectorGroup;
 import dev.faultline.network.Envelope;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
@@ -17,6 +16,7 @@ import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.LayeredDeployment;
 import dev.faultline.trace.SilentFact;
+import dev.faultline.values.BuiltInCode;
 import dev.faultline.values.ClassValues;
 import dev.faultline.values.RecordExtensions;
 import java.lang.reflect.ParameterizedType;
@@ -72,7 +72,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
     boolean withSilent =
         deployment
             .capability(MetricCollector.Provider.class)
-            .filter(MetricCollectorGroup::isBuiltIn)
+            .filter(BuiltInCode::includes)
             .isEmpty();
     return new Vocabulary(
         deployment

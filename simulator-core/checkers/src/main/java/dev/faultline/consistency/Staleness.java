@@ -32,6 +32,12 @@ public record Staleness(
             new ReadStalenessCalculator(new ReadWriteHistory(specification, history)).measure());
   }
 
+  /** Returns whether {@link #measure} has a result for histories of a model. */
+  @API(status = API.Status.INTERNAL)
+  public static boolean isMeasurable(Model<?, ?, ?> model) {
+    return UntypedModelAdapter.of(model).hasAccesses();
+  }
+
   /** Returns the share of the measured reads that were stale, from 0 to 1. */
   public double staleShare() {
     return reads == 0 ? 0 : (double) staleReads / reads;

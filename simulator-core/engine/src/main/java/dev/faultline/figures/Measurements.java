@@ -130,7 +130,7 @@ public final class Measurements {
   @API(status = API.Status.INTERNAL)
   public List<MetricReportSection.Chart> charts(boolean areOfComparison) {
     return sections.stream()
-        .flatMap(section -> section.charts().get().stream())
+        .flatMap(section -> section.format().charts().stream())
         .filter(chart -> chart.isOfComparison() == areOfComparison)
         .toList();
   }

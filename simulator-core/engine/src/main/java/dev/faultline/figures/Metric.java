@@ -1,6 +1,5 @@
 package dev.faultline.figures;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -61,11 +60,10 @@ public final class Metric {
   /** Returns the {@link #name} of a metric with these parts. */
   @API(status = API.Status.INTERNAL)
   public static String name(Optional<String> namespace, List<String> subject, String key) {
-    List<String> parts = new ArrayList<>();
-    namespace.ifPresent(parts::add);
-    parts.addAll(subject);
-    parts.add(key);
-    return String.join(".", parts);
+    StringBuilder name = new StringBuilder();
+    namespace.ifPresent(part -> name.append(part).append('.'));
+    subject.forEach(part -> name.append(part).append('.'));
+    return name.isEmpty() ? key : name.append(key).toString();
   }
 
   /**

@@ -1,8 +1,11 @@
 package dev.faultline.figures;
 
 import dev.faultline.trace.Fact;
+import dev.faultline.values.BuiltInCode;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.PerClassCache;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * throws in any other call has its metrics unmeasured, since the run has its verdict by then.
  */
 public final class MetricCollectorGroup {
-  private static final List<String> BUILT_IN_PACKAGES =
-      List.of("dev.faultline.protocols.", "dev.faultline.metrics.");
-
   private final List<Member> members;
   private final PerClassCache<MetricCollector[]> routes = new PerClassCache<>(this::route);
   private Optional<LazyMeasurements.WriteMetrics> writes = Optional.empty();
@@ -30,11 +30,7 @@ public final class MetricCollectorGroup {
    */
   public MetricCollectorGroup(List<? extends MetricCollector> collectors) {
     this.members = collectors.stream().map(Member::new).toList();
-    List<String> keys =
-        collectors.stream().flatMap(each -> each.metrics().stream()).map(Metric::name).toList();
-    if (keys.stream().distinct().count() < keys.size()) {
-      throw new IllegalStateException("two figures have the same key: " + keys);
-    }
+    requireDistinctNames(collectors);
     for (MetricCollector collector : collectors) {
       if (collector instanceof LostWritesMetricCollector losses) {
         Optional<Metric> earlier = writes.flatMap(LazyMeasurements.WriteMetrics::duplicated);
@@ -48,9 +44,12 @@ public final class MetricCollectorGroup {
     }
   }
 
-  /** Returns whether a collector or its provider is part of Faultline, and not a user's. */
-  public static boolean isBuiltIn(Object source) {
-    return BUILT_IN_PACKAGES.stream().anyMatch(source.getClass().getName()::startsWith);
+  private static void requireDistinctNames(List<? extends MetricCollector> collectors) {
+    List<String> names = new ArrayList<>();
+    collectors.forEach(each -> each.metrics().forEach(metric -> names.add(metric.name())));
+    if (new HashSet<>(names).size() < names.size()) {
+      throw new IllegalStateException("two figures have the same key: " + names);
+    }
   }
 
   public List<MetricCollector> collectors() {
@@ -127,7 +126,7 @@ public final class MetricCollectorGroup {
 
     /** A bug in one of our own collectors is an internal error, whether or not a gate reads it. */
     void failed(String method, RuntimeException thrown) {
-      if (isBuiltIn(collector)) {
+      if (BuiltInCode.includes(collector)) {
         throw thrown;
       }
       if (firstFailure == null) {

@@ -1,33 +1,49 @@
 package dev.faultline.figures;
 
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /**
  * Values that a family shows in a released format of its own. The outputs print what it has
  * formatted, and do not list its values again.
  *
  * @param values those of metrics with a {@link MetricAlias}
- * @param json members of a run's JSON object, made of maps, lists, texts, numbers and durations
- * @param charts builds them on demand, because gates and sweeps read only the values. Sections are
- *     compared, so it must be a record
  * @param details the family's own result, from which the rest is derived
  */
 public record MetricReportSection(
     Position position,
     List<MetricValue> values,
-    List<FormattedMetricTable> tables,
-    List<Row> rows,
-    SequencedMap<String, Object> json,
-    Supplier<List<Chart>> charts,
+    Format format,
     Map<Term, String> terms,
     Optional<Object> details) {
+  /**
+   * Formats a section on demand, because gates and sweeps read only its values. Sections are
+   * compared, so implementations must be records.
+   */
+  public interface Format {
+    default List<FormattedMetricTable> tables() {
+      return List.of();
+    }
+
+    default List<Row> rows() {
+      return List.of();
+    }
+
+    /** Returns members of a run's JSON object: maps, lists, texts, numbers and durations. */
+    default Map<String, Object> json() {
+      return Map.of();
+    }
+
+    default List<Chart> charts() {
+      return List.of();
+    }
+  }
+
+  private record Unformatted() implements Format {}
+
   /** Where the summary and the JSON object have a section. */
   public enum Position {
     /** After the figures of the clients' operations. */
@@ -93,53 +109,27 @@ public record MetricReportSection(
 
   public MetricReportSection {
     values = List.copyOf(values);
-    tables = List.copyOf(tables);
-    rows = List.copyOf(rows);
-    json = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(json));
     terms = Collections.unmodifiableMap(new TreeMap<>(terms));
   }
 
   public static MetricReportSection of(List<MetricValue> values) {
     return new MetricReportSection(
-        Position.SYSTEM,
-        values,
-        List.of(),
-        List.of(),
-        new LinkedHashMap<>(),
-        List::of,
-        Map.of(),
-        Optional.empty());
+        Position.SYSTEM, values, new Unformatted(), Map.of(), Optional.empty());
   }
 
   public MetricReportSection at(Position place) {
-    return new MetricReportSection(place, values, tables, rows, json, charts, terms, details);
+    return new MetricReportSection(place, values, format, terms, details);
   }
 
-  public MetricReportSection withTables(List<FormattedMetricTable> shown) {
-    return new MetricReportSection(position, values, shown, rows, json, charts, terms, details);
-  }
-
-  public MetricReportSection withRows(List<Row> shown) {
-    return new MetricReportSection(position, values, tables, shown, json, charts, terms, details);
-  }
-
-  /** Returns a copy with one more JSON member. */
-  public MetricReportSection withJson(String name, Object value) {
-    SequencedMap<String, Object> members = new LinkedHashMap<>(json);
-    members.put(name, value);
-    return new MetricReportSection(position, values, tables, rows, members, charts, terms, details);
-  }
-
-  public MetricReportSection withCharts(Supplier<List<Chart>> drawn) {
-    return new MetricReportSection(position, values, tables, rows, json, drawn, terms, details);
+  public MetricReportSection withFormat(Format shown) {
+    return new MetricReportSection(position, values, shown, terms, details);
   }
 
   public MetricReportSection withTerms(Map<Term, String> all) {
-    return new MetricReportSection(position, values, tables, rows, json, charts, all, details);
+    return new MetricReportSection(position, values, format, all, details);
   }
 
   public MetricReportSection withDetails(Object result) {
-    return new MetricReportSection(
-        position, values, tables, rows, json, charts, terms, Optional.of(result));
+    return new MetricReportSection(position, values, format, terms, Optional.of(result));
   }
 }

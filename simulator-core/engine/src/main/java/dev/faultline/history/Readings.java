@@ -142,7 +142,7 @@ public record Readings(
   /** Returns the figures of each service and edge, if the system consists of services. */
   @Override
   public Optional<CallGraphFigures> callGraph() {
-    return callGraph.or(() -> measurements().details(CallGraphFigures.class));
+    return callGraph.or(() -> figures.flatMap(all -> all.details(CallGraphFigures.class)));
   }
 
   /**

@@ -19,8 +19,8 @@ public final class AcceptedConfigKeys {
 
   private static final String WILDCARD = "*";
 
-  /** A key below a listed prefix that is this close to one of the record's is taken for a typo. */
-  private static final int MAX_TYPO_EDITS = 2;
+  /** A common key, or one below a listed prefix, is taken for a typo of a setting this close. */
+  public static final int MAX_TYPO_EDITS = 2;
 
   private static final ClassValue<AcceptedConfigKeys> ALL = ClassValues.of(AcceptedConfigKeys::new);
 
@@ -179,5 +179,13 @@ public final class AcceptedConfigKeys {
             aliases.stream().map(Spelling::alias).filter(alias -> !alias.startsWith(TOP)),
             ignoredKeys().stream())
         .toList();
+  }
+
+  /** Returns the type of a component, without an enclosing {@link Optional}. */
+  public static Type valueType(RecordComponent component) {
+    return component.getType() == Optional.class
+            && component.getGenericType() instanceof ParameterizedType optional
+        ? optional.getActualTypeArguments()[0]
+        : component.getGenericType();
   }
 }

@@ -2,7 +2,6 @@ package dev.faultline.values;
 
 import dev.faultline.values.AcceptedConfigKeys.Spelling;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -11,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Finds wrong uses of {@link PlainUnit}, {@link Alias} and {@link NotSimulated}. */
@@ -72,7 +70,7 @@ public final class ConfigAnnotationValidator {
     if (unit == null) {
       return;
     }
-    Type type = valueType(component);
+    Type type = AcceptedConfigKeys.valueType(component);
     boolean isWhole = WHOLE_NUMBERS.contains(type);
     if (!isWhole && !type.equals(Duration.class)) {
       errors.add(path + " has @PlainUnit, so it must be a Duration, an int or a long");
@@ -103,7 +101,7 @@ public final class ConfigAnnotationValidator {
     } else if (!ALIAS.matcher(alias.alias()).matches()) {
       errors.add("each @Alias of " + path + " must be one key, got '" + alias.alias() + "'");
     } else if (!alias.unit().isEmpty()
-        && refuses(valueType(component(keys, steps)), "1" + alias.unit())) {
+        && refuses(AcceptedConfigKeys.valueType(component(keys, steps)), "1" + alias.unit())) {
       errors.add(
           "the unit in the @Alias of "
               + path
@@ -137,14 +135,6 @@ public final class ConfigAnnotationValidator {
         : component(
             AcceptedConfigKeys.of(keys.recordAt(steps.getFirst()).orElseThrow()),
             steps.subList(1, steps.size()));
-  }
-
-  /** Returns the type of a setting without its {@code Optional}. */
-  private static Type valueType(RecordComponent component) {
-    return component.getType() == Optional.class
-            && component.getGenericType() instanceof ParameterizedType optional
-        ? optional.getActualTypeArguments()[0]
-        : component.getGenericType();
   }
 
   /** Returns whether a type's parser refuses a text; false if it has no public one. */

@@ -1,5 +1,6 @@
 package dev.faultline.metrics;
 
+import dev.faultline.check.Model;
 import dev.faultline.consistency.Staleness;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
@@ -30,7 +31,13 @@ public final class StalenessCollector implements HistoryMetricCollector {
 
   @Override
   public List<Metric> metrics() {
-    return measure(List.of()).isPresent() ? StalenessReportSection.METRICS : List.of();
+    Optional<Model<?, ?, ?>> model =
+        service instanceof MultiPartOperationService composite
+            ? Optional.of(composite.decompose(List.of()).model())
+            : service.model();
+    return model.filter(Staleness::isMeasurable).isPresent()
+        ? StalenessReportSection.METRICS
+        : List.of();
   }
 
   @Override

@@ -27,6 +27,20 @@ public final class StalenessReportSection {
   private static final Metric MAX = age("max", LISTED);
   static final List<Metric> METRICS = List.of(SHARE, P50, P99, MAX);
 
+  private record Format(Staleness staleness, boolean hasTimestamps)
+      implements MetricReportSection.Format {
+    @Override
+    public List<MetricReportSection.Row> rows() {
+      return List.of(
+          MetricReportSection.Row.sentences(NAME, List.of(text(staleness, hasTimestamps))));
+    }
+
+    @Override
+    public Map<String, Object> json() {
+      return Map.of(NAME, StalenessReportSection.json(staleness, hasTimestamps));
+    }
+  }
+
   private StalenessReportSection() {}
 
   private static Metric age(String statistic, MetricAlias alias) {
@@ -38,10 +52,7 @@ public final class StalenessReportSection {
   public static MetricReportSection of(Staleness staleness, boolean hasTimestamps) {
     return MetricReportSection.of(hasTimestamps ? values(staleness) : List.of())
         .at(MetricReportSection.Position.OPERATIONS)
-        .withRows(
-            List.of(
-                MetricReportSection.Row.sentences(NAME, List.of(text(staleness, hasTimestamps)))))
-        .withJson(NAME, json(staleness, hasTimestamps))
+        .withFormat(new Format(staleness, hasTimestamps))
         .withDetails(staleness);
   }
 

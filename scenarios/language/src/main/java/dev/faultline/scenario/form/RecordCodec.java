@@ -245,7 +245,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   public Optional<RecordCodec<?>> section(String key) {
     RecordComponent component = component(key);
     return isSection(component)
-        ? Optional.of((RecordCodec<?>) codecs.of(valueType(component)))
+        ? Optional.of((RecordCodec<?>) codecs.of(AcceptedConfigKeys.valueType(component)))
         : Optional.empty();
   }
 
@@ -269,7 +269,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   }
 
   private static Class<?> valueClass(RecordComponent component) {
-    Type type = valueType(component);
+    Type type = AcceptedConfigKeys.valueType(component);
     Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
     return MethodType.methodType((Class<?>) raw).wrap().returnType();
   }
@@ -307,7 +307,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   }
 
   private Codec<?> defaultCodec(RecordComponent component) {
-    Codec<?> codec = codecs.of(valueType(component));
+    Codec<?> codec = codecs.of(AcceptedConfigKeys.valueType(component));
     if (!isSection(component)) {
       if (isPropertySection()) {
         return propertyCodec(component, codec);
@@ -326,7 +326,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
 
   private boolean isSection(RecordComponent component) {
     return !customCodecs.containsKey(key(component))
-        && valueType(component) instanceof Class<?> raw
+        && AcceptedConfigKeys.valueType(component) instanceof Class<?> raw
         && raw.isRecord()
         && RecordShape.defaults(raw).isPresent()
         && codecs.of(raw) instanceof RecordCodec;
@@ -338,12 +338,6 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
 
   private static boolean isOptional(RecordComponent component) {
     return component.getType() == Optional.class;
-  }
-
-  private static Type valueType(RecordComponent component) {
-    return isOptional(component)
-        ? ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0]
-        : component.getGenericType();
   }
 
   @Nullable Object get(RecordComponent component, Record record) {

@@ -194,7 +194,7 @@ public record CompletedHistoryCheck(
             .collect(Collectors.joining(" · "));
     notes.add(new Note("operations", counts));
     figures.stream()
-        .flatMap(section -> section.rows().stream())
+        .flatMap(section -> section.format().rows().stream())
         .forEach(row -> notes.add(new Note(row.name(), String.join(" · ", row.items()))));
     if (!assumptions.isEmpty()) {
       notes.add(new Note("assumed", String.join(", ", assumptions)));

@@ -28,6 +28,7 @@ public final class MeasurementsJson {
 
   public static void section(JsonGenerator json, MetricReportSection section) {
     section
+        .format()
         .json()
         .forEach((name, value) -> {
           json.writeName(name);

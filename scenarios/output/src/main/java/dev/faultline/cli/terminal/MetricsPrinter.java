@@ -29,8 +29,8 @@ final class MetricsPrinter {
   static void sections(
       Rows rows, Measurements measured, MetricReportSection.Position position, Ink ink) {
     for (MetricReportSection section : measured.sectionsAt(position)) {
-      section.tables().forEach(table -> table(rows, table, ink));
-      for (MetricReportSection.Row row : section.rows()) {
+      section.format().tables().forEach(table -> table(rows, table, ink));
+      for (MetricReportSection.Row row : section.format().rows()) {
         if (row.hasSentences()) {
           rows.sentences(row.name(), row.items());
         } else {
@@ -50,7 +50,7 @@ final class MetricsPrinter {
           .measurements()
           .sectionsAt(MetricReportSection.Position.OPERATIONS)
           .stream()
-          .flatMap(section -> section.rows().stream())
+          .flatMap(section -> section.format().rows().stream())
           .forEach(row ->
               byName
                   .computeIfAbsent(row.name(), name -> new ArrayList<>())

@@ -10,18 +10,16 @@ import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The charts of consumer groups and of partitions, and the one that compares runs. */
-record KafkaCharts(KafkaMetricCalculator log) implements Supplier<List<Chart>> {
+record KafkaCharts(KafkaMetricCalculator log) {
   private static final String UNASSIGNED = "Partitions without an owner";
   private static final String LEADERLESS = "Partitions without a leader";
   private static final String PARTITIONS = "Partitions";
   private static final String REBALANCE = "rebalance";
 
-  @Override
-  public List<Chart> get() {
+  List<Chart> all() {
     List<Chart> charts = new ArrayList<>();
     if (!log.figures().groups().isEmpty()) {
       charts.add(consumers());

@@ -11,6 +11,23 @@ import java.util.stream.Stream;
 
 /** Derives all that the outputs show of a run from its {@link KafkaMetricCalculator}. */
 public final class KafkaMeasurements {
+  private record Format(KafkaMetricCalculator log) implements MetricReportSection.Format {
+    @Override
+    public List<MetricReportSection.Row> rows() {
+      return KafkaSummaryFormatter.rows(log);
+    }
+
+    @Override
+    public Map<String, Object> json() {
+      return Map.of(KafkaThresholdAlias.KEY, KafkaMetricsJson.of(log));
+    }
+
+    @Override
+    public List<MetricReportSection.Chart> charts() {
+      return new KafkaCharts(log).all();
+    }
+  }
+
   private KafkaMeasurements() {}
 
   public static Measurements of(KafkaMetricCalculator log) {
@@ -21,9 +38,7 @@ public final class KafkaMeasurements {
     }
     MetricReportSection section =
         MetricReportSection.of(values)
-            .withRows(KafkaSummaryFormatter.rows(log))
-            .withJson(KafkaThresholdAlias.KEY, KafkaMetricsJson.of(log))
-            .withCharts(new KafkaCharts(log))
+            .withFormat(new Format(log))
             // Beside the lost records, "lost" would read as data loss.
             .withTerms(
                 Map.of(

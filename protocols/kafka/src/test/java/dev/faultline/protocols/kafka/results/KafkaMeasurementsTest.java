@@ -145,7 +145,7 @@ class KafkaMeasurementsTest {
                 List.of()));
 
     assertThat(text(result)).contains("internal loss: 5 committed records of __consumer_offsets");
-    assertThat(intervals(new KafkaCharts(result).get().getFirst()))
+    assertThat(intervals(new KafkaCharts(result).all().getFirst()))
         .extracting(Panel.Interval::lane)
         .contains("__consumer_offsets-0");
   }
@@ -172,9 +172,9 @@ class KafkaMeasurementsTest {
 
   @Test
   void aRunHasChartsOfWhatItHas() {
-    List<MetricReportSection.Chart> charts = new KafkaCharts(run(3, 1, 29 * SECONDS)).get();
+    List<MetricReportSection.Chart> charts = new KafkaCharts(run(3, 1, 29 * SECONDS)).all();
 
-    assertThat(new KafkaCharts(run(3, 0, 61 * SECONDS)).get())
+    assertThat(new KafkaCharts(run(3, 0, 61 * SECONDS)).all())
         .extracting(MetricReportSection.Chart::file)
         .containsExactly("partitions", "comparison-log");
     assertThat(charts.getFirst().finding()).contains("peak lag 100");

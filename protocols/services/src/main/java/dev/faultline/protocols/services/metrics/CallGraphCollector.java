@@ -9,6 +9,7 @@ import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.callgraph.ClusterEvent;
 import dev.faultline.callgraph.Telemetry;
 import dev.faultline.fault.ContainerGroupReachability;
+import dev.faultline.figures.FormattedMetricTable;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class CallGraphCollector implements MetricCollector, ContainerGroupReachability {
 
   private final CallGraph graph;
+  private final List<Metric> metrics;
   private final Period period;
   private final boolean isMonitored;
   private final List<CallEdgeStats> edges;
@@ -59,9 +61,23 @@ public final class CallGraphCollector implements MetricCollector, ContainerGroup
 
   private @Nullable NodeId monitor;
 
+  private record Format(CallGraphFigures figures, boolean endedInWarmUp)
+      implements MetricReportSection.Format {
+    @Override
+    public List<FormattedMetricTable> tables() {
+      return endedInWarmUp ? List.of() : CallGraphTables.of(figures);
+    }
+
+    @Override
+    public Map<String, Object> json() {
+      return CallGraphJson.of(figures);
+    }
+  }
+
   public CallGraphCollector(
       CallGraph graph, boolean isMonitored, long warmUpNanos, long durationNanos) {
     this.graph = graph;
+    this.metrics = CallGraphMetrics.of(graph);
     this.isMonitored = isMonitored;
     this.period = new Period(warmUpNanos, durationNanos, Windows.of(durationNanos).length());
     this.edges = graph.edges().stream().map(edge -> new CallEdgeStats(period)).toList();
@@ -74,7 +90,7 @@ public final class CallGraphCollector implements MetricCollector, ContainerGroup
 
   @Override
   public List<Metric> metrics() {
-    return CallGraphMetrics.of(graph);
+    return metrics;
   }
 
   @Override
@@ -184,9 +200,9 @@ public final class CallGraphCollector implements MetricCollector, ContainerGroup
     CallGraphFigures figures = figures(end);
     boolean endedInWarmUp = end < period.from();
     MetricReportSection section =
-        CallGraphJson.addTo(MetricReportSection.of(CallGraphMetrics.values(figures)), figures)
+        MetricReportSection.of(CallGraphMetrics.values(figures))
             .at(MetricReportSection.Position.SERVERS)
-            .withTables(endedInWarmUp ? List.of() : CallGraphTables.of(figures))
+            .withFormat(new Format(figures, endedInWarmUp))
             .withDetails(figures);
     return Measurements.NONE.withSection(section);
   }

@@ -5,7 +5,6 @@ import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
 import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.callgraph.CallStats;
 import dev.faultline.callgraph.ClusterEvent;
-import dev.faultline.figures.MetricReportSection;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -24,13 +23,13 @@ final class CallGraphJson {
 
   private CallGraphJson() {}
 
-  static MetricReportSection addTo(MetricReportSection section, CallGraphFigures figures) {
-    return section
-        .withJson("services", figures.services().stream().map(CallGraphJson::service).toList())
-        .withJson("edges", figures.edges().stream().map(CallGraphJson::edge).toList())
-        .withJson(
-            "clusterEvents",
-            figures.cluster().events().stream().map(CallGraphJson::event).toList());
+  static Map<String, Object> of(CallGraphFigures figures) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("services", figures.services().stream().map(CallGraphJson::service).toList());
+    json.put("edges", figures.edges().stream().map(CallGraphJson::edge).toList());
+    json.put(
+        "clusterEvents", figures.cluster().events().stream().map(CallGraphJson::event).toList());
+    return json;
   }
 
   private static Map<String, Object> service(ServiceFigures service) {

@@ -55,14 +55,19 @@ final class TraceCollector {
   /** Keeps the first traces in some order. */
   private final class Selection {
     private final int size;
+    private final Comparator<Assembly> order;
     private final NavigableSet<Assembly> kept;
 
     Selection(int size, Comparator<Assembly> order) {
       this.size = size;
+      this.order = order;
       this.kept = new TreeSet<>(order);
     }
 
     void offer(Assembly trace) {
+      if (kept.size() == size && order.compare(trace, kept.last()) > 0) {
+        return;
+      }
       trace.selections++;
       kept.add(trace);
       if (kept.size() > size) {

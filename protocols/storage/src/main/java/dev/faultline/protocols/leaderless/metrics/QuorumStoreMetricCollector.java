@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 public final class QuorumStoreMetricCollector implements LostWritesMetricCollector {
   private static final int CHART_POINTS = 500;
 
-  @SuppressWarnings("ImmutableEnumChecker") // a unit is immutable
+  @SuppressWarnings("ImmutableEnumChecker") // a metric is immutable
   private enum Measure {
     LOST_WRITES("lostWrites", "acknowledged writes lost"),
     LOST_UPDATES("lostUpdates", "acknowledged appends lost"),
@@ -75,22 +75,18 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
     BYTES_MOVED("bytesMoved", "bytes moved", MetricUnit.BYTES),
     MOVE_TIME("moveTime", "longest range movement", MetricUnit.NANOSECONDS);
 
-    private final String key;
-    private final String description;
-    private final MetricUnit unit;
+    private final Metric figure;
 
     Measure(String key, String description) {
       this(key, description, MetricUnit.COUNT);
     }
 
     Measure(String key, String description, MetricUnit unit) {
-      this.key = key;
-      this.description = description;
-      this.unit = unit;
+      this.figure = new Metric(key, description, unit);
     }
 
     Metric figure() {
-      return new Metric(key, description, unit);
+      return figure;
     }
   }
 
@@ -275,7 +271,7 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
             problemIfAny(Measure.LOST_WRITES, "acknowledged write", "lost"),
             problemIfAny(Measure.LOST_UPDATES, "acknowledged append", "lost")
                 .map(problem ->
-                    problem.withEquivalentChecks("figure." + Measure.LOST_UPDATE_SHARE.key)),
+                    problem.withEquivalentChecks(Measure.LOST_UPDATE_SHARE.figure().checkName())),
             problemIfAny(Measure.RESURRECTED, "delete", "undone"))
         .flatMap(Optional::stream)
         .toList();

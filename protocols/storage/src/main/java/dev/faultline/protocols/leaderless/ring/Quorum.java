@@ -90,10 +90,12 @@ public record Quorum(List<Part> parts) {
   public List<NodeId> select(List<NodeId> candidates, TokenRing ring) {
     List<NodeId> selected = new ArrayList<>();
     for (Part part : parts) {
-      candidates.stream()
-          .filter(node -> part.accepts(node, ring))
-          .limit(part.size())
-          .forEach(selected::add);
+      int enough = selected.size() + part.size();
+      for (NodeId node : candidates) {
+        if (selected.size() < enough && part.accepts(node, ring)) {
+          selected.add(node);
+        }
+      }
     }
     return selected;
   }
