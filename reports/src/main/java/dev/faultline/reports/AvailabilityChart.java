@@ -215,7 +215,7 @@ final class AvailabilityChart {
     long longest = outages.stream().mapToLong(o -> o.to() - o.from()).max().orElse(0);
     return switch (outages.size()) {
       case 0 ->
-          result.traffic().disruptions().measuresOutages() ? "no outage" : "outages not measured";
+          result.traffic().serviceLevels().measuresOutages() ? "no outage" : "outages not measured";
       case 1 -> "one outage, " + NumberFormats.scaledDuration(longest);
       default -> outages.size() + " outages, the longest " + NumberFormats.scaledDuration(longest);
     };

@@ -3,7 +3,6 @@ package dev.faultline.reports;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.LedgerEntry;
@@ -134,19 +133,12 @@ public final class SampleRun {
   }
 
   RunResult result() {
-    // An outage needs a fault before it, so each stall has one.
-    FaultTimes times = new FaultTimes();
-    for (long[] stall : stalls) {
-      times.began(stall[0]);
-      times.ended(stall[1]);
-    }
     Readings none = Readings.NONE;
-    OperationStatsAccumulator totals =
-        new OperationStatsAccumulator(new Period(0, duration, 1), times);
+    OperationStatsAccumulator totals = new OperationStatsAccumulator(new Period(0, duration, 1));
     history.stream()
         .sorted(Comparator.comparingLong(Operation::completed))
         .forEachOrdered(operation -> totals.add(LedgerEntry.of(operation)));
-    Tally.Breakdown breakdown = totals.breakdown(end, times.first(), List.of());
+    Tally.Breakdown breakdown = totals.breakdown(end, faults, List.of());
     return result(
         new Readings(
             none.period(),

@@ -53,6 +53,7 @@ record ImportOrder(String root, List<Rank> ranks) {
             core("graph"),
             core("isolation", "consistency"),
             core("service"),
+            core("servicelevel"),
             core("workload", "metrics"),
             core("simulation"),
             new Rank(List.of("protocols"), PROTOCOL_LIBRARIES),

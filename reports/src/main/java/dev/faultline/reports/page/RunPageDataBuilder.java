@@ -171,7 +171,7 @@ final class RunPageDataBuilder {
     return new ReportPageData.Figures(
         availability.due(),
         availability.succeeded(),
-        result.traffic().disruptions().measuresOutages()
+        result.traffic().serviceLevels().measuresOutages()
             ? Optional.of(availability.outages().size())
             : Optional.empty(),
         availability.outages().stream()

@@ -223,7 +223,7 @@ public record RunSummary(
         Optional.of(latencies).filter(all -> all.count() > 0).map(Successes::of),
         tail(latencies, availability.due()),
         outages.getSum(),
-        result.traffic().disruptions().measuresOutages() ? Math.max(0, outages.getMax()) : -1,
+        result.traffic().serviceLevels().measuresOutages() ? Math.max(0, outages.getMax()) : -1,
         result.messages(),
         Optional.of(result.readings().servers()).filter(all -> !all.isEmpty()).map(Servers::of),
         Harm.of(result.impacts(), result.readings().symptoms()),

@@ -1,7 +1,6 @@
 package dev.faultline.figures;
 
 import java.util.List;
-import java.util.Objects;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +60,7 @@ public final class MetricSubject {
 
   @Override
   public int hashCode() {
-    return Objects.hash(kind, names);
+    return 31 * kind.hashCode() + names.hashCode();
   }
 
   /** Returns the names as a gate's key {@code of} takes them: {@code api -> db}. */

@@ -1,11 +1,14 @@
 package dev.faultline.history;
 
 import dev.faultline.work.Period;
+import java.util.AbstractList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
 /**
@@ -53,7 +56,62 @@ public record Tally(
       boolean anyAnswered,
       OperationStats measured,
       List<Map<BusinessOutcome, Long>> business,
-      Disruptions disruptions) {}
+      Disruptions disruptions) {
+    /** Creates counts whose disruptions are computed on first use, which may take a second run. */
+    @API(status = API.Status.INTERNAL)
+    public static Breakdown deferred(
+        ClassCounts classes,
+        Outcomes outcomes,
+        SortedMap<String, Long> answers,
+        long clientBusy,
+        boolean anyAnswered,
+        OperationStats measured,
+        List<Map<BusinessOutcome, Long>> business,
+        Supplier<Disruptions> source) {
+      return new Breakdown(
+          classes,
+          outcomes,
+          answers,
+          clientBusy,
+          anyAnswered,
+          measured,
+          new WithSource(business, source),
+          new Disruptions(0, 0, List.of()));
+    }
+
+    /** Returns what computes the disruptions, if they are deferred. */
+    @API(status = API.Status.INTERNAL)
+    public Optional<Supplier<Disruptions>> source() {
+      return business instanceof WithSource list ? Optional.of(list.source) : Optional.empty();
+    }
+
+    /** Returns the outages, and the losses over time. */
+    @Override
+    public Disruptions disruptions() {
+      return source().map(Supplier::get).orElse(disruptions);
+    }
+  }
+
+  /** A stable record gains no component, so one of its lists carries the source. */
+  private static final class WithSource extends AbstractList<Map<BusinessOutcome, Long>> {
+    private final List<Map<BusinessOutcome, Long>> elements;
+    private final Supplier<Disruptions> source;
+
+    WithSource(List<Map<BusinessOutcome, Long>> elements, Supplier<Disruptions> source) {
+      this.elements = elements;
+      this.source = source;
+    }
+
+    @Override
+    public Map<BusinessOutcome, Long> get(int index) {
+      return elements.get(index);
+    }
+
+    @Override
+    public int size() {
+      return elements.size();
+    }
+  }
 
   /**
    * How operations ended.
@@ -93,6 +151,12 @@ public record Tally(
     windows = List.copyOf(windows);
     byClass = Collections.unmodifiableSortedMap(new TreeMap<>(byClass));
     outages = List.copyOf(outages);
+  }
+
+  /** Returns the outages in time order. */
+  @Override
+  public List<Span> outages() {
+    return breakdown.source().isPresent() ? breakdown.disruptions().outages() : outages;
   }
 
   /**

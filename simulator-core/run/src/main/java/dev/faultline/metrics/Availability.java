@@ -1,13 +1,12 @@
 package dev.faultline.metrics;
 
 import dev.faultline.history.ClassCounts;
-import dev.faultline.history.Disruptions;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally;
-import java.util.Comparator;
+import dev.faultline.work.Period;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -19,7 +18,7 @@ import org.apiguardian.api.API;
  * @param succeeded those of them that succeeded, however late
  * @param windows how the run is cut for {@code perWindow}
  * @param perWindow the same counts over time, one for each window
- * @param outages when nothing succeeded although something should have; see {@link Outage}
+ * @param outages in order, and merged where those of several subjects overlap
  */
 @API(status = API.Status.STABLE)
 public record Availability(
@@ -64,38 +63,38 @@ public record Availability(
   /** Takes the minimum outage length as given, since a history alone has no latency baseline. */
   private static Availability of(
       List<Operation> history, long until, Windows windows, long shortestOutage) {
-    ClassCounts counts = new ClassCounts();
+    OperationStatsAccumulator totals = new OperationStatsAccumulator(new Period(0, until, 1));
     WindowedOperationCounter perWindow = new WindowedOperationCounter(windows, until);
-    OutageFinder finder = new OutageFinder(shortestOutage);
     history.stream()
         .filter(operation -> operation.intended() < until)
-        .sorted(Comparator.comparingLong(Operation::completed))
         .map(LedgerEntry::of)
-        .filter(LedgerEntry::counted)
         .forEachOrdered(entry -> {
-          counts.add(entry);
+          totals.add(entry);
           perWindow.add(entry);
-          finder.add(entry, 0);
         });
-    List<Tally.Span> outages =
-        finder.outages(0, until, shortestOutage, (lastSuccess, gap) -> false);
-    Disruptions found = new Disruptions(shortestOutage, finder.lastSuccess(), outages);
-    return of(counts, windows, perWindow.counts(), found, 0);
+    Tally.Breakdown all = totals.breakdown(until, List.of(), List.of());
+    List<Tally.Span> gaps =
+        OperationStatsAccumulator.serviceLevels(all).gapsBetweenSuccesses(shortestOutage);
+    return of(all.classes(), windows, perWindow.counts(), gaps, 0);
   }
 
   static Availability of(
-      ClassCounts counts, Windows windows, List<Counts> perWindow, Disruptions found, long warmUp) {
+      ClassCounts counts,
+      Windows windows,
+      List<Counts> perWindow,
+      List<Tally.Span> outages,
+      long warmUp) {
     return new Availability(
         counts.counted(),
         counts.of(OperationClass.SUCCEEDED),
         windows,
         perWindow,
-        outagesAfter(warmUp, found));
+        outagesAfter(warmUp, outages));
   }
 
   /** Returns the outages clipped to the time after the warm-up. */
-  static List<Outage> outagesAfter(long warmUp, Disruptions found) {
-    return found.outages().stream()
+  static List<Outage> outagesAfter(long warmUp, List<Tally.Span> outages) {
+    return outages.stream()
         .filter(outage -> outage.to() > warmUp)
         .map(outage -> new Outage(Math.max(warmUp, outage.from()), outage.to()))
         .toList();
@@ -146,11 +145,9 @@ public record Availability(
   public record Counts(long due, long succeeded, long completed) {}
 
   /**
-   * A period after the first fault in which operations waited or failed and none succeeded, at
-   * least as long as the {@linkplain Disruptions#outageThreshold outage threshold}. It begins when
-   * the first such operation is scheduled, or at the last success if that is later. It ends at the
-   * next success or, without one, when the last such operation is given up. An operation starts no
-   * outage if one that was scheduled later has already succeeded.
+   * A period in which no operation of some subject succeeded, such as those of a shard or all of
+   * them; {@code docs/reference/figures.md} defines it. The methods that take only a history have
+   * no subjects and no baseline, and return every time without a success that lasts a window.
    *
    * @param from virtual nanoseconds
    * @param to virtual nanoseconds, after {@code from}; the end of the measurement for an outage

@@ -3,7 +3,6 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.ClassCounts;
-import dev.faultline.history.Disruptions;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
@@ -11,6 +10,7 @@ import dev.faultline.history.Readings;
 import dev.faultline.history.Tally;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.metrics.Availability.Outage;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.About;
 import dev.faultline.values.Share;
 import java.util.Comparator;
@@ -66,7 +66,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
                   ? " that counts for availability"
                   : ""));
     }
-    SloGateMeasurement reading = read(served.get(), stats, traffic.disruptions());
+    SloGateMeasurement reading = read(served.get(), stats, traffic.serviceLevels());
     if (of.isEmpty()) {
       reading = reading.withText(reading.words() + longestOutage(traffic, ending));
     }
@@ -98,7 +98,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
         entry -> covers(entry, readings),
         (stats, span) ->
             served(stats)
-                .map(served -> read(served, stats, omitted.found()).onAppliedLoad(stats, readings))
+                .map(served -> read(served, stats, omitted.levels()).onAppliedLoad(stats, readings))
                 .map(reading -> byTime(reading, omitted, span)));
   }
 
@@ -107,13 +107,15 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
     return of.isEmpty() || of.get().equals(readings.kinds().getOrDefault(type, type));
   }
 
-  private SloGateMeasurement read(Tally.Served served, OperationStats stats, Disruptions found) {
+  private SloGateMeasurement read(Tally.Served served, OperationStats stats, ServiceLevels levels) {
     SloGateMeasurement reading = read(served);
     ClassCounts counts = stats.counts();
     boolean lostOnlyAtEnd =
         counts.counted()
             == counts.of(OperationClass.SUCCEEDED) + counts.counted(OperationClass.OPEN_AT_END);
-    return reading.verdict() == Verdict.VIOLATION && found.steadilySlow() && lostOnlyAtEnd
+    return reading.verdict() == Verdict.VIOLATION
+            && lostOnlyAtEnd
+            && levels.losesOnlyOperationsInProgress()
         ? reading.undecided(
             "the others were still in progress when the run ended, and their normal latency is unknown because nothing succeeded before the first fault; start the fault later")
         : reading;
@@ -159,7 +161,8 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
   }
 
   private static String longestOutage(Traffic traffic, Ending ending) {
-    return Availability.outagesAfter(ending.readings().period().from(), traffic.disruptions())
+    return Availability.outagesAfter(
+            ending.readings().period().from(), traffic.serviceLevels().outageSpans())
         .stream()
         .max(Comparator.comparingLong((Outage outage) -> outage.to() - outage.from()))
         .map(outage ->

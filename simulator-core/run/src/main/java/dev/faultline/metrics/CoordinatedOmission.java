@@ -2,8 +2,8 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
-import dev.faultline.history.Disruptions;
 import dev.faultline.history.Tally.Span;
+import dev.faultline.servicelevel.ServiceLevels;
 
 /**
  * Measures coordinated omission: the time in which closed-loop clients sent almost nothing because
@@ -13,30 +13,25 @@ import dev.faultline.history.Tally.Span;
  * @param loops the number of closed-loop senders; 0 for an open loop
  * @param measured the part of the run after the warm-up
  */
-record CoordinatedOmission(Disruptions found, int loops, Span measured) {
+record CoordinatedOmission(ServiceLevels levels, int loops, Span measured) {
 
   static final String WHY =
       "without workload.rate a client that waits sends nothing else (coordinated omission)";
 
   static CoordinatedOmission of(Ending ending) {
     return new CoordinatedOmission(
-        Traffic.of(ending).disruptions(),
+        Traffic.of(ending).serviceLevels(),
         ending.readings().ledger().closedLoops(),
         new Span(ending.readings().period().from(), ending.duration()));
   }
 
   /** Returns whether closed-loop clients waited for more than this share of a time interval. */
   boolean exceeds(double share, Span span) {
-    if (loops == 0 || span.to() <= span.from()) {
-      return false;
-    }
-    long outages =
-        found.outages().stream()
-            .mapToLong(each ->
-                Math.max(0, Math.min(each.to(), span.to()) - Math.max(each.from(), span.from())))
-            .sum();
-    return (double) outages > share * (double) (span.to() - span.from())
-        || found.blocked().share(span, loops) > share;
+    return loops > 0 && span.from() < span.to() && blockedShare(span) > share;
+  }
+
+  private double blockedShare(Span span) {
+    return levels.blockedClients().time().share(span, loops);
   }
 
   /** Turns a pass into undecided if closed-loop clients waited for too much of a time interval. */
@@ -51,13 +46,9 @@ record CoordinatedOmission(Disruptions found, int loops, Span measured) {
     if (loops == 0 || span.to() <= span.from() || reading.verdict() != Verdict.PASS) {
       return reading;
     }
-    double briefErrorNanos =
-        found.bucketsIn(span.from(), span.to()).stream()
-            .filter(bucket -> bucket.to() <= span.to())
-            .mapToDouble(bucket -> (double) bucket.briefErrorNanos())
-            .sum();
+    double briefErrorNanos = levels.blockedClients().briefErrorNanos(span);
     double brief = briefErrorNanos / loops / (double) (span.to() - span.from());
-    return brief > 0 && brief + found.blocked().share(span, loops) > tolerated
+    return brief > 0 && brief + blockedShare(span) > tolerated
         ? reading.undecided(
             "clients spent more of their time on errors and waiting than the limit allows, and "
                 + WHY)

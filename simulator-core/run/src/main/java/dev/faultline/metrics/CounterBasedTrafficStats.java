@@ -38,7 +38,8 @@ record CounterBasedTrafficStats(Tally tally, Readings readings) implements Traff
         tally.latencies().count(),
         new Windows(readings.period().window(), tally.windows().size()),
         tally.windows().stream().map(CounterBasedTrafficStats::counts).toList(),
-        Availability.outagesAfter(readings.period().from(), disruptions()));
+        Availability.outagesAfter(
+            readings.period().from(), OperationStatsAccumulator.outages(breakdown())));
   }
 
   private static Availability.Counts counts(Tally.Window window) {

@@ -66,14 +66,6 @@ public record FaultImpact(
     return detect.stayedOut() && recover.equals(TimeTo.NO_DIP) ? TimeTo.NO_DIP : detect;
   }
 
-  /**
-   * Returns whether the time to recover is unknown because a peak of losses before the first fault
-   * may hide this fault's service dip.
-   */
-  boolean mayHideDip() {
-    return recover.equals(TimeTo.UNTOLD) && served > 0;
-  }
-
   /** Returns the phrase that names the fault in messages. */
   @API(status = API.Status.INTERNAL)
   public String inWords() {

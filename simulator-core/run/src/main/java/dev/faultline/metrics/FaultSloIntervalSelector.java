@@ -5,6 +5,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Tally.Span;
+import dev.faultline.servicelevel.FaultTimeline;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -26,11 +27,12 @@ record FaultSloIntervalSelector(
   }
 
   Stream<Span> spans() {
-    FaultImpactPeriods periods = new FaultImpactPeriods(impacts, ending.duration());
+    FaultTimeline faults = Traffic.of(ending).serviceLevels().faults();
     return impacts.stream()
         .flatMap(impact ->
             Stream.concat(
-                spans(impact, impact.until(), periods.nextFault(impact)), duringFault(impact)));
+                spans(impact, impact.until(), faults.startAfter(impact.until() - 1)),
+                duringFault(impact)));
   }
 
   private Stream<Span> spans(FaultImpact impact, long until, long next) {

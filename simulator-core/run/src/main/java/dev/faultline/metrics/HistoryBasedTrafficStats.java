@@ -1,7 +1,7 @@
 package dev.faultline.metrics;
 
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.BusinessOutcome;
-import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Readings;
@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /** The traffic statistics of a run that kept its history. Times are virtual nanoseconds. */
 record HistoryBasedTrafficStats(
-    List<Operation> history, Readings readings, long until, long planned) implements Traffic {
+    List<Operation> history, Readings readings, long until, long planned, List<FaultSpan> faults)
+    implements Traffic {
 
   /** Returns the ledger entries of the fault phase's operations, in order of invocation. */
   Stream<LedgerEntry> entries() {
@@ -32,19 +33,24 @@ record HistoryBasedTrafficStats(
     return entries().filter(entry -> entry.operation().intended() >= readings.period().from());
   }
 
-  /** Returns the totals counted during the run, or else computes them as if it had no faults. */
+  /** Returns the totals counted during the run, or else computes them from the history. */
   @Override
   public Tally.Breakdown breakdown() {
-    return readings.ledger().totals().orElseGet(this::countTotals);
+    return readings.ledger().totals().orElseGet(() -> count(entries(), faults));
   }
 
-  private Tally.Breakdown countTotals() {
-    Period period = new Period(readings.period().from(), planned, 1);
-    OperationStatsAccumulator totals = new OperationStatsAccumulator(period, new FaultTimes());
-    entries()
+  /** A history cannot be run again, so the part before its faults stands in for the baseline. */
+  private Tally.Breakdown count(Stream<LedgerEntry> entries, List<FaultSpan> injected) {
+    long first = injected.stream().mapToLong(FaultSpan::from).min().orElse(until);
+    OperationStatsAccumulator totals =
+        new OperationStatsAccumulator(new Period(readings.period().from(), planned, 1));
+    totals.useBaseline(() ->
+        OperationStatsAccumulator.serviceLevels(
+            count(entries().filter(entry -> entry.operation().completed() < first), List.of())));
+    entries
         .sorted(Comparator.comparingLong(entry -> entry.operation().completed()))
         .forEachOrdered(totals::add);
-    return totals.breakdown(until, FaultTimes.NEVER, List.of());
+    return totals.breakdown(until, injected, List.of());
   }
 
   @Override
@@ -68,7 +74,7 @@ record HistoryBasedTrafficStats(
         totals.measured().counts(),
         Windows.of(until),
         windows().counts(),
-        totals.disruptions(),
+        OperationStatsAccumulator.outages(totals),
         readings.period().from());
   }
 

@@ -1,7 +1,6 @@
 package dev.faultline.metrics;
 
 import static dev.faultline.metrics.PassVerdictDowngrader.downgradeIf;
-import static dev.faultline.metrics.PassVerdictDowngrader.ifDipsMasked;
 import static dev.faultline.metrics.PassVerdictDowngrader.ifUnattributedLosses;
 
 import dev.faultline.check.Ending;
@@ -44,14 +43,10 @@ public sealed interface ImpactThreshold extends Validation {
     @Override
     public Judgement judge(Ending ending) {
       List<FaultImpact> impacts = FaultImpact.of(ending);
-      DetectionTimeCaveatFinder missed = new DetectionTimeCaveatFinder(threshold, impacts, ending);
+      FaultTimeCaveatFinder caveats = new FaultTimeCaveatFinder(threshold, ending);
       Function<FaultImpact, TimeTo> figure =
-          impact -> missed.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending);
-      Judgement judgement =
-          downgradeIf(times(this, ending, impacts, figure, "detection"), missed::caveat);
-      return !measuresDips(ending)
-          ? judgement
-          : ifDipsMasked(judgement, impacts.stream().filter(impact -> impact.detect().stayedOut()));
+          impact -> caveats.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending);
+      return downgradeIf(times(this, ending, impacts, figure, "detection"), caveats::ofDetection);
     }
 
     /** Returns the time to detect; none if service recovered in time or was never affected. */
@@ -60,10 +55,7 @@ public sealed interface ImpactThreshold extends Validation {
           impact.recover().equals(TimeTo.UNTOLD)
               ? impact.until() < ending.duration() && !misses(threshold, impact.detect())
               : impact.recover().measured().isPresent() && !misses(threshold, impact.recover());
-      return impact.detect().stayedOut()
-              && (isBackInTime || (impact.mayHideDip() && measuresDips(ending)))
-          ? TimeTo.UNTOLD
-          : impact.neededToDetect();
+      return impact.detect().stayedOut() && isBackInTime ? TimeTo.UNTOLD : impact.neededToDetect();
     }
   }
 
@@ -88,32 +80,14 @@ public sealed interface ImpactThreshold extends Validation {
       Optional<FaultImpactAnalysis> analysis = FaultImpactAnalysis.of(ending);
       List<FaultImpact> impacts = FaultImpactAnalysis.perFault(analysis);
       Judgement measured = times(this, ending, impacts, FaultImpact::recover, "recovery");
-      Judgement judgement =
-          ifUnattributedLosses(ifDipsMasked(measured, impacts.stream()), analysis, ending);
+      Judgement judgement = ifUnattributedLosses(measured, analysis, ending);
       if (judgement.verdict() != Verdict.PASS || !threshold.admits(0)) {
         return judgement;
       }
-      return new RecoveryTimeCaveatFinder(threshold, impacts, ending)
-          .caveat(impact -> true)
-          .or(() -> sharedDip(analysis))
+      return new FaultTimeCaveatFinder(threshold, ending)
+          .ofRecovery(impact -> true)
           .map(ThresholdResultBuilder::undecided)
           .orElse(judgement);
-    }
-
-    /**
-     * Returns a reason for an undecided verdict if the limit is met only because a service dip
-     * counts for the later of two overlapping faults.
-     */
-    private Optional<String> sharedDip(Optional<FaultImpactAnalysis> analysis) {
-      return analysis.stream()
-          .flatMap(FaultImpactAnalysis::sharedDips)
-          .filter(shared -> !threshold.admits((double) (shared.to() - shared.fault().from())))
-          .findFirst()
-          .map(shared ->
-              "the dip in "
-                  + ThresholdResultBuilder.span(shared.from(), shared.to())
-                  + " is attributed to a later fault, but may be due to "
-                  + FaultImpact.inWords(shared.fault()));
     }
   }
 
@@ -320,7 +294,7 @@ public sealed interface ImpactThreshold extends Validation {
   }
 
   private static boolean measuresDips(Ending ending) {
-    return Traffic.of(ending).disruptions().measuresOutages();
+    return Traffic.of(ending).serviceLevels().measuresOutages();
   }
 
   private static boolean misses(Threshold limit, TimeTo time) {

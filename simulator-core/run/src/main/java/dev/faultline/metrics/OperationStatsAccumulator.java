@@ -1,58 +1,83 @@
 package dev.faultline.metrics;
 
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.Counted;
-import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.Tally;
+import dev.faultline.servicelevel.FaultTimeline;
+import dev.faultline.servicelevel.OperationDictionary;
+import dev.faultline.servicelevel.OperationLabels;
+import dev.faultline.servicelevel.OperationLog;
+import dev.faultline.servicelevel.ServiceLevelObjective;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.work.Period;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
-/** Accumulates the operation counts, latencies and outages of a run, with or without a history. */
+/** Accumulates the operation counts and latencies of a run, with or without a history. */
 public final class OperationStatsAccumulator {
   private final Period period;
+  private final ServiceLevels.Settings settings;
+  private final OperationLog log;
+  private final RejectionPeriodFinder refusals;
   private final ClassCounts classes = new ClassCounts();
   private final SortedMap<String, Long> answers = new TreeMap<>();
   private final OperationStats measured = OperationStats.empty();
-  private final OutageAndLossCounter disruptions;
+  private Optional<Supplier<ServiceLevels>> baseline = Optional.empty();
   private long unknown;
   private long queued;
   private long clientBusy;
   private boolean anyAnswered;
 
-  /** Creates totals for a run that records its faults in {@code faults} as they happen. */
-  public OperationStatsAccumulator(Period period, FaultTimes faults) {
-    this(period, faults, Long.MAX_VALUE, false);
+  /** Creates totals for an open loop whose operations have no subjects. */
+  public OperationStatsAccumulator(Period period) {
+    this(
+        period,
+        new ServiceLevels.Settings(ServiceLevelObjective.DEFAULT, period.from(), false, true),
+        OperationDictionary.plain());
   }
 
-  /** Creates totals for a workload with a known timeout (nanoseconds), which bounds memory. */
   public OperationStatsAccumulator(
-      Period period, FaultTimes faults, long timeout, boolean closedLoop) {
+      Period period, ServiceLevels.Settings settings, OperationDictionary dictionary) {
     this.period = period;
-    this.disruptions = new OutageAndLossCounter(faults, period, timeout, closedLoop);
+    this.settings = settings;
+    this.log = new OperationLog(dictionary);
+    this.refusals = new RejectionPeriodFinder(period.until());
   }
 
-  /** Declares, before the first operation, that a long time without a success is no outage. */
-  public void ignoreOutages() {
-    disruptions.ignoreOutages();
+  /** Sets what simulates the same seed without faults, if a figure needs it. */
+  public void useBaseline(Supplier<ServiceLevels> withoutFaults) {
+    baseline = Optional.of(withoutFaults);
   }
 
-  /** Counts an operation that has ended; operations must be added in order of completion. */
+  /** Counts an operation without labels. */
   public void add(LedgerEntry entry) {
+    add(entry, entry.type() != OperationClass.NEVER_STARTED, new OperationLabels());
+  }
+
+  /**
+   * Counts an operation that has ended; operations must be added in order of completion.
+   *
+   * @param wasSent whether it left its client's queue
+   */
+  public void add(LedgerEntry entry, boolean wasSent, OperationLabels labels) {
     long due = entry.operation().intended();
     if (due < period.until()) {
       classes.add(entry);
       countOutcome(entry);
-      disruptions.add(entry);
+      refusals.add(entry);
+      log.add(entry, wasSent, labels);
       if (due >= period.from()) {
         measured.add(entry);
       }
@@ -78,14 +103,14 @@ public final class OperationStatsAccumulator {
   /**
    * Returns the totals of the finished run. Times are virtual nanoseconds.
    *
-   * @param firstEffectiveFault when the first fault began that had an effect
    * @param business the business outcomes over time, where they were counted
    */
   public Tally.Breakdown breakdown(
-      long end, long firstEffectiveFault, List<Map<BusinessOutcome, Long>> business) {
+      long end, List<FaultSpan> faults, List<Map<BusinessOutcome, Long>> business) {
     long ok = classes.of(OperationClass.SUCCEEDED) + classes.of(OperationClass.REFUSED);
     long waiting = clientBusy + queued;
-    return new Tally.Breakdown(
+    FaultTimeline timeline = new FaultTimeline(faults, Math.min(end, period.until()));
+    return Tally.Breakdown.deferred(
         classes,
         new Tally.Outcomes(ok, classes.total() - ok - unknown - waiting, unknown, waiting),
         Collections.unmodifiableSortedMap(answers),
@@ -93,6 +118,23 @@ public final class OperationStatsAccumulator {
         anyAnswered,
         measured,
         business,
-        disruptions.disruptions(firstEffectiveFault, Math.min(end, period.until())));
+        new ServiceLevels(log, settings, timeline, refusals.first(), baseline));
+  }
+
+  /**
+   * Returns the service levels behind totals; those that a caller built by hand have no operations.
+   */
+  public static ServiceLevels serviceLevels(Tally.Breakdown totals) {
+    return totals.source().orElse(null) instanceof ServiceLevels levels
+        ? levels
+        : serviceLevels(
+            new OperationStatsAccumulator(Period.NEVER).breakdown(0, List.of(), List.of()));
+  }
+
+  /** Returns the outages of totals, if possible without the rest of their disruptions. */
+  static List<Tally.Span> outages(Tally.Breakdown totals) {
+    return totals.source().isPresent()
+        ? serviceLevels(totals).outageSpans()
+        : totals.disruptions().outages();
   }
 }

@@ -5,7 +5,6 @@ import dev.faultline.check.Validation.Judgement;
 import dev.faultline.check.Verdict;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Downgrades a pass to undecided if the gate did not cover some part of the run. */
 final class PassVerdictDowngrader {
@@ -17,7 +16,7 @@ final class PassVerdictDowngrader {
         judgement,
         () ->
             Traffic.of(ending)
-                .disruptions()
+                .serviceLevels()
                 .onlyRefusals()
                 .map(span ->
                     "in "
@@ -37,40 +36,17 @@ final class PassVerdictDowngrader {
   }
 
   private static Optional<String> unattributedLosses(FaultImpactAnalysis impacts) {
-    return impacts.unexplained().stream()
-        .findFirst()
-        .map(loss ->
-            loss.lost()
-                + " operations were lost in "
-                + ThresholdResultBuilder.span(loss.from(), loss.to())
-                + ", perhaps a late effect of a fault")
-        .or(() -> lossesOutsidePeriods(impacts));
-  }
-
-  private static Optional<String> lossesOutsidePeriods(FaultImpactAnalysis impacts) {
-    long lost = impacts.lossesOutsidePeriods();
-    String why =
-        impacts.hidesDips()
-            ? " cannot be distinguished from a peak of losses before the faults; start the faults later, when the system has settled"
-            : " exceed the losses before the faults, and may be a lasting effect of a fault";
-    return lost < UnexplainedLoss.MIN_LOST
-        ? Optional.empty()
-        : Optional.of(lost + " operations that were lost later" + why);
-  }
-
-  /** Makes any result but a violation undecided if it is unknown whether a fault caused a dip. */
-  static Judgement ifDipsMasked(Judgement judgement, Stream<FaultImpact> impacts) {
-    return impacts
-        .filter(impact -> impact.mayHideDip() && judgement.verdict() != Verdict.VIOLATION)
-        .findFirst()
-        .map(impact ->
-            ThresholdResultBuilder.undecided(
-                impact.inWords()
-                    + ": its "
-                    + impact.lost()
-                    + " lost operations cannot be distinguished from a peak of losses before the faults;"
-                    + " start the faults later, when the system has settled"))
-        .orElse(judgement);
+    return Optional.of(impacts.unattributedLosses())
+        .filter(lost -> lost > 0)
+        .map(lost ->
+            lost
+                + " more operations than without faults were lost outside the impact periods"
+                + impacts.unexplained().stream()
+                    .findFirst()
+                    .map(
+                        loss -> ", first in " + ThresholdResultBuilder.span(loss.from(), loss.to()))
+                    .orElse("")
+                + ", perhaps as a late effect of a fault");
   }
 
   static Judgement downgradeIf(Judgement judgement, Supplier<Optional<String>> caveat) {

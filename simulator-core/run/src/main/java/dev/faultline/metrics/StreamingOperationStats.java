@@ -1,6 +1,6 @@
 package dev.faultline.metrics;
 
-import dev.faultline.history.FaultTimes;
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Latencies;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
@@ -8,13 +8,14 @@ import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Slots;
 import dev.faultline.history.Tally;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.work.Period;
 import dev.faultline.workload.Counter;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** An operation counter: it summarizes operations as they end, in constant space. */
+/** An operation counter: it summarizes operations as they end, in bounded space. */
 public class StreamingOperationStats implements Counter {
   private final Period period;
   private final OperationStatsAccumulator totals;
@@ -29,7 +30,7 @@ public class StreamingOperationStats implements Counter {
    * @param severalOpen has no effect: metrics are defined identically for all clients
    */
   public StreamingOperationStats(Period period, boolean severalOpen) {
-    this(period, new OperationStatsAccumulator(period, new FaultTimes()));
+    this(period, new OperationStatsAccumulator(period));
   }
 
   /** Creates a counter that adds to these totals, and also counts over time and by kind. */
@@ -54,16 +55,22 @@ public class StreamingOperationStats implements Counter {
 
   @Override
   public void ended(LedgerEntry entry, boolean started) {
-    add(entry);
+    ended(entry, started, new OperationLabels());
+  }
+
+  /** Counts an operation without labels. */
+  public void add(LedgerEntry entry) {
+    ended(entry, entry.type() != OperationClass.NEVER_STARTED);
   }
 
   /** Counts an operation that has ended; operations must be added in order of completion. */
-  public void add(LedgerEntry entry) {
+  @Override
+  public void ended(LedgerEntry entry, boolean started, OperationLabels labels) {
     long due = entry.operation().intended();
     if (due >= period.until()) {
       return;
     }
-    totals.add(entry);
+    totals.add(entry, started, labels);
     int window = windows.add(entry);
     if (entry.succeeded()) {
       latencyPerWindow[window].add(entry.latency());
@@ -76,19 +83,14 @@ public class StreamingOperationStats implements Counter {
 
   /** Returns the summary of a fault-free run that ended at {@code end}, in virtual nanoseconds. */
   public Tally tally(long end) {
-    return tally(end, FaultTimes.NEVER);
+    return tally(end, List.of());
   }
 
-  /**
-   * Returns the summary of the finished run. Times are virtual nanoseconds.
-   *
-   * @param firstEffectiveFault when the first fault began that had an effect
-   */
-  public Tally tally(long end, long firstEffectiveFault) {
+  /** Returns the summary of a run with faults. */
+  public Tally tally(long end, List<FaultSpan> faults) {
     int count = period.windowsBefore(end);
     List<Availability.Counts> counts = windows.counts();
-    Tally.Breakdown breakdown =
-        totals.breakdown(end, firstEffectiveFault, windows.business().subList(0, count));
+    Tally.Breakdown breakdown = totals.breakdown(end, faults, windows.business().subList(0, count));
     OperationStats measured = breakdown.measured();
     return new Tally(
         breakdown.outcomes(),
@@ -101,7 +103,7 @@ public class StreamingOperationStats implements Counter {
                 new Tally.Window(
                     counts.get(i).due(), latencyPerWindow[i], counts.get(i).completed()))
             .toList(),
-        breakdown.disruptions().outages(),
+        List.of(),
         slots,
         kinds.counts(),
         breakdown);

@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.Disruptions;
@@ -11,6 +12,7 @@ import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Slots;
 import dev.faultline.history.Tally;
+import dev.faultline.servicelevel.ServiceLevels;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,15 +32,25 @@ public sealed interface Traffic permits HistoryBasedTrafficStats, CounterBasedTr
    * @param planned the planned length of the fault phase
    */
   static Traffic of(List<Operation> history, Readings readings, long until, long planned) {
+    return of(history, readings, until, planned, List.of());
+  }
+
+  private static Traffic of(
+      List<Operation> history,
+      Readings readings,
+      long until,
+      long planned,
+      List<FaultSpan> faults) {
     return readings
         .tally()
         .<Traffic>map(tally -> new CounterBasedTrafficStats(tally, readings))
-        .orElseGet(() -> new HistoryBasedTrafficStats(history, readings, until, planned));
+        .orElseGet(() -> new HistoryBasedTrafficStats(history, readings, until, planned, faults));
   }
 
   /** Returns the statistics of a finished run. */
   static Traffic of(Ending ending) {
-    return of(ending.history(), ending.readings(), ending.duration(), ending.duration());
+    return of(
+        ending.history(), ending.readings(), ending.duration(), ending.duration(), ending.faults());
   }
 
   /** Returns the run's operation counts, which are the same whether or not a history was kept. */
@@ -60,6 +72,12 @@ public sealed interface Traffic permits HistoryBasedTrafficStats, CounterBasedTr
   /** Returns the outages and the losses per time bucket. */
   default Disruptions disruptions() {
     return breakdown().disruptions();
+  }
+
+  /** Returns the outages by subject, the dips, and the figures of any period. */
+  @API(status = API.Status.INTERNAL)
+  default ServiceLevels serviceLevels() {
+    return OperationStatsAccumulator.serviceLevels(breakdown());
   }
 
   /** Returns the business outcomes for each window of {@link #availability}. */

@@ -2,10 +2,10 @@ package dev.faultline.simulation;
 
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.workload.Counter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Passes ledger entries to a counter in ordered batches. Unbatched, the counter's tables are
@@ -15,10 +15,17 @@ final class BatchingOperationCounter implements Counter {
 
   private static final int BATCH = 512;
 
-  private final Consumer<LedgerEntry> target;
-  private final List<LedgerEntry> batch = new ArrayList<>();
+  private final Target target;
+  private final List<Ended> batch = new ArrayList<>();
 
-  BatchingOperationCounter(Consumer<LedgerEntry> target) {
+  /** Receives the operations in the order in which they ended. */
+  interface Target {
+    void accept(LedgerEntry entry, boolean started, OperationLabels labels);
+  }
+
+  private record Ended(LedgerEntry entry, boolean started, OperationLabels labels) {}
+
+  BatchingOperationCounter(Target target) {
     this.target = target;
   }
 
@@ -32,17 +39,21 @@ final class BatchingOperationCounter implements Counter {
 
   @Override
   public void ended(LedgerEntry entry, boolean started) {
-    // A fault may still begin at this instant, so a batch must not end in the middle of it.
-    if (batch.size() >= BATCH
-        && batch.getLast().operation().completed() < entry.operation().completed()) {
+    ended(entry, started, new OperationLabels());
+  }
+
+  @Override
+  public void ended(LedgerEntry entry, boolean started, OperationLabels labels) {
+    if (batch.size() == BATCH) {
       flush();
     }
-    batch.add(entry);
+    batch.add(new Ended(entry, started, labels));
   }
 
   void flush() {
     for (int i = 0; i < batch.size(); i++) {
-      target.accept(batch.get(i));
+      Ended each = batch.get(i);
+      target.accept(each.entry(), each.started(), each.labels());
     }
     batch.clear();
   }

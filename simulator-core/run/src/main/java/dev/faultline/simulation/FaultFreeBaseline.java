@@ -67,7 +67,7 @@ final class FaultFreeBaseline {
   /** Returns the fault-free run, advanced at least to the end of its fault phase. */
   PostFaultLoad faultFree() {
     if (faultFree == null) {
-      Simulation fresh = simulation.withoutFaults();
+      Simulation fresh = simulation.faultFree().start();
       fresh.runFaultPhase();
       faultFree = new PostFaultLoad(fresh, clients, interval);
     }

@@ -77,7 +77,7 @@ final class ProbeWriteRecoveryCheck {
     if (!simulation.settings().semantics().isAtLeast(Semantics.V3)) {
       return false;
     }
-    Simulation fresh = simulation.withoutFaults();
+    Simulation fresh = simulation.faultFree().start();
     Workload workload = Objects.requireNonNull(fresh.workload());
     new ProbeWriteRecoveryCheck(fresh, List.of()).probe(workload, recovery, bound);
     return !fresh.isStopped() && workload.awaitsProgress();

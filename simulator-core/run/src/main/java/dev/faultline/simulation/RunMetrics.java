@@ -8,7 +8,6 @@ import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricCollectorGroup;
-import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
@@ -20,9 +19,15 @@ import dev.faultline.metrics.OperationStatsAccumulator;
 import dev.faultline.metrics.StreamingOperationStats;
 import dev.faultline.metrics.SymptomCollector;
 import dev.faultline.metrics.Windows;
+import dev.faultline.network.Locality;
 import dev.faultline.network.Network;
 import dev.faultline.node.World;
 import dev.faultline.service.DefaultTimeout;
+import dev.faultline.service.Service;
+import dev.faultline.servicelevel.OperationDictionary;
+import dev.faultline.servicelevel.OperationLabels;
+import dev.faultline.servicelevel.ServiceLevelObjective;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
@@ -37,7 +42,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Collects the measurements of a run while it executes. */
 final class RunMetrics {
@@ -54,7 +60,12 @@ final class RunMetrics {
   private final List<MetricCollector> ownCollectors;
   private final MetricCollectorGroup collectors;
 
-  RunMetrics(Deployment<?> system, RunSettings settings, Options options, FaultInjector faults) {
+  RunMetrics(
+      Deployment<?> system,
+      RunSettings settings,
+      Options options,
+      FaultInjector faults,
+      Function<NodeId, Locality> localities) {
     long end = settings.duration().toNanos();
     List<Validation> gates = options.validations();
     this.period = new Period(settings.warmUp().toNanos(), end, Windows.of(end).length());
@@ -84,18 +95,22 @@ final class RunMetrics {
             .filter(load -> settings.replayed() || settings.operations().isEmpty())
             .map(WorkloadSettings::closedLoops)
             .orElse(0);
-    long timeout = settings.workload().map(load -> load.timeout().toNanos()).orElse(0L);
-    this.totals = new OperationStatsAccumulator(period, faults.times(), timeout, closedLoops > 0);
-    if (service.isPresent()
-        && DefaultTimeout.isLongRunning(GuardedDeployment.service(service.get(), system))) {
-      totals.ignoreOutages();
-    }
+    Optional<Service> offered = service.map(name -> GuardedDeployment.service(name, system));
+    this.totals =
+        new OperationStatsAccumulator(
+            period,
+            new ServiceLevels.Settings(
+                settings
+                    .extensions()
+                    .get(ServiceLevelObjective.class)
+                    .orElse(ServiceLevelObjective.DEFAULT),
+                period.from(),
+                closedLoops > 0,
+                offered.filter(DefaultTimeout::isLongRunning).isEmpty()),
+            new OperationDictionary(offered.map(Service::kinds).orElse(List.of()), localities));
     this.stats =
         keepsHistory ? Optional.empty() : Optional.of(new StreamingOperationStats(period, totals));
-    Consumer<LedgerEntry> count = stats.isPresent() ? stats.get()::add : totals::add;
-    this.counter =
-        new BatchingOperationCounter(
-            ownCollectors.isEmpty() ? count : count.andThen(this::passToCollectors));
+    this.counter = new BatchingOperationCounter(this::count);
     this.ledger = new Ledger(end, Optional.of(counter), keepsHistory, faults.times());
   }
 
@@ -109,10 +124,15 @@ final class RunMetrics {
         .toList();
   }
 
-  private void passToCollectors(LedgerEntry entry) {
+  private void count(LedgerEntry entry, boolean started, OperationLabels labels) {
+    if (stats.isPresent()) {
+      stats.get().ended(entry, started, labels);
+    } else {
+      totals.add(entry, started, labels);
+    }
     Operation operation = entry.operation();
     // Later operations, such as probes, belong to the recovery phase.
-    if (operation.intended() < period.until()) {
+    if (!ownCollectors.isEmpty() && operation.intended() < period.until()) {
       collectors.onOperation(operation.intended(), operation.completed(), entry.succeeded());
     }
   }
@@ -145,6 +165,17 @@ final class RunMetrics {
         .max(Comparator.comparingDouble(Saturation::utilisation));
   }
 
+  /** Sets what simulates the same seed without faults, if a figure needs it. */
+  void useBaseline(Supplier<ServiceLevels> withoutFaults) {
+    totals.useBaseline(withoutFaults);
+  }
+
+  /** Returns only the service levels of a run without faults that ended at this time. */
+  ServiceLevels serviceLevels(long end) {
+    counter.flush();
+    return OperationStatsAccumulator.serviceLevels(totals.breakdown(end, List.of(), List.of()));
+  }
+
   /** Returns the measurements of a run that ended at {@code end}, in virtual nanoseconds. */
   Readings read(
       World world,
@@ -170,15 +201,9 @@ final class RunMetrics {
           .servers()
           .forEach(server -> server.load().ifPresent(load -> servers.put(server.id(), load)));
     }
-    long firstActed =
-        faults.stream()
-            .filter(fault -> fault.skipped().isEmpty())
-            .mapToLong(FaultSpan::from)
-            .min()
-            .orElse(FaultTimes.NEVER);
     return new Readings(
         period,
-        stats.map(counted -> counted.tally(end, firstActed)),
+        stats.map(counted -> counted.tally(end, faults)),
         List.copyOf(servers.values()),
         servers.isEmpty() ? List.of() : groups(system, servers),
         severalOpen,
@@ -189,7 +214,7 @@ final class RunMetrics {
             ledger.interrupted(),
             stats.isPresent()
                 ? Optional.empty()
-                : Optional.of(totals.breakdown(end, firstActed, List.of())),
+                : Optional.of(totals.breakdown(end, faults, List.of())),
             closedLoops,
             saturation(cluster)),
         Optional.empty(),

@@ -66,6 +66,8 @@ final class RunPhaseDriver {
     simulation.contract().checkEnd(simulation.cluster(), invariantRunner, now);
     simulation.releaseNodes();
     List<FaultSpan> spans = simulation.faults().spans();
+    FaultFreeRuns faultFree = simulation.faultFree();
+    simulation.metrics().useBaseline(() -> faultFree.serviceLevelsUntil(now));
     Ending ending =
         new Ending(
             history,

@@ -47,17 +47,15 @@ public final class Simulation {
   private final Recorder recorder;
   private final InvariantRunner invariantRunner;
   private final ContractChecker contract;
+  private final FaultFreeRuns faultFree;
   private final List<FactWatch> watches = new ArrayList<>();
   private @Nullable LongConsumer beforeEach;
 
   /** Is told of each step of the set-up; null once the run is set up. */
   private @Nullable Runnable onSetUpStep;
 
-  /** Counts what is progress but no event: checked facts, and the set-up of the baseline. */
+  /** Counts what is progress but no event: checked facts. */
   private long steps;
-
-  /** The latest {@linkplain #withoutFaults fault-free rerun}, to which recovery is compared. */
-  private @Nullable Simulation baseline;
 
   /** A pending wait for a fact that matches a predicate. */
   private static final class FactWatch {
@@ -84,6 +82,7 @@ public final class Simulation {
     this.deployment = deployment;
     this.settings = settings;
     this.options = options;
+    this.faultFree = new FaultFreeRuns(deployment, settings, options.choices());
     this.wiring = new SimulationAssembler(deployment, settings, options, this::onFact, onSetUpStep);
     this.engine = wiring.engine;
     this.recorder = wiring.recorder;
@@ -354,34 +353,19 @@ public final class Simulation {
    * executing.
    */
   public long progress() {
-    Simulation other = baseline;
-    return events() + steps + (other == null ? 0 : other.progress());
+    return events() + steps + faultFree.progress();
   }
 
   // For the phases of the run.
 
-  /** Creates a new run with the same seed and no faults, observers or checks. */
-  Simulation withoutFaults() {
-    Options unwatched = Options.DEFAULT.checking(Optional.of(List.of()), List.of());
-    Simulation other =
-        new Simulation(
-            deployment,
-            settings
-                .withFaults(List.of(), List.of())
-                .with(Retention.SUMMARY)
-                .withWarmUp(Duration.ZERO),
-            options.choices().map(unwatched::choosing).orElse(unwatched),
-            () -> steps++);
-    baseline = other;
-    return other;
+  FaultFreeRuns faultFree() {
+    return faultFree;
   }
 
   /** Releases what the nodes of this run and of its baseline hold outside the simulation. */
   void releaseNodes() {
     wiring.releaseNodes();
-    if (baseline != null) {
-      baseline.releaseNodes();
-    }
+    faultFree.release();
   }
 
   /** Returns the total number of client sessions; a client without a pool has one. */

@@ -14,6 +14,7 @@ import dev.faultline.figures.MetricCollectorGroup;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.Network;
 import dev.faultline.network.NetworkSettings;
+import dev.faultline.network.Placement;
 import dev.faultline.node.Context;
 import dev.faultline.node.ExternalResourceOwner;
 import dev.faultline.node.Machine;
@@ -118,7 +119,8 @@ final class SimulationAssembler {
             .orElseGet(() -> settings.chance().choices(settings.seed(), settings.duration()));
     Ordinals ordinals = new Ordinals();
     NetworkSettings links = needs.applyTo(settings.network());
-    this.network = new Network(engine, recorder, choices, ordinals, links, settings.placement());
+    Placement placement = settings.placement();
+    this.network = new Network(engine, recorder, choices, ordinals, links, placement);
     this.world =
         new World(
             engine,
@@ -134,7 +136,7 @@ final class SimulationAssembler {
     this.faults =
         new FaultInjector(
             cluster, engine, network, recorder, choices, settings.duration().toNanos());
-    this.metrics = new RunMetrics(deployment, settings, options, faults);
+    this.metrics = new RunMetrics(deployment, settings, options, faults, placement::locality);
     this.observers =
         Stream.concat(observersOf(options), DefinedTrigger.observers(settings, faults))
             .toArray(FactObserver[]::new);

@@ -1,7 +1,10 @@
 package dev.faultline.workload;
 
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Node;
+import dev.faultline.servicelevel.OperationLabels;
+import java.util.List;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
@@ -30,11 +33,30 @@ public interface Client<M, O, R> extends Node<M> {
   void invoke(O operation, Consumer<Outcome<R>> done);
 
   /**
-   * Starts an operation with a known timeout; runs call this overload.
+   * Starts an operation with a known timeout.
    *
    * @param timeoutNanos the timeout, counted from now
    */
   default void invoke(O operation, long timeoutNanos, Consumer<Outcome<R>> done) {
     invoke(operation, done);
+  }
+
+  /**
+   * Starts an operation that the client may label until it ends; runs call this overload. Override
+   * it to name errors, or subjects that {@link #subjects} cannot know in advance. A client that
+   * delegates to another passes the labels on.
+   */
+  default void invoke(
+      O operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<R>> done) {
+    subjects(operation).forEach(labels::subject);
+    invoke(operation, timeoutNanos, done);
+  }
+
+  /**
+   * Returns the parts of the system that an operation needs, such as its shard; see {@link
+   * OperationLabels#subject}. It must not change the client's state or draw random values.
+   */
+  default List<MetricSubject> subjects(O operation) {
+    return List.of();
   }
 }

@@ -6,6 +6,7 @@ import dev.faultline.engine.Receiver;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Machine;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.Tape;
 import dev.faultline.values.Capacity;
@@ -90,6 +91,7 @@ final class ClientDriver {
     private final long invoked = engine.now();
     private final long deadline = invoked + timeout;
     private final long incarnation = machine.incarnation();
+    private final OperationLabels labels = new OperationLabels();
     private final long id;
     private boolean isOpen;
     private @Nullable OpenOperation older;
@@ -109,7 +111,7 @@ final class ClientDriver {
       }
       if (machine.program() instanceof Client<?, ?, ?> client) {
         ((Client<?, Object, Object>) client)
-            .invoke(due.operation(), Math.max(0, deadline - engine.now()), this);
+            .invoke(due.operation(), Math.max(0, deadline - engine.now()), labels, this);
       }
     }
 
@@ -246,9 +248,9 @@ final class ClientDriver {
         ended = expired.ended(new Outcome.Failed<>(Operation.CLIENT_BUSY));
       }
       if (clientDied) {
-        ledger.endWithClient(ended, false);
+        ledger.endWithClient(ended, false, expired.labels);
       } else {
-        ledger.end(ended, false);
+        ledger.end(ended, false, expired.labels);
       }
       processes.release(expired.process);
       first = queue.peek();
@@ -305,13 +307,13 @@ final class ClientDriver {
   private Operation close(OpenOperation operation, Outcome<?> outcome, boolean isCutOff) {
     Operation ended = operation.ended(outcome);
     if (isDownAfterCrash()) {
-      ledger.endAtCrash(ended, operation.isOpen);
+      ledger.endAtCrash(ended, operation.isOpen, operation.labels);
     } else if (outcome instanceof Outcome.Unknown<?> && operation.hasLostItsClient()) {
-      ledger.endWithClient(ended, operation.isOpen);
+      ledger.endWithClient(ended, operation.isOpen, operation.labels);
     } else if (isCutOff) {
-      ledger.cutOff(ended, true, engine.now() - operation.due.time(), timeout);
+      ledger.cutOff(ended, true, operation.labels, engine.now() - operation.due.time(), timeout);
     } else {
-      ledger.end(ended, operation.isOpen);
+      ledger.end(ended, operation.isOpen, operation.labels);
     }
     if (operation.isOpen) {
       unlink(operation);
@@ -491,9 +493,9 @@ final class ClientDriver {
     Operation ended =
         new Operation(id, machine.id(), process, due.operation(), outcome, due.time(), time, time);
     if (dropped.clientDied()) {
-      ledger.endWithClient(ended, false);
+      ledger.endWithClient(ended, false, new OperationLabels());
     } else {
-      ledger.cutOff(ended, false, dropped.behind(), dropped.timeout());
+      ledger.cutOff(ended, false, new OperationLabels(), dropped.behind(), dropped.timeout());
     }
     processes.release(process);
   }

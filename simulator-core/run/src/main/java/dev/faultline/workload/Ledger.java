@@ -7,6 +7,7 @@ import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Outcome;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,13 +95,14 @@ public final class Ledger {
   }
 
   /** Records an operation that ended normally: with a result, an error or its timeout. */
-  void end(Operation operation, boolean started) {
+  void end(Operation operation, boolean started, OperationLabels labels) {
     if (stalled && operation.outcome() instanceof Outcome.Ok<?>) {
       long age = end - operation.intended();
       if (age > 0 && age >= ages.grace(true)) {
         interrupt(
             new LedgerEntry(operation, OperationClass.OPEN_AT_END, true, OptionalLong.of(age)),
-            started);
+            started,
+            labels);
         return;
       }
     }
@@ -108,7 +110,7 @@ public final class Ledger {
     if (entry.succeeded()) {
       ages.recordSuccess(operation, faults.first());
     }
-    enter(entry, started);
+    enter(entry, started, labels);
   }
 
   /**
@@ -122,24 +124,28 @@ public final class Ledger {
   void endFaultPhase(long[] scheduledTimes, boolean saturated) {
     long limit = saturated ? Math.min(ages.backlog(), ages.overdue()) : ages.overdue();
     long overdue = Arrays.stream(scheduledTimes).filter(time -> end - time >= limit).count();
-    stalled = overdue > 0 && overdue * STALLED_ONE_IN >= scheduledTimes.length;
+    long oldest = Arrays.stream(scheduledTimes).min().orElse(end);
+    boolean isOnlySlow =
+        !saturated && ages.stillAnswersAfter(end - oldest, faults.changeUpTo(end - 1));
+    stalled = overdue > 0 && overdue * STALLED_ONE_IN >= scheduledTimes.length && !isOnlySlow;
   }
 
   /** Records an operation that ended without a result some time after its client crashed. */
-  void endWithClient(Operation operation, boolean started) {
-    interrupt(LedgerEntry.of(operation, OperationClass.CLIENT_DIED), started);
+  void endWithClient(Operation operation, boolean started, OperationLabels labels) {
+    interrupt(LedgerEntry.of(operation, OperationClass.CLIENT_DIED), started, labels);
   }
 
   /**
    * Records an operation that ended because its client crashed. It counts against availability only
    * if it had already waited far longer than normal.
    */
-  void endAtCrash(Operation operation, boolean started) {
+  void endAtCrash(Operation operation, boolean started, OperationLabels labels) {
     boolean counted =
         operation.completed() - Math.max(operation.intended(), faults.first()) >= ages.overdue();
     interrupt(
         new LedgerEntry(operation, OperationClass.CLIENT_DIED, counted, OptionalLong.empty()),
-        started);
+        started,
+        labels);
   }
 
   /**
@@ -148,7 +154,8 @@ public final class Ledger {
    * @param behind nanoseconds since it, or the oldest operation ahead of it, was scheduled
    * @param timeout the timeout of operations, in nanoseconds
    */
-  void cutOff(Operation operation, boolean started, long behind, long timeout) {
+  void cutOff(
+      Operation operation, boolean started, OperationLabels labels, long behind, long timeout) {
     boolean neverStarted = !started && behind >= Math.min(ages.backlog(), timeout);
     interrupt(
         new LedgerEntry(
@@ -156,18 +163,20 @@ public final class Ledger {
             neverStarted ? OperationClass.NEVER_STARTED : OperationClass.OPEN_AT_END,
             neverStarted || behind >= ages.grace(started),
             OptionalLong.of(behind)),
-        started);
+        started,
+        labels);
   }
 
-  private void interrupt(LedgerEntry entry, boolean started) {
+  private void interrupt(LedgerEntry entry, boolean started, OperationLabels labels) {
     if (keepsHistory) {
       interrupted.put(entry.operation().id(), entry);
     }
-    enter(entry, started);
+    enter(entry, started, labels);
   }
 
-  private void enter(LedgerEntry entry, boolean started) {
+  private void enter(LedgerEntry entry, boolean started, OperationLabels labels) {
     Operation operation = entry.operation();
+    labels.end();
     if (operation.intended() < end) {
       owed--;
     }
@@ -178,7 +187,7 @@ public final class Ledger {
       history.end(operation);
     }
     if (counter != null) {
-      counter.ended(entry, started);
+      counter.ended(entry, started, labels);
     }
   }
 

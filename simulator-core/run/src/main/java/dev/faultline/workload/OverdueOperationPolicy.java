@@ -2,6 +2,7 @@ package dev.faultline.workload;
 
 import dev.faultline.history.Latencies;
 import dev.faultline.history.Operation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how long an operation must have waited, when the end of the load or run cuts it off, to
@@ -27,6 +28,9 @@ final class OverdueOperationPolicy {
   private double firstTenthNanos;
   private long fastest = Long.MAX_VALUE;
 
+  /** The slowest of the recent successes that took at least {@link #LONG_WAIT}. */
+  private @Nullable Operation slowest;
+
   OverdueOperationPolicy(long end) {
     this.end = end;
   }
@@ -42,10 +46,40 @@ final class OverdueOperationPolicy {
       // Only a p99 above half of LONG_WAIT matters; storing 0 for the rest keeps them in cache.
       firstQuarter.add(took < LONG_WAIT / 2 ? 0 : took);
     }
+    if (now < end
+        && took >= LONG_WAIT
+        && (slowest == null || !isRecent(slowest, now) || isAboutAsLong(took, took(slowest)))) {
+      slowest = success;
+    }
     if (now < end / 10) {
       firstTenth++;
       firstTenthNanos += (double) took;
     }
+  }
+
+  /**
+   * Returns whether operations that waited this long were still succeeding when the fault phase
+   * ended. Open operations of that age are then slow, and not stalled.
+   *
+   * @param lastChange when a fault last started or ended; what began earlier is no evidence
+   */
+  boolean stillAnswersAfter(long age, long lastChange) {
+    return slowest != null
+        && slowest.invoked() >= lastChange
+        && isRecent(slowest, end)
+        && isAboutAsLong(took(slowest), age);
+  }
+
+  private static long took(Operation success) {
+    return success.completed() - success.invoked();
+  }
+
+  private static boolean isRecent(Operation success, long now) {
+    return now - success.completed() < took(success) / 2;
+  }
+
+  private static boolean isAboutAsLong(long time, long other) {
+    return time >= other - other / 10;
   }
 
   /** Returns the age below which an operation cut off at the end counts as running, not lost. */

@@ -8,6 +8,7 @@ import dev.faultline.node.MultiSessionNode;
 import dev.faultline.node.Node;
 import dev.faultline.node.Shutdown;
 import dev.faultline.node.Termination;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.trace.Level;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
@@ -73,11 +74,16 @@ public final class SessionPool<M>
       this.client = client;
     }
 
-    void invoke(Object operation, long timeoutNanos, Consumer<Outcome<Object>> done) {
+    void invoke(
+        Object operation,
+        long timeoutNanos,
+        OperationLabels labels,
+        Consumer<Outcome<Object>> done) {
       long invocation = ++invocations;
       client.invoke(
           operation,
           timeoutNanos,
+          labels,
           outcome -> {
             if (invocation == invocations) {
               busyUntil = 0;
@@ -135,14 +141,20 @@ public final class SessionPool<M>
         "an operation on a session pool must be invoked with a timeout");
   }
 
-  /** Starts an operation on the first idle session, so a light load uses few, warm sessions. */
   @Override
   public void invoke(Object operation, long timeoutNanos, Consumer<Outcome<Object>> done) {
+    invoke(operation, timeoutNanos, new OperationLabels(), done);
+  }
+
+  /** Starts an operation on the first idle session, so a light load uses few, warm sessions. */
+  @Override
+  public void invoke(
+      Object operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Object>> done) {
     long time = now.getAsLong();
     for (Session<M> session : sessions) {
       if (session.busyUntil <= time) {
         session.busyUntil = time + timeoutNanos;
-        session.invoke(operation, timeoutNanos, done);
+        session.invoke(operation, timeoutNanos, labels, done);
         return;
       }
     }
@@ -152,7 +164,7 @@ public final class SessionPool<M>
     context.report(new PoolSize(sessions.size()));
     opened.client.start();
     // Work deferred by start() runs first, as it would on a separate machine.
-    context.defer(() -> opened.invoke(operation, timeoutNanos, done));
+    context.defer(() -> opened.invoke(operation, timeoutNanos, labels, done));
   }
 
   @Override

@@ -7,16 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
-import dev.faultline.history.FaultTimes;
-import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
 import dev.faultline.history.Symptoms;
-import dev.faultline.metrics.OperationStatsAccumulator;
 import dev.faultline.trace.Effectuation;
-import dev.faultline.values.NodeId;
-import dev.faultline.work.Period;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -56,24 +49,5 @@ class RunMetricsTest {
     FaultRule rule = new FaultRule("a", every, Optional.empty(), crash("n1"));
 
     assertThat(duplicatesAfterManyOthers(new Runs().rule(rule))).contains(1L);
-  }
-
-  @Test
-  void aFaultInterruptsWhatEndsAtItsInstantWhateverTheSizeOfABatch() {
-    FaultTimes faults = new FaultTimes();
-    OperationStatsAccumulator totals =
-        new OperationStatsAccumulator(new Period(0, 10 * SECOND, SECOND), faults);
-    BatchingOperationCounter counter = new BatchingOperationCounter(totals::add);
-    Record request = new Stage.Note("request");
-    Outcome<Object> timeout = new Outcome.Unknown<>();
-    for (int id = 0; id < 2000; id++) {
-      counter.ended(new Operation(id, NodeId.of("c1"), id, request, timeout, 0, 0, SECOND), true);
-    }
-    faults.began(SECOND);
-    counter.flush();
-
-    assertThat(totals.breakdown(10 * SECOND, SECOND, List.of()).disruptions().buckets())
-        .singleElement()
-        .satisfies(bucket -> assertThat(bucket.interrupted()).isEqualTo(2000));
   }
 }

@@ -67,7 +67,7 @@ public final class ComparisonJson {
         json,
         "longestOutageMillis",
         Optional.of(measures.longestOutage())
-            .filter(nanos -> result.traffic().disruptions().measuresOutages()));
+            .filter(nanos -> result.traffic().serviceLevels().measuresOutages()));
     number("messagesPerOperation", measures.messagesPerOperation());
     number("syncsPerOperation", measures.syncsPerOperation());
     result

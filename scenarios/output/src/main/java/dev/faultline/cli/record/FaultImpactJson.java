@@ -23,6 +23,7 @@ final class FaultImpactJson {
         symptoms.writesLost().map(Symptoms.Counts::total));
 
     Consumer<FaultImpact> members = impact -> fault(json, impact);
+    members = members.andThen(new ServiceLevelJson(json, result)::phases);
     for (RunOutputPlugin plugin : PluginLoader.providers(RunOutputPlugin.class)) {
       members = members.andThen(plugin.faultMembers(json, result));
     }

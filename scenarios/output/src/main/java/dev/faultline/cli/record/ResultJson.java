@@ -180,14 +180,15 @@ public final class ResultJson {
     json.writeNumberProperty("share", JsonHelpers.truncated(availability.share(), 6));
     json.writeNumberProperty("counted", availability.due());
     json.writeNumberProperty("succeeded", availability.succeeded());
-    if (result.traffic().disruptions().measuresOutages()) {
+    if (result.traffic().serviceLevels().measuresOutages()) {
       json.writeNumberProperty(
           "outageThresholdMillis",
-          JsonValues.millis(result.traffic().disruptions().outageThreshold()));
+          JsonValues.millis(result.traffic().serviceLevels().objective().nanos()));
     } else {
       json.writeNullProperty("outageThresholdMillis");
     }
     outages(json, availability.outages());
+    new ServiceLevelJson(json, result).availability();
     json.writeObjectPropertyStart("byKind");
     result
         .traffic()

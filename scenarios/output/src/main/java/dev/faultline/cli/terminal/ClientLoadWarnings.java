@@ -43,7 +43,10 @@ public class ClientLoadWarnings {
     int loops = result.readings().ledger().closedLoops();
     Period period = result.readings().period();
     Span measured = new Span(period.from(), Math.min(period.until(), result.end()));
-    double share = loops == 0 ? 0 : result.traffic().disruptions().blocked().share(measured, loops);
+    double share =
+        loops == 0
+            ? 0
+            : result.traffic().serviceLevels().blockedClients().time().share(measured, loops);
     long outages =
         result.availability().outages().stream().mapToLong(each -> each.to() - each.from()).sum();
     return share - (double) outages / (double) (measured.to() - measured.from()) >= NOTABLE_WAIT

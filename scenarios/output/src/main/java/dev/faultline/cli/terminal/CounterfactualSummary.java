@@ -86,7 +86,7 @@ public final class CounterfactualSummary {
         ComparisonTable.availability(before),
         ComparisonTable.availability(after),
         points(after.availability().share() - before.availability().share()));
-    if (recorded.result().traffic().disruptions().measuresOutages()) {
+    if (recorded.result().traffic().serviceLevels().measuresOutages()) {
       line(
           "longest outage",
           outage(before),

@@ -25,7 +25,7 @@ public final class FaultImpactTable {
   static void write(Rows rows, RunResult result, NodeNames nodes, Ink ink) {
     var report = result.impactReport();
     List<FaultImpact> impacts = report.faults();
-    boolean measuresOutages = result.traffic().disruptions().measuresOutages();
+    boolean measuresOutages = result.traffic().serviceLevels().measuresOutages();
     if (impacts.stream()
         .allMatch(impact ->
             impact.share().isEmpty()
@@ -59,6 +59,7 @@ public final class FaultImpactTable {
     if (!notes.isEmpty()) {
       rows.items("", notes);
     }
+    LatencyPhaseFormatter.of(shown, result).ifPresent(words -> rows.row("phases", words));
   }
 
   private static List<FaultImpact> worst(List<FaultImpact> impacts) {

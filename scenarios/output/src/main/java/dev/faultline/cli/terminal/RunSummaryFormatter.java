@@ -11,8 +11,6 @@ import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.Symptoms;
-import dev.faultline.history.Tally;
-import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.WindowedThreshold;
@@ -22,23 +20,18 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
-import dev.faultline.values.Rounding;
 import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Formats the terminal summary of a run, the most important parts first. */
 public final class RunSummaryFormatter {
-  private static final int SHOWN_OUTAGES = 4;
-  private static final int SIGNIFICANT_DEVIATIONS = 4;
-
   private final Ink ink;
   private final CompletedRun run;
   private final RunResult result;
@@ -149,8 +142,7 @@ public final class RunSummaryFormatter {
         .latency()
         .ifPresent(latency -> rows.row("latency", mean() + latency(latency) + ofSuccesses()));
     if (!result.endedInWarmUp()) {
-      rows.row("availability", availability(result.availability()));
-      kinds(result.traffic().byKind());
+      new AvailabilityPrinter(rows, result).write();
     }
     MetricsPrinter.sections(
         rows, result.measurements(), MetricReportSection.Position.OPERATIONS, ink);
@@ -170,24 +162,6 @@ public final class RunSummaryFormatter {
     return hidesLosses || (hasGate && result.traffic().measured().unanswered().count() > 0)
         ? " · successes only"
         : "";
-  }
-
-  /** Adds availability by operation kind, if any kind differs significantly from the total. */
-  private void kinds(SortedMap<String, Tally.Served> kinds) {
-    double share = result.availability().share();
-    if (kinds.values().stream()
-        .anyMatch(kind ->
-            Math.abs(kind.share() - share)
-                > SIGNIFICANT_DEVIATIONS * Math.sqrt(share * (1 - share) / kind.due()))) {
-      rows.items(
-          "",
-          kinds.entrySet().stream()
-              .map(kind ->
-                  kind.getKey()
-                      + " "
-                      + NumberFormats.percent(kind.getValue().share(), Rounding.DOWN))
-              .toList());
-    }
   }
 
   private void total(String name, Optional<Symptoms.Counts> counts, String thing, String fate) {
@@ -212,24 +186,6 @@ public final class RunSummaryFormatter {
         + NumberFormats.duration(latency.p99())
         + " · max "
         + NumberFormats.duration(latency.max());
-  }
-
-  private String availability(Availability availability) {
-    List<Availability.Outage> outages = availability.outages();
-    if (availability.due() == 0) {
-      return "no operations were measured";
-    }
-    String share = NumberFormats.percent(availability.share(), Rounding.DOWN);
-    if (!result.traffic().disruptions().measuresOutages()) {
-      return share + " · outages are not measured for long operations";
-    }
-    if (outages.isEmpty()) {
-      return share + " · no outage";
-    }
-    return share
-        + NumberFormats.plural(outages.size(), " · outage ", " · outages ")
-        + AbbreviatedLists.inLine(
-            outages, SHOWN_OUTAGES, outage -> NumberFormats.stretch(outage.from(), outage.to()));
   }
 
   /** Lists each violated or undecided check by name, and counts the passed ones by name prefix. */

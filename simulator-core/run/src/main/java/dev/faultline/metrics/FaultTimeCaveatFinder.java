@@ -3,61 +3,105 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
+import dev.faultline.history.Tally.Span;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds reasons to doubt a pass of the {@code timeToDetect} gate: lasting harm that a detection
- * within the limit should have ended.
+ * Finds reasons why a run cannot show that its faults met a limit on the time to detect or recover.
  */
-final class DetectionTimeCaveatFinder {
+final class FaultTimeCaveatFinder {
+  private static final long SECOND = 1_000_000_000;
+
   private final long limit;
+  private final Ending ending;
+  private final Optional<FaultImpactAnalysis> analysis;
   private final List<FaultImpact> impacts;
-  private final FaultImpactPeriods periods;
-  private final Disruptions found;
-  private final Supplier<RecoveryTimeCaveatFinder> hiddenDegradation;
+  private final ServiceLevels levels;
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
 
-  DetectionTimeCaveatFinder(Threshold limit, List<FaultImpact> impacts, Ending ending) {
+  FaultTimeCaveatFinder(Threshold limit, Ending ending) {
     this.limit = (long) limit.limit();
-    this.impacts = impacts;
-    this.periods = new FaultImpactPeriods(impacts, ending.duration());
-    this.found = Traffic.of(ending).disruptions();
-    this.hiddenDegradation = () -> new RecoveryTimeCaveatFinder(limit, impacts, ending);
+    this.ending = ending;
+    this.analysis = FaultImpactAnalysis.of(ending);
+    this.impacts = FaultImpactAnalysis.perFault(analysis);
+    this.levels = Traffic.of(ending).serviceLevels();
     this.suspicions = FaultImpactAnalysis.suspicionsByTime(ending);
   }
 
-  /** Returns whether responses stayed slow past the detection limit, as retries can hide losses. */
+  /**
+   * Returns whether slow successes lasted beyond the limit and the dips, as when retries hide
+   * losses.
+   */
   boolean isSlowAfterLimit(FaultImpact impact) {
-    // Time spent queued at a busy client is not attributed to the system.
-    return periods.isSlow(
-        found,
-        impact,
-        impact.fault().from() + limit,
-        impact.until(),
-        FaultImpactPeriods.byCount(
-            bucket -> bucket.slowest() >= found.outageThreshold() ? bucket.slow() : 0));
+    return withSlowdowns(impact).nanos() > Math.max(limit, impact.recover().nanos());
   }
 
-  /** Returns the first reason why a pass is inconclusive. */
-  Optional<String> caveat() {
+  private TimeTo withSlowdowns(FaultImpact impact) {
+    return analysis.orElseThrow().recoveryFromSlowdown(impact);
+  }
+
+  /** Returns the first reason to doubt that service recovered in time from the selected faults. */
+  Optional<String> ofRecovery(Predicate<FaultImpact> which) {
+    List<FaultImpact> selected = impacts.stream().filter(which).toList();
+    if (selected.isEmpty()) {
+      return Optional.empty();
+    }
+    if (!levels.measuresOutages()) {
+      return Optional.of(ThresholdResultBuilder.NO_RECOVERY_TIME);
+    }
+    if (!levels.objective().isMissedBy(limit + 1)) {
+      return Optional.of(
+          "a stall of less than "
+              + ThresholdResultBuilder.time(levels.objective().nanos())
+              + " is not slow; lower slo.latency to measure it");
+    }
+    return selected.stream()
+        .flatMap(impact -> ofRecovery(impact).map(why -> impact.inWords() + ": " + why).stream())
+        .findFirst();
+  }
+
+  private Optional<String> ofRecovery(FaultImpact impact) {
+    long deadline = impact.fault().from() + limit;
+    // The next fault also holds up the operations that are in progress when it begins.
+    long next = levels.faults().startAfter(impact.fault().from());
+    long undisturbed = next == ending.duration() ? next : next - levels.objective().nanos();
+    if (CoordinatedOmission.of(ending)
+        .exceeds(0, new Span(deadline, Math.min(deadline + SECOND, undisturbed)))) {
+      return Optional.of(
+          "clients were still waiting when the time limit was reached, and "
+              + CoordinatedOmission.WHY);
+    }
+    if (isSlowAfterLimit(impact)) {
+      return Optional.of(
+          "operations took over "
+              + ThresholdResultBuilder.time(levels.objective().nanos())
+              + " for "
+              + ThresholdResultBuilder.time(withSlowdowns(impact).nanos())
+              + "; state slo.latency to decide whether that counts");
+    }
+    long served = levels.firstSuccessFrom(impact.fault().from()).orElse(Long.MAX_VALUE);
+    return served > deadline && deadline < Math.min(impact.until(), undisturbed)
+        ? Optional.of(
+            "no operation succeeded within the time limit; raise workload.rate to see when service was back")
+        : Optional.empty();
+  }
+
+  /** Returns the first reason to doubt that each fault that needed it was detected in time. */
+  Optional<String> ofDetection() {
     return partlySuspected().or(this::suspectedLate).or(this::unnoticedHarm);
   }
 
-  /**
-   * Returns a reason for an undecided verdict if service may not have recovered in time after an
-   * undetected fault. A pass assumes that it did.
-   */
+  /** A pass assumes that service recovered in time from the faults that went unnoticed. */
   private Optional<String> unnoticedHarm() {
-    return hiddenDegradation
-        .get()
-        .caveat(impact -> impact.detect().stayedOut() && impact.detect().nanos() > limit)
+    return ofRecovery(impact -> impact.detect().stayedOut() && impact.detect().nanos() > limit)
         .map(why ->
             "the fault was not detected, and recovery may have required its detection; " + why);
   }

@@ -1,0 +1,197 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.history.OperationClass;
+import dev.faultline.history.Tally;
+import dev.faultline.metrics.Availability;
+import dev.faultline.servicelevel.FailureReason;
+import dev.faultline.servicelevel.OperationDictionary;
+import dev.faultline.servicelevel.OperationLog;
+import dev.faultline.servicelevel.OutageGroup;
+import dev.faultline.servicelevel.OutageResolution;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.SubjectOutage;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/** Prints the availability of a run, its worst partial outage, and why operations were lost. */
+final class AvailabilityPrinter {
+  private static final int SHOWN_OUTAGES = 4;
+  private static final int SHOWN_REASONS = 4;
+  private static final int LONGEST_ERROR = 50;
+  private static final int SIGNIFICANT_DEVIATIONS = 4;
+
+  /** A coarser resolution than this is worth a remark. */
+  private static final long NOTABLE_RESOLUTION = 2_000_000_000;
+
+  private final Rows rows;
+  private final RunResult result;
+  private final Availability availability;
+  private final ServiceLevels levels;
+  private final long warmUp;
+
+  AvailabilityPrinter(Rows rows, RunResult result) {
+    this.rows = rows;
+    this.result = result;
+    this.availability = result.availability();
+    this.levels = result.traffic().serviceLevels();
+    this.warmUp = result.readings().period().from();
+  }
+
+  void write() {
+    if (availability.due() == 0) {
+      rows.row("availability", "no operations were measured");
+      return;
+    }
+    List<String> items = new ArrayList<>(List.of(percent(availability.share())));
+    slow().ifPresent(items::add);
+    totalOutages().ifPresent(items::add);
+    rows.row("availability", String.join(" · ", items));
+    kinds(result.traffic().byKind());
+    partialOutages().ifPresent(words -> rows.row("outage", words));
+    losses();
+    rows.sentences("estimated", estimates());
+  }
+
+  private static String percent(double share) {
+    return NumberFormats.percent(share, Rounding.DOWN);
+  }
+
+  private Optional<String> slow() {
+    if (availability.succeeded() == 0
+        || (!levels.measuresOutages() && !levels.objective().isStated())) {
+      return Optional.empty();
+    }
+    long slow = levels.slow(warmUp, Long.MAX_VALUE);
+    return Optional.of(
+        (slow == 0 ? "none" : NumberFormats.count(slow))
+            + " slow (over "
+            + NumberFormats.duration(levels.objective().nanos())
+            + ")");
+  }
+
+  private Optional<String> totalOutages() {
+    if (!levels.measuresOutages()) {
+      return Optional.of("outages are not measured for long operations");
+    }
+    List<SubjectOutage> all = levels.outages(warmUp, Long.MAX_VALUE);
+    if (all.isEmpty()) {
+      return Optional.of("no outage" + resolution());
+    }
+    List<SubjectOutage> total = all.stream().filter(each -> each.subject().isAll()).toList();
+    if (total.size() > SHOWN_OUTAGES) {
+      SubjectOutage longest =
+          Collections.max(total, Comparator.comparingLong(SubjectOutage::length));
+      return Optional.of(
+          NumberFormats.count(total.size(), "outage")
+              + " of "
+              + NumberFormats.duration(total.stream().mapToLong(SubjectOutage::length).sum())
+              + " in all, the longest "
+              + span(longest));
+    }
+    return total.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            NumberFormats.plural(total.size(), "outage ", "outages ")
+                + total.stream().map(AvailabilityPrinter::span).collect(Collectors.joining(", ")));
+  }
+
+  private static String span(SubjectOutage outage) {
+    return NumberFormats.stretch(outage.from(), outage.to());
+  }
+
+  private String resolution() {
+    boolean isCalm = levels.faults().isEmpty() && availability.share() == 1;
+    return levels
+        .resolution()
+        .map(OutageResolution::total)
+        .filter(
+            nanos -> !isCalm && nanos >= NOTABLE_RESOLUTION && levels.objective().isMissedBy(nanos))
+        .map(nanos -> " (up to " + NumberFormats.duration(nanos) + " not measurable at this rate)")
+        .orElse("");
+  }
+
+  /** Describes the worst, from its true start even if that lies in the warm-up. */
+  private Optional<String> partialOutages() {
+    List<OutageGroup> groups =
+        OutageGroup.of(
+            levels.outages().stream()
+                .filter(each -> each.to() > warmUp && !each.subject().isAll())
+                .toList());
+    String more =
+        groups.size() > 1
+            ? ", and " + NumberFormats.count(groups.size() - 1L, "more partial outage")
+            : "";
+    return groups.stream().findFirst().map(worst -> worst.inWords() + more);
+  }
+
+  /** Adds availability by operation kind, if any kind differs significantly from the total. */
+  private void kinds(SortedMap<String, Tally.Served> kinds) {
+    double share = availability.share();
+    if (kinds.values().stream()
+        .anyMatch(kind ->
+            Math.abs(kind.share() - share)
+                > SIGNIFICANT_DEVIATIONS * Math.sqrt(share * (1 - share) / kind.due()))) {
+      rows.items(
+          "",
+          kinds.entrySet().stream()
+              .map(kind -> kind.getKey() + " " + percent(kind.getValue().share()))
+              .toList());
+    }
+  }
+
+  /** Lists the reasons, unless the row of operations already shows them. */
+  private void losses() {
+    List<FailureReason.Count> all = levels.failures(warmUp, Long.MAX_VALUE);
+    if (all.stream()
+        .map(FailureReason.Count::reason)
+        .allMatch(
+            reason -> reason.error().isEmpty() && reason.type() != OperationClass.OPEN_AT_END)) {
+      return;
+    }
+    List<String> items = new ArrayList<>();
+    all.stream()
+        .limit(SHOWN_REASONS)
+        .forEach(each ->
+            items.add(NumberFormats.count(each.operations()) + " " + inWords(each.reason())));
+    long others = all.stream().skip(SHOWN_REASONS).mapToLong(FailureReason.Count::operations).sum();
+    if (others > 0) {
+      items.add(NumberFormats.count(others) + " for other reasons");
+    }
+    rows.items("losses", items);
+  }
+
+  private static String inWords(FailureReason reason) {
+    return new FailureReason(
+            reason.type(),
+            reason
+                .error()
+                .map(name ->
+                    name.length() > LONGEST_ERROR ? name.substring(0, LONGEST_ERROR) + "…" : name))
+        .inWords();
+  }
+
+  private List<String> estimates() {
+    List<String> notes = new ArrayList<>();
+    if (levels.isSample()) {
+      notes.add(
+          "outages and the figures of faults come from a sample of up to "
+              + NumberFormats.count(OperationLog.CAPACITY, "operation"));
+    }
+    if (levels.groupsSubjects()) {
+      notes.add(
+          "subjects beyond the first "
+              + NumberFormats.count(OperationDictionary.MAX_SUBJECTS)
+              + " of a kind are grouped as "
+              + OperationDictionary.OTHERS);
+    }
+    return notes;
+  }
+}

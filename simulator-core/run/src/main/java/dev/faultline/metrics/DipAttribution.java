@@ -1,0 +1,159 @@
+package dev.faultline.metrics;
+
+import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Disruptions;
+import dev.faultline.servicelevel.Dip;
+import dev.faultline.servicelevel.FaultTimeline;
+import dev.faultline.servicelevel.ServiceLevels;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Assigns the dips of a run to its faults, which are given by index, and times their recovery. */
+final class DipAttribution {
+  /** A dip that begins this soon after a fault's start or end is caused by it. */
+  private static final long NEAR = 1_000_000_000;
+
+  private final List<FaultSpan> faults;
+  private final ServiceLevels levels;
+  private final FaultTimeline timeline;
+  private final long planned;
+  private final NavigableMap<Long, List<Integer>> byStart = new TreeMap<>();
+  private final NavigableMap<Long, List<Integer>> byEnd = new TreeMap<>();
+  private final List<List<Dip>> dipsByFault = new ArrayList<>();
+  private final List<Dip> unexplained = new ArrayList<>();
+
+  /**
+   * Assigns dips, given in time order.
+   *
+   * @param planned the planned end of the fault phase
+   */
+  DipAttribution(List<FaultSpan> faults, List<Dip> dips, ServiceLevels levels, long planned) {
+    this.faults = faults;
+    this.levels = levels;
+    this.timeline = levels.faults();
+    this.planned = planned;
+    for (int i = 0; i < faults.size(); i++) {
+      byStart.computeIfAbsent(faults.get(i).from(), time -> new ArrayList<>()).add(i);
+      byEnd.computeIfAbsent(faults.get(i).spent(), time -> new ArrayList<>()).add(i);
+      dipsByFault.add(new ArrayList<>());
+    }
+    long lastEnd = 0;
+    for (Dip dip : dips) {
+      List<Integer> owners = new ArrayList<>(causes(dip, lastEnd));
+      byStart.subMap(dip.from(), false, dip.to(), false).values().forEach(owners::addAll);
+      owners.forEach(fault -> dipsByFault.get(fault).add(dip));
+      if (!owners.isEmpty()) {
+        lastEnd = dip.to();
+      } else if (!dip.hasOutage()) {
+        unexplained.add(dip);
+      }
+    }
+  }
+
+  /** Returns the faults that a dip follows; it also belongs to those that start during it. */
+  private List<Integer> causes(Dip dip, long previousDip) {
+    long change = timeline.changeUpTo(dip.from());
+    long next = timeline.startAfter(dip.from());
+    // A fault also hits the operations in progress, so its dip may begin just before it.
+    boolean precedesItsFault =
+        next < Math.min(dip.to(), timeline.until())
+            && next - dip.from() < dip.from() - timeline.startUpTo(dip.from())
+            && !levels.objective().isMissedBy(next - dip.from());
+    if (dip.from() < timeline.first()
+        || precedesItsFault
+        || (dip.from() - change >= NEAR && isInBaseline(dip))) {
+      return List.of();
+    }
+    if (byStart.containsKey(change) && isActive(byStart.get(change), dip.from())) {
+      return byStart.get(change);
+    }
+    List<Integer> latest = byStart.getOrDefault(change, byEnd.getOrDefault(change, List.of()));
+    if (dip.from() - Math.max(change, previousDip) < Disruptions.QUIET) {
+      return latest;
+    }
+    return byStart.headMap(change, true).reversed().values().stream()
+        .filter(started -> isActive(started, dip.from()))
+        .findFirst()
+        .map(started -> started.stream().filter(i -> faults.get(i).spent() > dip.from()).toList())
+        .orElse(dip.hasOutage() ? latest : List.of());
+  }
+
+  private boolean isActive(List<Integer> started, long time) {
+    return started.stream().anyMatch(fault -> faults.get(fault).spent() > time);
+  }
+
+  /**
+   * Returns whether a dip is an outage that the same seed has without faults, as under overload.
+   */
+  private boolean isInBaseline(Dip dip) {
+    if (!dip.hasOutage()) {
+      return false;
+    }
+    long to = Math.min(dip.to(), timeline.until());
+    long shared =
+        levels.baseline().outageSpans().stream()
+            .mapToLong(
+                each -> Math.max(0, Math.min(to, each.to()) - Math.max(dip.from(), each.from())))
+            .sum();
+    return 2 * shared > to - dip.from();
+  }
+
+  List<Dip> dipsOf(int fault) {
+    return dipsByFault.get(fault);
+  }
+
+  /** Returns the dips without an outage that follow no fault closely enough. */
+  List<Dip> unexplained() {
+    return unexplained;
+  }
+
+  /** Returns when the first fault starts after one has ended, or else when the fault phase ends. */
+  long nextFault(int index) {
+    FaultSpan fault = faults.get(index);
+    return timeline.startAfter(Math.max(fault.from(), fault.spent() - 1));
+  }
+
+  /** Returns when a fault has ended and its last dip is over, at the latest with the next fault. */
+  long end(int fault) {
+    List<Dip> own = dipsOf(fault);
+    long back = own.isEmpty() ? 0 : own.getLast().to();
+    return Math.min(nextFault(fault), Math.max(faults.get(fault).spent(), back));
+  }
+
+  /** Returns the longest time from a cause to the end of its dip. */
+  TimeTo recovery(int fault) {
+    List<Dip> own = dipsOf(fault);
+    if (own.isEmpty()) {
+      return TimeTo.NO_DIP;
+    }
+    long next = nextFault(fault);
+    long longest =
+        IntStream.range(0, own.size())
+            .mapToLong(i -> Math.min(own.get(i).to(), next) - cause(faults.get(fault), own, i))
+            .max()
+            .orElseThrow();
+    if (own.getLast().to() < next) {
+      return TimeTo.took(longest);
+    }
+    return new TimeTo(next == planned ? TimeTo.Kind.NEVER : TimeTo.Kind.CUT_SHORT, longest);
+  }
+
+  /**
+   * Returns when the time to recover from a dip begins: with the fault or, after its end, with the
+   * latest change. A dip without losses amid normal service, such as a failback, stands alone.
+   */
+  private long cause(FaultSpan fault, List<Dip> own, int index) {
+    Dip dip = own.get(index);
+    // The rollback of a rollout only begins when the fault ends.
+    if (dip.from() < fault.spent() || fault.effectKind() == EffectKind.ROLLOUT) {
+      return fault.from();
+    }
+    long change = timeline.changeUpTo(dip.from());
+    long normalSince = Math.max(change, index == 0 ? 0 : own.get(index - 1).to());
+    return dip.lost() == 0 && dip.from() - normalSince >= NEAR ? dip.from() : change;
+  }
+}

@@ -1,0 +1,241 @@
+package dev.faultline.servicelevel;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the periods after the first fault in which more operations were bad than at the same time
+ * of the baseline. The operations of outages are left out.
+ */
+final class ElevatedRateFinder {
+  /** What counts as bad, and how much of it is needed. */
+  record Rule(Badness badness, double minExcess, int minOperations) {}
+
+  /** Tests a row of the run or of its baseline. */
+  interface Badness {
+    boolean test(OperationTable table, int row);
+  }
+
+  /** A dip is over once service has been normal for as long as this many of its errors take. */
+  private static final int CONCLUSIVE = 7;
+
+  /** A period extends to another bad operation if the rate up to it is this many times normal. */
+  private static final int EXCESS_FACTOR = 3;
+
+  private static final double MAX_EXCESS = 0.1;
+
+  /** The search for a later bad operation stops when this many are missing to the rate. */
+  private static final int MAX_DEFICIT = 3;
+
+  /** The normal rate at a time is measured on at least twice this many baseline operations. */
+  private static final int BASELINE_MARGIN = 500;
+
+  private static final long SECOND = 1_000_000_000;
+
+  private final OperationTable table;
+  private final LatencyObjective objective;
+  private final FaultTimeline faults;
+  private final Rule rule;
+
+  /** The bad rows. */
+  private final int[] bad;
+
+  /** For each bad row, and for the end, the number of good operations before it. */
+  private final double[] goodBefore;
+
+  private final OperationTable baseline;
+
+  /** For each row of the baseline, and for its end, the bad operations and all before it. */
+  private final double[] baselineBad;
+
+  private final double[] baselineAll;
+
+  private ElevatedRateFinder(
+      OperationTable table,
+      OperationTable baseline,
+      LatencyObjective objective,
+      FaultTimeline faults,
+      Rule rule,
+      int[] bad,
+      IntPredicate isJudged) {
+    this.table = table;
+    this.baseline = baseline;
+    this.objective = objective;
+    this.faults = faults;
+    this.rule = rule;
+    this.bad = bad;
+    this.goodBefore = new double[bad.length + 1];
+    double good = 0;
+    for (int row = bad[0], next = 0; row < table.size(); row++) {
+      if (next < bad.length && row == bad[next]) {
+        goodBefore[next++] = good;
+      } else if (isJudged.test(row) && !table.isLost(row)) {
+        good += table.weight(row);
+      }
+    }
+    goodBefore[bad.length] = good;
+    this.baselineBad = new double[baseline.size() + 1];
+    this.baselineAll = new double[baseline.size() + 1];
+    for (int row = 0; row < baseline.size(); row++) {
+      boolean isBad =
+          baseline.scheduled(row) >= baseline.firstSuccess() && rule.badness().test(baseline, row);
+      baselineBad[row + 1] = baselineBad[row] + (isBad ? baseline.weight(row) : 0);
+      baselineAll[row + 1] = baselineAll[row] + baseline.weight(row);
+    }
+  }
+
+  /** Returns the periods in time order. The baseline is needed only if an operation was bad. */
+  static List<Dip> find(
+      OperationTable table,
+      Supplier<OperationTable> baseline,
+      LatencyObjective objective,
+      FaultTimeline faults,
+      OutageFinder outages,
+      Rule rule) {
+    IntPredicate isJudged =
+        row -> !outages.isUnserved(row) && !isInterrupted(table, row, objective, faults);
+    int[] bad =
+        IntStream.range(table.rowAt(faults.first()), table.size())
+            .filter(row -> rule.badness().test(table, row) && isJudged.test(row))
+            .toArray();
+    return bad.length < rule.minOperations()
+        ? List.of()
+        : new ElevatedRateFinder(table, baseline.get(), objective, faults, rule, bad, isJudged)
+            .periods();
+  }
+
+  /** Returns whether a fault started while an operation could still have been good. */
+  private static boolean isInterrupted(
+      OperationTable table, int row, LatencyObjective objective, FaultTimeline faults) {
+    long next = faults.startAfter(table.scheduled(row));
+    return next < faults.until()
+        && next <= table.ended(row)
+        && !objective.isMissedBy(next - table.scheduled(row));
+  }
+
+  private List<Dip> periods() {
+    List<Dip> dips = new ArrayList<>();
+    long lastEnd = 0;
+    for (int first = 0; first < bad.length; ) {
+      int last = extend(first);
+      if (last - first + 1 >= rule.minOperations() && isSignificant(first, last, lastEnd)) {
+        long lost =
+            Math.round(
+                IntStream.rangeClosed(first, last)
+                    .map(i -> bad[i])
+                    .filter(table::isLost)
+                    .mapToDouble(table::weight)
+                    .sum());
+        dips.add(new Dip(time(first), end(first, last), false, lost));
+        lastEnd = time(last);
+      }
+      first = last + 1;
+    }
+    return dips;
+  }
+
+  private long time(int index) {
+    return table.scheduled(bad[index]);
+  }
+
+  /** Returns the last bad operation up to which the rate stays elevated, as a CUSUM test does. */
+  private int extend(int first) {
+    int last = first;
+    double surplus = 0;
+    for (int next = first + 1;
+        next < bad.length && surplus > -MAX_DEFICIT * table.weight(bad[last]);
+        next++) {
+      double good = goodBefore[next] - goodBefore[next - 1];
+      if (faults.changeAfter(time(next - 1)) <= time(next)
+          && good * rate(first, last) >= CONCLUSIVE) {
+        break;
+      }
+      double normal = normalRate(time(next), time(next));
+      double threshold =
+          normal
+              + Math.clamp(
+                  (EXCESS_FACTOR - 1) * normal,
+                  rule.minExcess(),
+                  Math.max(rule.minExcess(), MAX_EXCESS));
+      surplus += table.weight(bad[next]) * (1 - threshold) - good * threshold;
+      if (surplus > 0) {
+        last = next;
+        surplus = 0;
+      }
+    }
+    return last;
+  }
+
+  private double count(int first, int last) {
+    return (last - first + 1) * table.weight(bad[last]);
+  }
+
+  private double rate(int first, int last) {
+    return count(first, last) / (count(first, last) + goodBefore[last] - goodBefore[first]);
+  }
+
+  /** Returns the baseline's share of bad operations around a period. */
+  private double normalRate(long from, long to) {
+    int first = baseline.rowAt(from);
+    int end = baseline.rowAt(to + 1);
+    double around = baselineRate(first - BASELINE_MARGIN, end + BASELINE_MARGIN);
+    return end - first < BASELINE_MARGIN / 10 ? around : Math.max(around, baselineRate(first, end));
+  }
+
+  private double baselineRate(int first, int end) {
+    int from = Math.max(0, first);
+    int to = Math.min(baseline.size(), end);
+    return (baselineBad[to] - baselineBad[from]) / Math.max(1, baselineAll[to] - baselineAll[from]);
+  }
+
+  /** Tests the Chernoff bound on the binomial tail, for each place since the last cause. */
+  private boolean isSignificant(int first, int last, long lastEnd) {
+    double overall = Math.min(rule.minExcess(), baselineRate(0, baseline.size()));
+    double normal =
+        Math.max(
+            normalRate(time(first), time(last)),
+            Math.max(overall, OutageSignificance.MIN_PROBABILITY));
+    double rate = rate(first, last);
+    if (rate <= normal) {
+      return false;
+    }
+    double divergence =
+        rate * StrictMath.log(rate / normal)
+            + (rate == 1 ? 0 : (1 - rate) * StrictMath.log((1 - rate) / (1 - normal)));
+    long cause = Math.max(lastEnd, faults.changeUpTo(time(first)));
+    long places = 1 + table.succeeded(cause, time(first));
+    return count(first, last) / rate * divergence
+        > StrictMath.log((double) places / OutageSignificance.LEVEL);
+  }
+
+  private long end(int first, int last) {
+    boolean wasChanged = table.succeeded(faults.changeAfter(time(last)), faults.until()) > 0;
+    double goodAfter = goodBefore[bad.length] - goodBefore[last];
+    return wasChanged || goodAfter * rate(first, last) >= CONCLUSIVE
+        ? endOfWaits(bad[last])
+        : Dip.NO_END;
+  }
+
+  /**
+   * If operations time out on a part of the system, they stop failing one timeout before that part
+   * is back. The dip lasts until those that waited at least half as long have succeeded.
+   */
+  private long endOfWaits(int last) {
+    long end = table.scheduled(last) + 1;
+    long waited = table.responseTime(last);
+    if (table.isLost(last) && objective.isMissedBy(waited)) {
+      long nextFault = faults.startAfter(end);
+      long limit = Math.min(end + SECOND, nextFault);
+      for (int row = last + 1; row < table.size() && table.scheduled(row) < limit; row++) {
+        long time = Math.min(table.ended(row), nextFault) - table.started(row);
+        if (!table.isLost(row) && time >= waited / 2 && objective.isMissedBy(time)) {
+          end = Math.max(end, table.ended(row));
+        }
+      }
+    }
+    return end;
+  }
+}

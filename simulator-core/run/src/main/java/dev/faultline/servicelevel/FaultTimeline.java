@@ -1,0 +1,78 @@
+package dev.faultline.servicelevel;
+
+import dev.faultline.fault.FaultSpan;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** When the faults that had an effect started and ended. Either is a <em>change</em>. */
+public final class FaultTimeline {
+  private final NavigableSet<Long> changes = new TreeSet<>();
+  private final long until;
+
+  /** For each start, the latest end of the faults that had started by then. */
+  private final NavigableMap<Long, Long> latestEnds = new TreeMap<>();
+
+  /** Creates the timeline of faults, in order, in a fault phase that ended at {@code until}. */
+  public FaultTimeline(List<FaultSpan> faults, long until) {
+    this.until = until;
+    for (FaultSpan fault : effective(faults, until)) {
+      changes.add(fault.from());
+      changes.add(fault.spent());
+      long earlier = latestEnds.isEmpty() ? 0 : latestEnds.lastEntry().getValue();
+      latestEnds.put(fault.from(), Math.max(earlier, fault.spent()));
+    }
+    // The end of the fault phase ends every fault, and changes nothing that is measured.
+    changes.tailSet(until).clear();
+  }
+
+  /** Returns the faults that had an effect in a fault phase that ended at {@code until}. */
+  public static List<FaultSpan> effective(List<FaultSpan> faults, long until) {
+    return faults.stream()
+        .filter(fault -> fault.skipped().isEmpty() && fault.from() < until)
+        .toList();
+  }
+
+  public boolean isEmpty() {
+    return latestEnds.isEmpty();
+  }
+
+  /** Returns when the first fault started, or else when the fault phase ended. */
+  public long first() {
+    return startAfter(-1);
+  }
+
+  /** Returns the first start after a time, or else the end of the fault phase. */
+  public long startAfter(long time) {
+    return Objects.requireNonNullElse(latestEnds.higherKey(time), until);
+  }
+
+  /** Returns the last start at or before a time, or else 0. */
+  public long startUpTo(long time) {
+    return Objects.requireNonNullElse(latestEnds.floorKey(time), 0L);
+  }
+
+  /** Returns the first change after a time, or else the end of the fault phase. */
+  public long changeAfter(long time) {
+    return Objects.requireNonNullElse(changes.higher(time), until);
+  }
+
+  /** Returns the last change at or before a time, or else 0. */
+  public long changeUpTo(long time) {
+    return Objects.requireNonNullElse(changes.floor(time), 0L);
+  }
+
+  public boolean isAnyActiveAt(long time) {
+    Map.Entry<Long, Long> started = latestEnds.floorEntry(time);
+    return started != null && started.getValue() > time;
+  }
+
+  /** Returns the end of the fault phase, as far as the run came. */
+  public long until() {
+    return until;
+  }
+}

@@ -1,0 +1,65 @@
+package dev.faultline.servicelevel;
+
+import dev.faultline.figures.MetricSubject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a client tells the figures about one operation. Labels change neither the run nor its
+ * fingerprint, and those that are set after the operation has ended are ignored.
+ */
+@API(status = API.Status.STABLE)
+public final class OperationLabels {
+  private List<MetricSubject> subjects = List.of();
+  private @Nullable String error;
+  private boolean hasEnded;
+
+  public OperationLabels() {}
+
+  /**
+   * Names a part of the system that the operation needs, such as {@code MetricSubject.of("shard",
+   * "2")}, so that an outage of only that part is reported. It replaces a subject of the same kind.
+   * Name a larger part, such as a topic, before a smaller one, such as its partition.
+   */
+  public void subject(MetricSubject subject) {
+    if (hasEnded || subject.isSystem()) {
+      return;
+    }
+    if (subjects.isEmpty()) {
+      subjects = List.of(subject);
+    } else if (!subjects.contains(subject)) {
+      List<MetricSubject> all = new ArrayList<>(subjects);
+      all.removeIf(other -> other.kind().equals(subject.kind()));
+      all.add(subject);
+      subjects = List.copyOf(all);
+    }
+  }
+
+  /**
+   * Names the error of the latest attempt in the system's own terms, such as {@code
+   * NotEnoughReplicas} or {@code 503}. If the operation is lost, the figures give this reason and
+   * not the text of {@link dev.faultline.history.Outcome.Failed}.
+   */
+  public void error(String name) {
+    if (!hasEnded) {
+      error = Objects.requireNonNull(name, "the name of an error must not be null");
+    }
+  }
+
+  public List<MetricSubject> subjects() {
+    return subjects;
+  }
+
+  public Optional<String> lastError() {
+    return Optional.ofNullable(error);
+  }
+
+  @API(status = API.Status.INTERNAL)
+  public void end() {
+    hasEnded = true;
+  }
+}

@@ -1,0 +1,45 @@
+package dev.faultline.servicelevel;
+
+import dev.faultline.figures.MetricSubject;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A set of operations that can have an outage of its own. An absent component selects all.
+ *
+ * @param operation the name of a kind of operation, or {@link #READ} or {@link #WRITE}
+ * @param part what the system says that the operations belong to
+ * @param place the region or zone of their clients
+ */
+public record OperationSubject(
+    Optional<String> operation, Optional<MetricSubject> part, Optional<String> place) {
+  public static final String READ = "read";
+  public static final String WRITE = "write";
+
+  public static final OperationSubject ALL =
+      new OperationSubject(Optional.empty(), Optional.empty(), Optional.empty());
+
+  public boolean isAll() {
+    return equals(ALL);
+  }
+
+  /**
+   * Returns a short name: {@code shard 2, write, clients in east-us}, or {@code all operations}.
+   */
+  public String name() {
+    return isAll()
+        ? "all operations"
+        : String.join(
+            ", ",
+            Stream.of(
+                    part.map(OperationSubject::name),
+                    operation,
+                    place.map(where -> "clients in " + where))
+                .flatMap(Optional::stream)
+                .toList());
+  }
+
+  static String name(MetricSubject part) {
+    return part.kind() + " " + part;
+  }
+}

@@ -1,0 +1,121 @@
+package dev.faultline.servicelevel;
+
+import dev.faultline.figures.MetricSubject;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Outages that read as one: those of several parts of the same kind at about the same time, such as
+ * all partitions of a broker.
+ *
+ * @param outages at least one, the longest first
+ */
+public record OutageGroup(List<SubjectOutage> outages) {
+  private static final int MAX_NAMED = 3;
+
+  private record Kind(Optional<String> operation, Optional<String> part, Optional<String> place) {}
+
+  public OutageGroup {
+    outages = List.copyOf(outages);
+  }
+
+  /** Groups outages, and returns the group that held up the most load for the longest first. */
+  public static List<OutageGroup> of(List<SubjectOutage> outages) {
+    Map<Kind, List<List<SubjectOutage>>> groups = new LinkedHashMap<>();
+    for (SubjectOutage outage : outages) {
+      OperationSubject subject = outage.subject();
+      List<List<SubjectOutage>> alike =
+          groups.computeIfAbsent(
+              new Kind(
+                  subject.operation(), subject.part().map(MetricSubject::kind), subject.place()),
+              kind -> new ArrayList<>());
+      if (alike.isEmpty() || !coincide(alike.getLast().getFirst(), outage)) {
+        alike.add(new ArrayList<>());
+      }
+      alike.getLast().add(outage);
+    }
+    Comparator<SubjectOutage> longestFirst = Comparator.comparingLong(outage -> -outage.length());
+    return groups.values().stream()
+        .flatMap(List::stream)
+        .map(group -> new OutageGroup(group.stream().sorted(longestFirst).toList()))
+        .sorted(Comparator.comparingDouble(OutageGroup::severity).reversed())
+        .toList();
+  }
+
+  private static boolean coincide(SubjectOutage one, SubjectOutage other) {
+    long overlap = Math.min(one.to(), other.to()) - Math.max(one.from(), other.from());
+    return 2 * overlap > Math.max(one.length(), other.length());
+  }
+
+  private double severity() {
+    return outages.stream().mapToDouble(outage -> outage.share() * (double) outage.length()).sum();
+  }
+
+  public long from() {
+    return outages.stream().mapToLong(SubjectOutage::from).min().orElseThrow();
+  }
+
+  public long to() {
+    return outages.stream().mapToLong(SubjectOutage::to).max().orElseThrow();
+  }
+
+  /** Returns the share of the load that its subjects have together. */
+  public double share() {
+    return Math.min(1, outages.stream().mapToDouble(SubjectOutage::share).sum());
+  }
+
+  public boolean isTotal() {
+    return outages.getFirst().subject().isAll();
+  }
+
+  /**
+   * Returns a sentence without a full stop: {@code no write succeeded on shard 2 from 20 s to 190 s
+   * (33 % of the load)}.
+   */
+  public String inWords() {
+    OperationSubject subject = outages.getFirst().subject();
+    boolean isOver = outages.stream().anyMatch(SubjectOutage::isOver);
+    return "no "
+        + subject.operation().orElse("operation")
+        + " succeeded"
+        + subject.part().map(part -> " on " + parts(part)).orElse("")
+        + subject.place().map(place -> " for clients in " + place).orElse("")
+        + " from "
+        + time(from())
+        + (isOver ? " to " + time(to()) : " on")
+        + (isTotal() ? "" : " (" + percent(share()) + " of the load)");
+  }
+
+  private String parts(MetricSubject longest) {
+    if (outages.size() == 1) {
+      return OperationSubject.name(longest);
+    }
+    String kinds = longest.kind() + "s";
+    return outages.size() > MAX_NAMED
+        ? NumberFormats.count(outages.size()) + " " + kinds
+        : kinds
+            + " "
+            + String.join(
+                ", ",
+                outages.stream()
+                    .map(outage -> outage.subject().part().orElseThrow().toString())
+                    .sorted()
+                    .toList());
+  }
+
+  private static String time(long nanos) {
+    return NumberFormats.since(nanos - nanos % 10_000_000);
+  }
+
+  private static String percent(double share) {
+    return share >= 0.01 && share <= 0.99
+        ? Math.round(100 * share) + " %"
+        : NumberFormats.percent(share, Rounding.DOWN);
+  }
+}

@@ -1,0 +1,353 @@
+package dev.faultline.servicelevel;
+
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.Latencies;
+import dev.faultline.history.Tally;
+import dev.faultline.servicelevel.ElevatedRateFinder.Rule;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the clients of one run experienced. Each part is computed on first use; like the rest of a
+ * run, that is not thread-safe. Periods select operations by their scheduled time.
+ */
+public final class ServiceLevels implements Supplier<Disruptions> {
+  /**
+   * A dip needs this much more of the load to be lost: one dead server in 100, but no stray error.
+   */
+  private static final double MIN_EXCESS_LOSS = 0.005;
+
+  /** Under the default objective, service is slow if this many operations in a period are. */
+  private static final int MIN_SLOW = 3;
+
+  private final Settings settings;
+  private final FaultTimeline faults;
+  private final Optional<Tally.Span> onlyRefusals;
+  private final LatencyObjective objective;
+  private final Lazy<OperationTable> table;
+  private final Lazy<ServiceLevels> baseline;
+  private final Lazy<OutageFinder> outages = new Lazy<>(this::findOutages);
+  private final Lazy<List<Dip>> dips = new Lazy<>(this::findDips);
+  private final Lazy<BlockedClients> blocked = new Lazy<>(this::findBlocked);
+  private final Lazy<Disruptions> disruptions =
+      new Lazy<>(() -> new DisruptionsBuilder(this, table()).build());
+
+  /**
+   * How a run is judged.
+   *
+   * @param measuresOutages false for a service whose operations are too long to show outages
+   */
+  public record Settings(
+      ServiceLevelObjective slo, long warmUp, boolean isClosedLoop, boolean measuresOutages) {}
+
+  private static final class Lazy<T> {
+    private final Supplier<T> compute;
+    private @Nullable T value;
+
+    Lazy(Supplier<T> compute) {
+      this.compute = compute;
+    }
+
+    T get() {
+      T known = value;
+      if (known == null) {
+        known = compute.get();
+        value = known;
+      }
+      return known;
+    }
+  }
+
+  /**
+   * Creates the service levels of a finished run.
+   *
+   * @param withoutFaults simulates the same seed without faults; empty if that is not possible, so
+   *     that the run is its own baseline
+   */
+  public ServiceLevels(
+      OperationLog log,
+      Settings settings,
+      FaultTimeline faults,
+      Optional<Tally.Span> onlyRefusals,
+      Optional<Supplier<ServiceLevels>> withoutFaults) {
+    this.settings = settings;
+    this.faults = faults;
+    this.onlyRefusals = onlyRefusals;
+    this.table = new Lazy<>(log::sorted);
+    this.baseline = new Lazy<>(withoutFaults.filter(run -> !faults.isEmpty()).orElse(() -> this));
+    this.objective =
+        new LatencyObjective(settings.slo().latency(), this::baselineTable, settings.warmUp());
+  }
+
+  private OperationTable table() {
+    return table.get();
+  }
+
+  private OperationTable baselineTable() {
+    return baseline().table();
+  }
+
+  /** Returns the service levels of the same seed without faults; the first call simulates it. */
+  public ServiceLevels baseline() {
+    return baseline.get();
+  }
+
+  public ServiceLevelObjective slo() {
+    return settings.slo();
+  }
+
+  public FaultTimeline faults() {
+    return faults;
+  }
+
+  public LatencyObjective objective() {
+    return objective;
+  }
+
+  /**
+   * Returns whether outages, recovery times and a default objective are defined for the service.
+   */
+  public boolean measuresOutages() {
+    return settings.measuresOutages();
+  }
+
+  /** Returns whether the run had so many operations that these figures come from a sample. */
+  public boolean isSample() {
+    return table().isSample();
+  }
+
+  /** Returns whether some subjects were grouped, because there were too many of their kind. */
+  public boolean groupsSubjects() {
+    return table().dictionary().groupsSubjects();
+  }
+
+  /** Returns the first long period in which operations were refused and none succeeded. */
+  public Optional<Tally.Span> onlyRefusals() {
+    return onlyRefusals;
+  }
+
+  public long succeeded(long from, long to) {
+    return table().succeeded(from, to);
+  }
+
+  public long lost(long from, long to) {
+    return table().lost(from, to);
+  }
+
+  /** Counts the successes that missed the latency objective. */
+  public long slow(long from, long to) {
+    return table().count(from, to, this::isSlow);
+  }
+
+  boolean isSlow(int row) {
+    return !table().isLost(row)
+        && (measuresOutages() || objective.isStated())
+        && objective.isMissedBy(table().latency(row));
+  }
+
+  /** Counts the lost operations that were scheduled from {@code since} on and open at a time. */
+  public long lostWhileOpenAt(long since, long time) {
+    OperationTable all = table();
+    int first = all.firstOpenAt(time);
+    return first == all.size()
+        ? 0
+        : all.count(
+            Math.max(since, all.scheduled(first)),
+            time,
+            row -> all.isLost(row) && all.ended(row) >= time);
+  }
+
+  /** Returns when the first of the operations scheduled from a time on succeeded, if one did. */
+  public Optional<Long> firstSuccessFrom(long time) {
+    OperationTable all = table();
+    long first = OperationTable.NEVER;
+    for (int row = all.rowAt(time); row < all.size() && all.scheduled(row) < first; row++) {
+      first = all.isLost(row) ? first : Math.min(first, all.ended(row));
+    }
+    return first == OperationTable.NEVER ? Optional.empty() : Optional.of(first);
+  }
+
+  /** Returns whether the only losses were cut off by the end of the run before they were slow. */
+  public boolean losesOnlyOperationsInProgress() {
+    OperationTable all = table();
+    return faults.first() <= all.firstSuccess()
+        && all.firstSuccess() < faults.until()
+        && all.lost(0, Long.MAX_VALUE) > 0
+        && IntStream.range(0, all.size()).noneMatch(row -> objective.isLoss(all, row));
+  }
+
+  /** Returns why the operations of a period were lost, the most frequent reason first. */
+  public List<FailureReason.Count> failures(long from, long to) {
+    OperationTable all = table();
+    Map<FailureReason, Double> counts = new LinkedHashMap<>();
+    IntStream.range(all.rowAt(from), all.rowAt(to))
+        .filter(all::isLost)
+        .forEach(row -> counts.merge(all.loss(row).reason(), all.weight(row), Double::sum));
+    return counts.entrySet().stream()
+        .map(each -> new FailureReason.Count(each.getKey(), Math.round(each.getValue())))
+        .sorted(Comparator.comparingLong(count -> -count.operations()))
+        .toList();
+  }
+
+  private OutageFinder findOutages() {
+    return new OutageFinder(table(), objective, faults);
+  }
+
+  /** Returns the outages of all subjects in order of their start, those of the warm-up included. */
+  public List<SubjectOutage> outages() {
+    return measuresOutages() ? outages.get().outages() : List.of();
+  }
+
+  /** Returns the parts of the outages that lie in a period. */
+  public List<SubjectOutage> outages(long from, long to) {
+    return outages().stream()
+        .filter(outage -> outage.from() < to && outage.to() > from)
+        .map(outage ->
+            new SubjectOutage(
+                outage.subject(),
+                Math.max(from, outage.from()),
+                Math.min(to, outage.to()),
+                outage.isOver() || to < outage.to(),
+                outage.share(),
+                outage.lost()))
+        .toList();
+  }
+
+  /** Returns the periods in which any subject had an outage, in order and without overlap. */
+  public List<Tally.Span> outageSpans() {
+    List<Dip> all =
+        outages().stream().map(each -> new Dip(each.from(), each.to(), true, 0)).toList();
+    return Dip.merged(all).stream().map(dip -> new Tally.Span(dip.from(), dip.to())).toList();
+  }
+
+  /** Returns the longest outage that may have gone unreported; empty if none are measured. */
+  public Optional<OutageResolution> resolution() {
+    return measuresOutages() ? Optional.of(outages.get().resolution()) : Optional.empty();
+  }
+
+  /**
+   * Returns the outages, and the periods after the first fault with more losses than the baseline.
+   * Slow successes count like losses if the scenario states the latency objective.
+   */
+  public List<Dip> dips() {
+    return dips.get();
+  }
+
+  private List<Dip> findDips() {
+    if (!measuresOutages()) {
+      return List.of();
+    }
+    List<Dip> all = new ArrayList<>();
+    for (SubjectOutage outage : outages()) {
+      all.add(
+          new Dip(outage.from(), outage.isOver() ? outage.to() : Dip.NO_END, true, outage.lost()));
+    }
+    all.addAll(
+        elevated(
+            new Rule(
+                (run, row) ->
+                    objective.isLoss(run, row)
+                        || (objective.isStated() && objective.isMissedBy(run.latency(row))),
+                MIN_EXCESS_LOSS,
+                1)));
+    return Dip.merged(all);
+  }
+
+  /** Returns the {@link #dips} together with the periods that miss a default objective. */
+  public List<Dip> dipsAndSlowdowns() {
+    if (!measuresOutages() || objective.isStated()) {
+      return dips();
+    }
+    Rule slow =
+        new Rule(
+            (run, row) -> !run.isLost(row) && objective.isMissedBy(run.responseTime(row)),
+            Disruptions.SLOW_SHARE,
+            MIN_SLOW);
+    return Dip.merged(Stream.concat(dips().stream(), elevated(slow).stream()).toList());
+  }
+
+  private List<Dip> elevated(Rule rule) {
+    return ElevatedRateFinder.find(
+        table(), this::baselineTable, objective, faults, outages.get(), rule);
+  }
+
+  public BlockedClients blockedClients() {
+    return blocked.get();
+  }
+
+  private BlockedClients findBlocked() {
+    boolean canBlock = settings.isClosedLoop() && measuresOutages();
+    return new BlockedClients(table(), faults.until(), row -> canBlock && blocksItsClient(row));
+  }
+
+  private boolean blocksItsClient(int row) {
+    OperationTable all = table();
+    if (all.isLost(row)) {
+      return !BlockedClients.isBriefError(all, row) || outages.get().isInOutage(row);
+    }
+    long afterFault = all.ended(row) - Math.max(all.scheduled(row), faults.first());
+    return isSlow(row)
+        && (outages.get().isInOutage(row) || afterFault >= Disruptions.hang(objective.nanos()));
+  }
+
+  /** Returns the regions of the clients in alphabetical order; none unless there are several. */
+  public List<String> clientRegions() {
+    List<String> regions =
+        table().dictionary().attributes().stream()
+            .map(operation -> operation.client().region())
+            .filter(region -> !region.isEmpty())
+            .distinct()
+            .sorted()
+            .toList();
+    return regions.size() > 1 ? regions : List.of();
+  }
+
+  /** Returns the figures of a subject in a period. */
+  public PhaseFigures figures(OperationSubject subject, long from, long to) {
+    OperationTable all = table();
+    IntPredicate belongs = SubjectPartition.selector(all, subject);
+    Latencies latencies = Latencies.fine();
+    double completed = 0;
+    int end = all.rowAt(to);
+    for (int row = all.firstOpenAt(from); row < end; row++) {
+      if (belongs.test(row) && !all.isLost(row)) {
+        completed += all.ended(row) >= from && all.ended(row) < to ? all.weight(row) : 0;
+        if (all.scheduled(row) >= from && !(measuresOutages() && outages.get().isUnserved(row))) {
+          latencies.add(all.latency(row));
+        }
+      }
+    }
+    return new PhaseFigures(
+        from,
+        to,
+        all.count(from, to, belongs.and(row -> !all.isLost(row))),
+        all.count(from, to, belongs.and(this::isSlow)),
+        all.count(from, to, belongs.and(all::isLost)),
+        Math.round(completed),
+        latencies);
+  }
+
+  /** Returns the same facts in their stable form. */
+  @Override
+  public Disruptions get() {
+    return disruptions.get();
+  }
+
+  /** Returns the times of at least this length without a success, whatever their operations. */
+  public List<Tally.Span> gapsBetweenSuccesses(long shortest) {
+    int[] rows = IntStream.range(0, table().size()).toArray();
+    return SuccessGap.all(table(), rows, shortest, faults.until()).stream()
+        .filter(gap -> gap.length() >= shortest)
+        .map(gap -> new Tally.Span(gap.from(), gap.to()))
+        .toList();
+  }
+}

@@ -1,0 +1,80 @@
+package dev.faultline.servicelevel;
+
+import static dev.faultline.servicelevel.OperationTable.NEVER;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A period in which operations of a subject were scheduled and none of them succeeded. It is an
+ * outage if its operations are too bad for chance. Successes of earlier operations do not end it.
+ *
+ * @param first the position, among the subject's operations, of the first one in the gap
+ * @param end the position after the last one
+ * @param previousSuccess the success before the gap; -1 if there was none
+ * @param from that success or the scheduled time of the first operation, whichever is later
+ * @param nextSuccess the success that ends it, or {@link OperationTable#NEVER}
+ * @param to that success, or the end of the last operation if nobody tried for a while after it
+ */
+record SuccessGap(int first, int end, long previousSuccess, long from, long nextSuccess, long to) {
+  /** After this long without an operation, an outage is no longer assumed to continue. */
+  private static final long MAX_IDLE = 1_000_000_000;
+
+  /**
+   * Returns the gaps between successes that are at least this long.
+   *
+   * @param rows the operations of a subject, in order
+   * @param until the end of the fault phase
+   */
+  static List<SuccessGap> all(OperationTable table, int[] rows, long shortest, long until) {
+    long[] nextSuccess = new long[rows.length + 1];
+    nextSuccess[rows.length] = NEVER;
+    for (int i = rows.length - 1; i >= 0; i--) {
+      nextSuccess[i] =
+          table.isLost(rows[i])
+              ? nextSuccess[i + 1]
+              : Math.min(nextSuccess[i + 1], table.ended(rows[i]));
+    }
+    List<SuccessGap> gaps = new ArrayList<>();
+    for (int i = 0; i < rows.length; i++) {
+      long previous = i == 0 ? -1 : nextSuccess[i - 1];
+      if (Math.min(nextSuccess[i], until) - Math.max(0, previous) >= shortest) {
+        gaps.add(startingAt(table, rows, i, previous, nextSuccess[i], until, shortest));
+      }
+    }
+    return gaps;
+  }
+
+  private static SuccessGap startingAt(
+      OperationTable table,
+      int[] rows,
+      int first,
+      long previous,
+      long next,
+      long until,
+      long shortest) {
+    long from = Math.max(previous, table.scheduled(rows[first]));
+    long lastEnd = from;
+    boolean wasIdle = false;
+    int end = first;
+    for (; end < rows.length && (end == first || table.scheduled(rows[end]) < next); end++) {
+      int row = rows[end];
+      if (!table.isLost(row) && table.ended(row) == next && table.latency(row) < shortest) {
+        wasIdle = table.scheduled(row) - lastEnd > MAX_IDLE;
+      } else if (!wasIdle) {
+        lastEnd = Math.max(lastEnd, table.ended(row));
+      }
+    }
+    long to = next == NEVER || wasIdle ? lastEnd : next;
+    return new SuccessGap(first, end, previous, from, next, Math.min(to, until));
+  }
+
+  long length() {
+    return to - from;
+  }
+
+  /** Returns the same gap without its part before a time. */
+  SuccessGap after(long time) {
+    return new SuccessGap(first, end, previousSuccess, Math.max(from, time), nextSuccess, to);
+  }
+}
