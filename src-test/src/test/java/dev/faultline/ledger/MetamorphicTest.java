@@ -18,6 +18,10 @@ import tools.jackson.databind.JsonNode;
 /** Changes of a scenario that must leave a figure alone, or may move it in one direction only. */
 @Tag("system")
 class MetamorphicTest {
+  /** A job that ends within the timeouts of these tests. */
+  private static final String QUICK_JOB =
+      "{ job: { input: 1MiB, map: { rate: 1GB/s }, mapreduce.job.reduces: 0 }, hdfs: { dfs.blocksize: 1m }, heartbeatInterval: 50ms }";
+
   private static final int SEEDS = Integer.getInteger("faultline.metamorphic.seeds", 1);
 
   /** With Kafka's default timeouts, the outage would outlast the run. */
@@ -53,7 +57,7 @@ class MetamorphicTest {
     checks: [{ availability: { atLeast: 1%% } }]
     """
         .formatted(
-            seed, protocol, protocol.equals("mapreduce") ? Case.QUICK_JOB : "{}", duration, target);
+            seed, protocol, protocol.equals("mapreduce") ? QUICK_JOB : "{}", duration, target);
   }
 
   private static List<String> times(Run run) {

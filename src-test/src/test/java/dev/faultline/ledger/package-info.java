@@ -1,4 +1,4 @@
-/** The figures about clients, compared with a reference and with each other. */
+/** The figures about clients, compared with each other and with their gates. */
 @NullMarked
 package dev.faultline.ledger;
 
