@@ -7,6 +7,7 @@ import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.SettingWarnings;
+import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.WorkloadSettings;
@@ -127,8 +128,13 @@ public final class SharedComparisonConditions {
     addUnless(recording.network().equals(other.network()), "network", sections);
     addUnless(recording.disk().equals(other.disk()), "disk", sections);
     addUnless(recording.clocks().equals(other.clocks()), "clocks", sections);
+    addUnless(slo(recording).equals(slo(other)), "slo", sections);
     addUnless(recording.semantics() == other.semantics(), "semantics", sections);
     return sections;
+  }
+
+  private static Optional<ServiceLevelObjective> slo(Scenario scenario) {
+    return scenario.extensions().get(ServiceLevelObjective.class);
   }
 
   private static void addUnless(boolean same, String section, List<String> sections) {

@@ -10,6 +10,7 @@ import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.tree.Tree;
+import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.values.About;
 import dev.faultline.values.RecordExtensions;
@@ -25,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class LanguageExtensions {
   /** Those of every {@link Protocols}. */
-  public static final LanguageExtensions BUILT_IN = ofFamilies();
+  public static final LanguageExtensions BUILT_IN = builtIn();
 
   private final List<Entry<Record>> sections;
   private final List<Entry<Effect>> faults;
@@ -44,8 +45,10 @@ public final class LanguageExtensions {
     this.gates = gates;
   }
 
-  private static LanguageExtensions ofFamilies() {
-    LanguageExtensions all = new LanguageExtensions(List.of(), List.of(), List.of());
+  private static LanguageExtensions builtIn() {
+    LanguageExtensions all =
+        new LanguageExtensions(List.of(), List.of(), List.of())
+            .withSection(SloSectionValidator.KEY, ServiceLevelObjective.class);
     for (ScenarioLanguagePlugin plugin : PluginLoader.providers(ScenarioLanguagePlugin.class)) {
       all = plugin.extend(all);
     }
@@ -55,7 +58,8 @@ public final class LanguageExtensions {
   /** Returns a copy with an optional top-level section, read into {@link Scenario#extensions}. */
   public <R extends Record> LanguageExtensions withSection(String key, Class<R> type) {
     Entry<Record> section =
-        new Entry<>(key, type, codecs -> codecs.record(type).as(read -> read, type::cast));
+        new Entry<>(
+            key, type, codecs -> codecs.recordOrShorthand(type).as(read -> read, type::cast));
     return new LanguageExtensions(append(sections, section), faults, gates);
   }
 

@@ -60,6 +60,11 @@ record ScenarioReader(Protocols protocols, Path folder) {
     MisplacedKeyDetector.refuse(root, protocols, codecs);
     Keys keys = topLevelKeys(root, codecs);
     Scenario read = sections(root, keys, codecs, name);
+    // Campaigns and shrinking keep the section whatever they do to the workload.
+    if (!isStored(keys, name)) {
+      keys.get(SloSectionValidator.KEY)
+          .ifPresent(slo -> SloSectionValidator.refuse(read, protocols.deploy(read.system()), slo));
+    }
     // A stored run states the settings with which it ran.
     return compatible(read.isStored() ? read : scaledToNetwork(read, keys, codecs), root);
   }

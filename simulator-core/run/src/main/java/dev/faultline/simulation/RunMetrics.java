@@ -100,10 +100,8 @@ final class RunMetrics {
         new OperationStatsAccumulator(
             period,
             new ServiceLevels.Settings(
-                settings
-                    .extensions()
-                    .get(ServiceLevelObjective.class)
-                    .orElse(ServiceLevelObjective.DEFAULT),
+                ServiceLevelObjective.of(
+                    settings.extensions(), system.capability(ServiceLevelObjective.Provider.class)),
                 period.from(),
                 closedLoops > 0,
                 offered.filter(DefaultTimeout::isLongRunning).isEmpty()),

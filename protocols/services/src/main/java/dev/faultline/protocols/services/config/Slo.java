@@ -16,7 +16,8 @@ import java.util.Optional;
     advice = "write objective: 99.9%")
 @UnknownKeyHint(
     keys = {"window", "period"},
-    advice = "omit it: the burn-rate alerts assume 30 days")
+    advice =
+        "the burn-rate alerts assume 30 days; the top-level slo.window sets that of the error budget")
 public record Slo(
     @About("The share of requests that must be good; below 100%.") Share objective,
     @About("Where the requests are counted: ingress, or the pods of a service.") String service,
@@ -30,5 +31,10 @@ public record Slo(
       throw new IllegalArgumentException(
           "objective: must be below 100%, or there is no error budget");
     }
+  }
+
+  /** Returns whether it counts the requests that clients send, and not those of one service. */
+  public boolean isOfClients() {
+    return service.equals(CallGraph.INGRESS);
   }
 }

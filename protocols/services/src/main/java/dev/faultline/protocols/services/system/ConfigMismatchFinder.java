@@ -10,12 +10,14 @@ import dev.faultline.protocols.services.config.Cpu;
 import dev.faultline.protocols.services.config.Memory;
 import dev.faultline.protocols.services.config.PodSpec;
 import dev.faultline.protocols.services.config.Resources;
+import dev.faultline.protocols.services.config.Slo;
 import dev.faultline.protocols.services.config.TopologyKey;
 import dev.faultline.protocols.services.control.PodPlacer;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.protocols.services.watch.InitialClusterState;
+import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
@@ -63,6 +65,10 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
         .ifPresent(monitoring -> {
           SuspiciousValueWarnings.addShortWindows(monitoring, misfits);
           SuspiciousValueWarnings.addLowObjective(monitoring, misfits);
+          monitoring
+              .slo()
+              .filter(Slo::isOfClients)
+              .ifPresent(slo -> addOtherObjective(slo, misfits));
         });
     if (run.service().isPresent()) {
       misfits.add(
@@ -198,5 +204,26 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
             effect instanceof Effect.Rollout(NodeId target, Release release)
                 && target.equals(service.id())
                 && release.neverReady());
+  }
+
+  /** Warns if the alerts and the error budget follow different objectives. */
+  private void addOtherObjective(Slo alerts, List<Misfit> misfits) {
+    ServiceLevelObjective budget = ServiceLevelObjective.of(run.extensions(), Optional.empty());
+    budget
+        .availability()
+        .filter(stated -> !stated.equals(alerts.objective()))
+        .map(stated ->
+            "the alerts use "
+                + alerts.objective()
+                + ", but the error budget uses slo.availability, "
+                + stated)
+        .ifPresent(problem -> misfits.add(new Misfit("monitoring.slo", problem, false)));
+    if (alerts.latency().isPresent() && !alerts.latency().equals(budget.latency())) {
+      misfits.add(
+          new Misfit(
+              "monitoring.slo.latency",
+              "only the alerts use it; set slo.latency to the same value for the error budget",
+              false));
+    }
   }
 }

@@ -10,6 +10,8 @@ import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.app.IngressClient;
+import dev.faultline.protocols.services.config.MonitoringSpec;
+import dev.faultline.protocols.services.config.Slo;
 import dev.faultline.protocols.services.control.ApiServer;
 import dev.faultline.protocols.services.control.ControllerManager;
 import dev.faultline.protocols.services.control.Kubectl;
@@ -28,6 +30,7 @@ import dev.faultline.protocols.services.plan.ResolvedCall;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.random.Distribution;
+import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
@@ -38,6 +41,7 @@ import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.ServerTraits;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Share;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +58,7 @@ final class ServicesDeployment
     implements Deployment<ServicesMessage>,
         OrchestrationSpec.Provider,
         MetricCollector.Provider,
+        ServiceLevelObjective.Provider,
         ServerTraits {
 
   /** Limits memory: each client has a watch, and state for each pod that it calls. */
@@ -97,6 +102,16 @@ final class ServicesDeployment
     }
     return new OrchestrationSpec(
         infrastructure, ControlPlaneNodeIds.KUBECTL, plan.graph(), isMonitored());
+  }
+
+  @Override
+  public Optional<Share> availabilityObjective() {
+    return plan.config()
+        .monitoring()
+        .flatMap(MonitoringSpec::slo)
+        .filter(Slo::isOfClients)
+        .map(Slo::objective)
+        .filter(objective -> !objective.isNone());
   }
 
   private boolean isMonitored() {

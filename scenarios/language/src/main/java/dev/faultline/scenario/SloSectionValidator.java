@@ -1,0 +1,43 @@
+package dev.faultline.scenario;
+
+import dev.faultline.scenario.form.Value;
+import dev.faultline.servicelevel.ServiceLevelObjective;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.values.Durations;
+import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
+
+/** Rejects an {@code slo} section that could have no effect in its scenario. */
+final class SloSectionValidator {
+  static final String KEY = "slo";
+
+  private SloSectionValidator() {}
+
+  /** Returns the objective that a scenario's runs are judged by. */
+  static ServiceLevelObjective effective(Scenario scenario, Deployment<?> system) {
+    return ServiceLevelObjective.of(
+        scenario.extensions(), system.capability(ServiceLevelObjective.Provider.class));
+  }
+
+  static void refuse(Scenario scenario, Deployment<?> system, Value section) {
+    ServiceLevelObjective slo = effective(scenario, system);
+    if (slo.availability().isEmpty() && slo.window().isPresent()) {
+      throw section.refusal("window: an error budget also needs an availability, such as 99.9%");
+    }
+    if (slo.equals(ServiceLevelObjective.DEFAULT)) {
+      throw section.error("expected 'availability', such as 99.9%, or 'latency', such as 300ms");
+    }
+    Duration timeout =
+        scenario
+            .workload()
+            .map(WorkloadSettings::timeout)
+            .orElseThrow(() ->
+                section.error("an SLO is about clients, so it needs a workload or operations"));
+    if (slo.latency().filter(limit -> limit.compareTo(timeout) >= 0).isPresent()) {
+      throw section.refusal(
+          "latency: must be below workload.timeout, "
+              + Durations.format(timeout)
+              + ", or no success can be slow");
+    }
+  }
+}

@@ -1,0 +1,2 @@
+system: { protocol: toy }
+slo: 99.9%
