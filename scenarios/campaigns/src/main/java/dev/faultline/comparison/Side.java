@@ -1,9 +1,11 @@
 package dev.faultline.comparison;
 
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.metrics.OutageExtent;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,16 @@ public record Side(String name, CompletedRun run, Measures measures, List<String
         run,
         measures,
         WorkloadDifferenceFinder.between(first.scenario(), run.scenario(), protocols));
+  }
+
+  /** Returns the longest outage, with the share of the load that it affected. */
+  public OutageExtent longestOutage() {
+    return OutageExtent.of(
+        measures.availability().outages().stream()
+            .max(Comparator.comparingLong(outage -> outage.to() - outage.from()))
+            .stream()
+            .toList(),
+        run.result().traffic().serviceLevels());
   }
 
   public boolean doesDifferentWork() {

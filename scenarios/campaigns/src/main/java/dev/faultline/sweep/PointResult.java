@@ -2,6 +2,9 @@ package dev.faultline.sweep;
 
 import dev.faultline.check.WorstSpan;
 import dev.faultline.fault.IdleFault;
+import dev.faultline.metrics.ErrorBudget;
+import dev.faultline.metrics.OutageExtent;
+import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import java.util.Comparator;
@@ -94,6 +97,30 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
   /** Returns the total outage time per run, in nanoseconds. */
   public SeedSpread outage() {
     return SeedSpread.aroundMean(withTraffic().mapToDouble(run -> (double) run.outage()));
+  }
+
+  /** Returns the mean outage time of a run, with the share of the load that it affected. */
+  public OutageExtent outageExtent() {
+    double nanos = withTraffic().mapToDouble(run -> (double) run.outage()).sum();
+    // The journals of earlier versions have only total outages, and no share.
+    double weighted =
+        withTraffic()
+            .mapToDouble(run -> (double) run.outage() * run.outageShare().orElse(1.0))
+            .sum();
+    return nanos == 0
+        ? new OutageExtent(0, 1)
+        : new OutageExtent(Math.round(outage().middle()), weighted / nanos);
+  }
+
+  /** Returns what the worst fault of any seed used of the error budget. */
+  public Optional<ErrorBudget.Usage> errorBudget() {
+    return ErrorBudget.Usage.worst(
+        runs.stream().flatMap(run -> run.errorBudget().stream()).toList());
+  }
+
+  /** Returns the worst time to page over all seeds. */
+  public TimeTo page() {
+    return TimeTo.worst(runs.stream().flatMap(run -> run.page().stream()));
   }
 
   /** Returns the worst fault impact over all seeds. */

@@ -6,6 +6,10 @@ import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.Measurements;
 import dev.faultline.history.Latencies;
 import dev.faultline.metrics.Availability;
+import dev.faultline.metrics.ErrorBudget;
+import dev.faultline.metrics.OutageExtent;
+import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeToPage;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.simulation.RunResult;
@@ -40,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * @param staleness likewise for the gate {@code staleness}
  * @param figures the system's own figures, if it has meters
  * @param problems those that no check covers, other than {@code idleFaults}
+ * @param outageShare the mean share of the load that the outages affected; empty without any
+ * @param errorBudget what the worst fault used of it, if that was measured
+ * @param page the worst time to page; empty without monitoring or faults
  */
 public record RunSummary(
     long seed,
@@ -64,7 +71,10 @@ public record RunSummary(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Object> log,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Object> staleness,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<StoredMeasurements> figures,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UncheckedProblem> problems) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UncheckedProblem> problems,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Double> outageShare,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<ErrorBudget.Usage> errorBudget,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<TimeTo> page) {
 
   /** The percentiles at which the latency distribution is stored. */
   public static final List<Double> PERCENTILES =
@@ -110,6 +120,9 @@ public record RunSummary(
     problems = List.copyOf(Objects.requireNonNullElse(problems, List.of()));
     judged = List.copyOf(Objects.requireNonNullElse(judged, List.of()));
     idleFaults = List.copyOf(Objects.requireNonNullElse(idleFaults, List.of()));
+    outageShare = Objects.requireNonNullElse(outageShare, Optional.empty());
+    errorBudget = Objects.requireNonNullElse(errorBudget, Optional.empty());
+    page = Objects.requireNonNullElse(page, Optional.empty());
     log = sorted(log);
     staleness = sorted(staleness);
   }
@@ -160,7 +173,10 @@ public record RunSummary(
         Map.of(),
         Map.of(),
         Optional.empty(),
-        List.of());
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Creates the summary of a run without faults. */
@@ -234,7 +250,12 @@ public record RunSummary(
         StoredMeasurements.of(result),
         run.uncheckedProblems().all().stream()
             .filter(problem -> !problem.kind().equals(UncheckedProblem.IDLE_FAULTS))
-            .toList());
+            .toList(),
+        Optional.of(OutageExtent.of(availability.outages(), result.traffic().serviceLevels()))
+            .filter(extent -> extent.nanos() > 0)
+            .map(OutageExtent::share),
+        ErrorBudget.of(result.ending()).flatMap(ErrorBudget::worst),
+        TimeToPage.worst(result.ending()));
   }
 
   public boolean measuresOutages() {

@@ -134,7 +134,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
     }
     List<Value> writtenChecks =
         keys.get("checks").map(list -> list.items(grammar.checks())).orElse(List.of());
-    SloGateValidator.refuse(read, writtenChecks, protocols.service(read));
+    SloGateValidator.refuse(read, writtenChecks, protocols.service(read), deployment);
     for (ScenarioLanguagePlugin plugin : PluginLoader.providers(ScenarioLanguagePlugin.class)) {
       plugin.validate(read, root, deployment);
     }

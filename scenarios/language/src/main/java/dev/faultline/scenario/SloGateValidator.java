@@ -3,10 +3,12 @@ package dev.faultline.scenario;
 import dev.faultline.check.Validation;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.OperationClass;
+import dev.faultline.metrics.ErrorBudgetThreshold;
 import dev.faultline.metrics.OperationOutcomeThreshold;
 import dev.faultline.metrics.WindowedThreshold;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.service.Service;
+import dev.faultline.simulation.Deployment;
 import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.List;
@@ -24,12 +26,16 @@ final class SloGateValidator {
   private SloGateValidator() {}
 
   /** Rejects the first gate that cannot be evaluated; {@code written} is each check's YAML. */
-  static void refuse(Scenario scenario, List<Value> written, Optional<Service> service) {
+  static void refuse(
+      Scenario scenario, List<Value> written, Optional<Service> service, Deployment<?> system) {
     for (int i = 0; i < written.size(); i++) {
       if (scenario.checks().get(i) instanceof Check.Limit(Validation gate)) {
         Value check = written.get(i);
         if (gate instanceof OperationOutcomeThreshold outcomes && service.isPresent()) {
           refuseUnknownOutcomes(outcomes, check.get("outcomes").orElseThrow(), service.get());
+        } else if (gate instanceof ErrorBudgetThreshold
+            && SloSectionValidator.effective(scenario, system).availability().isEmpty()) {
+          throw check.error("an error budget needs an objective; add slo: { availability: 99.9% }");
         } else if (gate instanceof WindowedThreshold scoped && scoped.window().isPresent()) {
           Value keys = check.get("latency").or(() -> check.get("availability")).orElseThrow();
           refuseWindow(

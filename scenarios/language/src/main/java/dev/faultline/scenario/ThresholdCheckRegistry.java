@@ -2,6 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.Validation;
 import dev.faultline.metrics.AvailabilityThreshold;
+import dev.faultline.metrics.ErrorBudgetThreshold;
 import dev.faultline.metrics.ImpactThreshold.ExecutedTwice;
 import dev.faultline.metrics.ImpactThreshold.RequestsLost;
 import dev.faultline.metrics.ImpactThreshold.TimeToDetect;
@@ -13,6 +14,7 @@ import dev.faultline.metrics.MessagesPerOperation;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.MetricThresholdAlias;
 import dev.faultline.metrics.OperationOutcomeThreshold;
+import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.WindowedThreshold;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
@@ -58,6 +60,11 @@ final class ThresholdCheckRegistry {
                 "requestsLost",
                 RequestsLost.class,
                 ThresholdCodecs.NUMBER.as(RequestsLost::new, RequestsLost::threshold))
+            .or(
+                ErrorBudgetThreshold.KEY,
+                ErrorBudgetThreshold.class,
+                ThresholdCodecs.of(Threshold.Unit.SHARE)
+                    .as(ErrorBudgetThreshold::new, ErrorBudgetThreshold::threshold))
             .or(
                 "executedTwice",
                 ExecutedTwice.class,

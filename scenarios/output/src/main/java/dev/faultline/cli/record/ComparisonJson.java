@@ -7,6 +7,8 @@ import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.execution.FirstDifference;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.Latency;
+import dev.faultline.metrics.OutageExtent;
+import dev.faultline.metrics.TimeToPage;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
@@ -68,6 +70,17 @@ public final class ComparisonJson {
         "longestOutageMillis",
         Optional.of(measures.longestOutage())
             .filter(nanos -> result.traffic().serviceLevels().measuresOutages()));
+    number(
+        "longestOutageShareOfLoad",
+        Optional.of(side.longestOutage())
+            .filter(outage -> outage.nanos() > 0)
+            .map(OutageExtent::share));
+    new ErrorBudgetJson(json, result).run();
+    TimeToPage.worst(result.ending())
+        .ifPresent(time -> {
+          json.writeStringProperty("page", time.kind().word());
+          JsonHelpers.millis(json, "pageMillis", time.measured());
+        });
     number("messagesPerOperation", measures.messagesPerOperation());
     number("syncsPerOperation", measures.syncsPerOperation());
     result

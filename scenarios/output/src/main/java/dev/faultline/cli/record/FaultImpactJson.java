@@ -22,8 +22,10 @@ final class FaultImpactJson {
         symptoms.executedTwice().map(Symptoms.Counts::total),
         symptoms.writesLost().map(Symptoms.Counts::total));
 
+    ErrorBudgetJson budget = new ErrorBudgetJson(json, result);
+    budget.run();
     Consumer<FaultImpact> members = impact -> fault(json, impact);
-    members = members.andThen(new ServiceLevelJson(json, result)::phases);
+    members = members.andThen(new ServiceLevelJson(json, result)::phases).andThen(budget::fault);
     for (RunOutputPlugin plugin : PluginLoader.providers(RunOutputPlugin.class)) {
       members = members.andThen(plugin.faultMembers(json, result));
     }

@@ -279,6 +279,9 @@ final class SweepChartData {
     if (untested > 0) {
       caption.add("a fault never acted at " + NumberFormats.count(untested, "point"));
     }
+    if (report.hasPartialOutages()) {
+      caption.add("outage time includes partial outages");
+    }
     if (shown.size() < result.lines().size()) {
       String best =
           (result.worstFaults().isEmpty() ? "the best " : "the worst ")

@@ -71,6 +71,7 @@ final class SweepCsvTable {
     aliasedColumns();
     MetricSpreadOverSeeds.figuresOf(result.rows().map(row -> row.run().measurements()).toList())
         .forEach(this::figure);
+    serviceLevels();
   }
 
   /** Adds the released columns of aliased metrics, which hold exact values and lower bounds. */
@@ -141,8 +142,7 @@ final class SweepCsvTable {
   private void gate(SweepView.Gate gate) {
     String name = gate.key().replace('.', '_');
     if (gate.measure() == WorstSpan.Measure.AVAILABILITY) {
-      // Rounded first, or 0.999 would be cut to 99.899999.
-      gateColumn(name + "_percent", gate, span -> Math.rint(1e12 * span.value()) / 1e10);
+      gateColumn(name + "_percent", gate, span -> percent(span.value()));
     } else {
       gateColumn(name + "_ms", gate, span -> span.value() / 1e6);
     }
@@ -163,21 +163,56 @@ final class SweepCsvTable {
   private void faultImpact() {
     number("fault_served_percent", run -> 100 * run.harm().share().orElse(Double.NaN));
     impactCount("fault_lost", Harm::lost);
-    time("detect", Harm::detect);
-    time("recover", Harm::recover);
+    time("detect", run -> run.harm().detect());
+    time("recover", run -> run.harm().recover());
     impactCount("executed_twice", Harm::executedTwice);
     impactCount("writes_lost", Harm::writesLost);
+  }
+
+  /** Adds the columns that some run has a value for. */
+  private void serviceLevels() {
+    if (anyRun(run -> run.outageShare().isPresent())) {
+      number("outage_load_percent", run -> percent(run.outageShare().orElse(Double.NaN)));
+    }
+    errorBudget("error_budget_percent", false);
+    errorBudget("error_budget_percent" + AT_LEAST, true);
+    if (anyRun(run -> run.page().isPresent())) {
+      time("page", run -> run.page().orElse(TimeTo.UNTOLD));
+    }
+  }
+
+  private void errorBudget(String heading, boolean ofLowerBounds) {
+    if (anyRun(
+        run ->
+            run.errorBudget().filter(used -> !ofLowerBounds || used.isLowerBound()).isPresent())) {
+      number(
+          heading,
+          run ->
+              run.errorBudget()
+                  .filter(used -> used.isLowerBound() == ofLowerBounds)
+                  .map(used -> percent(used.share()))
+                  .orElse(Double.NaN));
+    }
+  }
+
+  private boolean anyRun(Predicate<RunSummary> test) {
+    return result.rows().map(Row::run).anyMatch(test);
+  }
+
+  /** Rounds first, or 0.999 would be cut to 99.899999. */
+  private static double percent(double share) {
+    return Math.rint(1e12 * share) / 1e10;
   }
 
   private void impactCount(String heading, Function<Harm, Optional<Long>> count) {
     columns.put(heading, row -> count.apply(row.run().harm()).map(BigDecimal::valueOf));
   }
 
-  private void time(String heading, Function<Harm, TimeTo> time) {
-    text(heading, run -> time.apply(run.harm()).kind().word());
+  private void time(String heading, Function<RunSummary, TimeTo> time) {
+    text(heading, run -> time.apply(run).kind().word());
     number(
         heading + "_ms",
-        run -> time.apply(run.harm()).measured().map(nanos -> nanos / 1e6).orElse(Double.NaN));
+        run -> time.apply(run).measured().map(nanos -> nanos / 1e6).orElse(Double.NaN));
   }
 
   private void availability() {

@@ -2,15 +2,21 @@ package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.cli.terminal.ClientLoadWarnings;
+import dev.faultline.metrics.ErrorBudget;
+import dev.faultline.metrics.OutageExtent;
 import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Grid;
+import dev.faultline.sweep.Point;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepResult;
 import dev.faultline.values.NumberFormats;
+import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -122,6 +128,20 @@ public record SweepReport(
         .toList();
   }
 
+  boolean hasPartialOutages() {
+    return result.points().anyMatch(point -> point.outageExtent().isPartial());
+  }
+
+  private static boolean hasSloInClosedLoop(Scenario scenario) {
+    return scenario.drawsOperations()
+        && scenario.workload().filter(WorkloadSettings::isClosedLoop).isPresent()
+        && scenario
+            .extensions()
+            .get(ServiceLevelObjective.class)
+            .flatMap(ServiceLevelObjective::availability)
+            .isPresent();
+  }
+
   /** Returns the caveats that readers need to interpret the results. */
   List<String> notes() {
     List<String> notes = new ArrayList<>();
@@ -138,6 +158,12 @@ public record SweepReport(
             notes.add(
                 busy
                     + ". They count as failed; unless the system is saturated, set workload.open to unlimited"));
+    if (hasPartialOutages()) {
+      notes.add("under outages, " + OutageExtent.LEGEND);
+    }
+    if (sweep.points().stream().map(Point::scenario).anyMatch(SweepReport::hasSloInClosedLoop)) {
+      notes.add("the error budget is not measured: " + ErrorBudget.CLOSED_LOOP);
+    }
     List<String> gaps = result.gapsBelowAnswers();
     if (!gaps.isEmpty()) {
       notes.add(

@@ -3,13 +3,14 @@ package dev.faultline.cli.sweep;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricReportSection;
+import dev.faultline.metrics.ErrorBudget;
+import dev.faultline.metrics.TimeToPage;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.SweepView;
 import dev.faultline.reports.TabulatedMetrics;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Grid;
-import dev.faultline.sweep.Harm;
 import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.RunSummary;
 import dev.faultline.sweep.Series;
@@ -50,16 +51,23 @@ record SweepSummaryTable(List<List<String>> rows) {
       List.of(
           new Column(
               "served",
-              harm -> harm.share().map(fraction -> NumberFormats.percent(fraction, Rounding.DOWN))),
-          new Column("lost", harm -> harm.lost().map(NumberFormats::count)),
-          new Column("twice", harm -> harm.executedTwice().map(NumberFormats::count)),
-          new Column("writes lost", harm -> harm.writesLost().map(NumberFormats::count)),
+              point ->
+                  point
+                      .harm()
+                      .share()
+                      .map(fraction -> NumberFormats.percent(fraction, Rounding.DOWN))),
+          new Column("lost", point -> point.harm().lost().map(NumberFormats::count)),
+          new Column("error budget", point -> point.errorBudget().map(ErrorBudget.Usage::inWords)),
+          new Column("twice", point -> point.harm().executedTwice().map(NumberFormats::count)),
+          new Column("writes lost", point -> point.harm().writesLost().map(NumberFormats::count)),
           new Column(
-              "detect", harm -> Optional.of(harm.detect().inWords(NumberFormats::duration))));
+              "detect",
+              point -> Optional.of(point.harm().detect().inWords(NumberFormats::duration))),
+          new Column("time to page", point -> Optional.of(TimeToPage.inWords(point.page()))));
 
-  private record Column(String heading, Function<Harm, Optional<String>> cell) {
+  private record Column(String heading, Function<PointResult, Optional<String>> cell) {
     String of(PointResult point) {
-      return cell.apply(point.harm()).orElse(NONE);
+      return cell.apply(point).orElse(NONE);
     }
   }
 
@@ -266,7 +274,7 @@ record SweepSummaryTable(List<List<String>> rows) {
         time(point.latency(99)),
         time(point.latency(99.9)),
         NumberFormats.percent(point.availability().middle(), Rounding.DOWN),
-        point.outage().high() == 0 ? NONE : time(point.outage()));
+        point.outage().high() == 0 ? NONE : point.outageExtent().inWords());
   }
 
   private static String time(SeedSpread nanos) {

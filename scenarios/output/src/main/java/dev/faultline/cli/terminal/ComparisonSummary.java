@@ -4,6 +4,7 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.metrics.OutageExtent;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
@@ -38,6 +39,10 @@ public final class ComparisonSummary {
             .flatMap(text -> Rows.wrap(text, Rows.VALUE_WIDTH).stream());
     rows.row("not the same", Stream.concat(work, notes.stream()).toList());
     new InjectedFaultPrinter(rows, first, Side.commonNames(sides)).write();
+    if (sides.stream().anyMatch(side -> side.longestOutage().isPartial())) {
+      rows.row("outage", OutageExtent.LEGEND);
+    }
+    ErrorBudgetPrinter.compared(rows, sides);
     rows.row("saturated", sides.stream().flatMap(side -> saturation(side).stream()).toList());
     rows.row("clients", sides.stream().flatMap(side -> clients(side).stream()).toList());
     MetricsPrinter.comparedOperations(rows, sides);

@@ -6,7 +6,9 @@ import dev.faultline.comparison.Measures;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.history.Symptoms;
+import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.Latency;
+import dev.faultline.metrics.TimeToPage;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
@@ -15,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -63,8 +66,19 @@ public final class ComparisonTable {
       table.addMeans();
     }
     if (sides.stream().anyMatch(side -> writesLost(side).orElse(0L) > 0)) {
-      table.addWritesLost();
+      table.addColumn("writes", "lost", side -> writesLost(side).map(NumberFormats::count));
     }
+    table.addColumn(
+        "error",
+        "budget",
+        side ->
+            ErrorBudget.of(side.run().result().ending())
+                .flatMap(ErrorBudget::worst)
+                .map(ErrorBudget.Usage::inWords));
+    table.addColumn(
+        "time to",
+        "page",
+        side -> TimeToPage.worst(side.run().result().ending()).map(TimeToPage::inWords));
     return table.text();
   }
 
@@ -72,13 +86,17 @@ public final class ComparisonTable {
     return side.run().result().readings().symptoms().writesLost().map(Symptoms.Counts::total);
   }
 
-  /** Inserts the column of lost writes before the verdicts. */
-  private void addWritesLost() {
+  /** Inserts a column before the verdicts, unless no run has its figure. */
+  private void addColumn(String above, String heading, Function<Side, Optional<String>> cell) {
+    List<Optional<String>> figures = sides.stream().map(cell).toList();
+    if (figures.stream().allMatch(Optional::isEmpty)) {
+      return;
+    }
     int column = cells.getFirst().size() - 1;
-    cells.get(0).add(column, "writes");
-    cells.get(1).add(column, "lost");
+    cells.get(0).add(column, above);
+    cells.get(1).add(column, heading);
     for (int i = 0; i < sides.size(); i++) {
-      cells.get(i + 2).add(column, writesLost(sides.get(i)).map(NumberFormats::count).orElse(NONE));
+      cells.get(i + 2).add(column, figures.get(i).orElse(NONE));
     }
   }
 
@@ -106,7 +124,7 @@ public final class ComparisonTable {
         latency(measures, Latency::p99),
         latency(measures, Latency::max),
         availability(measures),
-        measures.longestOutage() == 0 ? NONE : NumberFormats.duration(measures.longestOutage()),
+        measures.longestOutage() == 0 ? NONE : side.longestOutage().inWords(),
         number(measures.messagesPerOperation()),
         number(measures.syncsPerOperation()));
   }

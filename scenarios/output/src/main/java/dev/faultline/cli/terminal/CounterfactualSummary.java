@@ -1,10 +1,12 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.comparison.Measures;
+import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.execution.FirstDifference;
 import dev.faultline.metrics.Latency;
+import dev.faultline.metrics.OutageExtent;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Locale;
@@ -92,6 +94,7 @@ public final class CounterfactualSummary {
           outage(before),
           outage(after),
           span(after.longestOutage() - before.longestOutage()));
+      outageShares();
     }
     perOperation("messages per op", before.messagesPerOperation(), after.messagesPerOperation());
     perOperation("syncs per op", before.syncsPerOperation(), after.syncsPerOperation());
@@ -101,6 +104,18 @@ public final class CounterfactualSummary {
         NumberFormats.count(before.availability().succeeded()),
         NumberFormats.count(after.availability().succeeded()),
         more == 0 ? NO_CHANGE : sign(more > 0) + NumberFormats.count(Math.abs(more)));
+  }
+
+  private void outageShares() {
+    OutageExtent was = new Side(RECORDED, recorded, before).longestOutage();
+    OutageExtent is = new Side(MODIFIED, modified, after).longestOutage();
+    if (was.isPartial() || is.isPartial()) {
+      line("  share of load", share(was), share(is), "");
+    }
+  }
+
+  private static String share(OutageExtent outage) {
+    return outage.nanos() == 0 ? MetricTable.NONE : outage.shareInWords();
   }
 
   private void latency(String name, ToLongFunction<Latency> quantile) {

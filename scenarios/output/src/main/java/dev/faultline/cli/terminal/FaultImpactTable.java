@@ -4,6 +4,7 @@ import static dev.faultline.cli.terminal.MetricTable.GAP;
 import static dev.faultline.cli.terminal.MetricTable.NONE;
 
 import dev.faultline.figures.MetricReportSection;
+import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.metrics.UnexplainedLoss;
@@ -14,6 +15,7 @@ import dev.faultline.values.Rounding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** The table of fault impact, with one row per fault, or only the worst if there are many. */
 public final class FaultImpactTable {
@@ -35,7 +37,8 @@ public final class FaultImpactTable {
     }
     List<FaultImpact> shown = worst(impacts);
     String lost = result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS);
-    table(shown, lost).write(rows, ink, "impact", impact -> nodes.in(name(impact)));
+    table(shown, lost, ErrorBudget.of(result.ending()))
+        .write(rows, ink, "impact", impact -> nodes.in(name(impact)));
     List<String> notes = new ArrayList<>();
     if (shown.size() < impacts.size()) {
       notes.add("the worst " + SHOWN + " of " + NumberFormats.count(impacts.size()));
@@ -75,7 +78,8 @@ public final class FaultImpactTable {
     return impacts.stream().filter(worst::contains).toList();
   }
 
-  private static MetricTable<FaultImpact> table(List<FaultImpact> shown, String lost) {
+  private static MetricTable<FaultImpact> table(
+      List<FaultImpact> shown, String lost, Optional<ErrorBudget> budget) {
     return new MetricTable<>(shown)
         .column(
             "served",
@@ -94,6 +98,13 @@ public final class FaultImpactTable {
             impact ->
                 impact.sharesDip() ? "shared" : impact.recover().inWords(NumberFormats::duration))
         .column(lost, impact -> NumberFormats.count(impact.lost()))
+        .column(
+            "budget",
+            impact ->
+                budget
+                    .flatMap(all -> all.usedBy(impact))
+                    .map(ErrorBudget.Usage::inWords)
+                    .orElse(NONE))
         .column("twice", impact -> impact.executedTwice().map(NumberFormats::count).orElse(NONE))
         .column(
             "writes lost", impact -> impact.writesLost().map(NumberFormats::count).orElse(NONE));

@@ -89,6 +89,7 @@ public final class RunSummaryFormatter {
     new InjectedFaultPrinter(rows, result, run.names()).write();
     familyRows(Position.AFTER_FAULTS);
     FaultImpactTable.write(rows, result, run.names(), ink);
+    ErrorBudgetPrinter.write(rows, result);
     familyRows(Position.AFTER_IMPACT);
     rows.row("fingerprint", FingerprintFormat.text(result.fingerprint()));
   }

@@ -7,7 +7,7 @@ import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.ThresholdResultBuilder;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeToPage;
 import dev.faultline.values.About;
 import java.util.Comparator;
 import java.util.List;
@@ -77,8 +77,7 @@ public record TimeToPageThreshold(Optional<String> fault, Threshold threshold)
   private boolean applies(FaultPage page) {
     return fault
         .map(id -> id.equals(FaultRule.idOf(page.impact().fault().id())))
-        .orElseGet(
-            () -> page.impact().lost() > 0 && !page.impact().recover().equals(TimeTo.NO_DIP));
+        .orElseGet(() -> TimeToPage.isExpected(page.impact()));
   }
 
   /** Returns whether a page at the end of the fault phase would have been too late. */

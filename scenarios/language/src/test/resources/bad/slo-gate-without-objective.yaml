@@ -1,0 +1,3 @@
+system: { protocol: toy }
+workload: { rate: 10/s }
+checks: [{ errorBudget: "< 10%" }]

@@ -1,0 +1,214 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
+import dev.faultline.values.Share;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * How many operations may be bad in the window of the SLO, and how much of that each fault of a run
+ * used. A bad operation is lost, or slower than a stated {@code slo.latency}.
+ */
+public final class ErrorBudget {
+  public static final String CLOSED_LOOP =
+      "a closed loop sends less while it waits, so its errors are no measure of a fault; set workload.rate";
+
+  private static final Rounding THREE_DIGITS = Rounding.significant(3);
+
+  /** More bad operations than in the baseline by this many standard errors are no chance. */
+  private static final int Z_SCORE = 3;
+
+  private final Ending ending;
+  private final ServiceLevels levels;
+  private final Share objective;
+  private final double operations;
+  private final Map<FaultImpact, Usage> usages = new LinkedHashMap<>();
+
+  /**
+   * The part of the budget that a fault used.
+   *
+   * @param operations its bad operations
+   * @param share 1 for the whole budget; it can be more
+   * @param isLowerBound whether the fault would have used more in a longer observation
+   */
+  public record Usage(long operations, double share, boolean isLowerBound) {
+    /** Returns the largest share, which is a lower bound if any of them is. */
+    public static Optional<Usage> worst(Collection<Usage> all) {
+      boolean anyLowerBound = all.stream().anyMatch(Usage::isLowerBound);
+      return all.stream()
+          .max(Comparator.comparingDouble(Usage::share))
+          .map(worst -> new Usage(worst.operations, worst.share, anyLowerBound));
+    }
+
+    /** Returns {@code 0.634 %}, or {@code >= 0.634 %} for a lower bound. */
+    public String inWords() {
+      return (isLowerBound ? ">= " : "") + percent(share);
+    }
+  }
+
+  private ErrorBudget(Ending ending, ServiceLevels levels, Share objective) {
+    this.ending = ending;
+    this.levels = levels;
+    this.objective = objective;
+    long measured = ending.duration() - warmUp(ending);
+    this.operations =
+        allowedShare() * scheduled(ending) * (double) window().toNanos() / (double) measured;
+    NavigableMap<Long, Long> coveredByStart = new TreeMap<>();
+    long covered = 0;
+    for (FaultImpact impact : FaultImpact.of(ending)) {
+      coveredByStart.putIfAbsent(impact.fault().from(), covered);
+      covered = Math.max(covered, impact.until());
+      if (impact.share().isPresent()) {
+        long bad = impact.lost() + slow(impact, coveredByStart.lastEntry().getValue());
+        usages.put(impact, new Usage(bad, (double) bad / operations, isUnfinished(impact)));
+      }
+    }
+  }
+
+  /** Returns the budget of a run; empty without an objective, or if it {@link #whyUnmeasured}. */
+  public static Optional<ErrorBudget> of(Ending ending) {
+    ServiceLevels levels = Traffic.of(ending).serviceLevels();
+    return levels
+        .slo()
+        .availability()
+        .filter(objective -> whyUnmeasured(ending).isEmpty())
+        .map(objective -> new ErrorBudget(ending, levels, objective));
+  }
+
+  /** Returns why a run that has an availability objective has no budget, if so. */
+  public static Optional<String> whyUnmeasured(Ending ending) {
+    if (Traffic.of(ending).serviceLevels().slo().availability().isEmpty()) {
+      return Optional.empty();
+    }
+    if (ending.readings().ledger().closedLoops() > 0) {
+      return Optional.of(CLOSED_LOOP);
+    }
+    return scheduled(ending) == 0 || ending.duration() <= warmUp(ending)
+        ? Optional.of("no operations were measured")
+        : Optional.empty();
+  }
+
+  private static long scheduled(Ending ending) {
+    return Traffic.of(ending).measured().counts().counted();
+  }
+
+  private static long warmUp(Ending ending) {
+    return ending.readings().period().from();
+  }
+
+  private double allowedShare() {
+    // In binary, 1 - 0.999 is not 0.001, and a fault could miss a limit that it meets exactly.
+    return BigDecimal.ONE.subtract(BigDecimal.valueOf(objective.value())).doubleValue();
+  }
+
+  /**
+   * Counts the slow successes of a fault, with those that it delayed while they were in progress.
+   *
+   * @param covered until when operations count for earlier faults
+   */
+  private long slow(FaultImpact impact, long covered) {
+    if (!levels.objective().isStated()) {
+      return 0;
+    }
+    long start = impact.fault().from();
+    long from = Math.min(start, Math.max(covered, start - levels.objective().nanos()));
+    return levels.slow(from, impact.until());
+  }
+
+  /** Errors that are too rare for a dip still show in the last quarter of the impact period. */
+  private boolean isUnfinished(FaultImpact impact) {
+    if (impact.recover().stayedOut()) {
+      return true;
+    }
+    long start = impact.fault().from();
+    long end = impact.until();
+    long from = Math.max(start + impact.recover().nanos(), end - (end - start) / 4);
+    long late = end < ending.duration() ? 0 : bad(levels, from, end);
+    if (late == 0) {
+      return false;
+    }
+    ServiceLevels baseline = levels.baseline();
+    long normal = baseline.faults().isEmpty() ? bad(baseline, from, end) : 0;
+    return (double) (late - normal) > Z_SCORE * StrictMath.sqrt((double) normal);
+  }
+
+  private static long bad(ServiceLevels run, long from, long to) {
+    return run.lost(from, to) + (run.objective().isStated() ? run.slow(from, to) : 0);
+  }
+
+  /** Returns the share of operations that must be good. */
+  public Share objective() {
+    return objective;
+  }
+
+  public Duration window() {
+    return levels.slo().windowOrDefault();
+  }
+
+  /** Returns how many operations may be bad in the window, at the run's mean scheduled rate. */
+  public double operations() {
+    return operations;
+  }
+
+  /** Returns what a fault used; empty if its impact period had no operation. */
+  public Optional<Usage> usedBy(FaultImpact impact) {
+    return Optional.ofNullable(usages.get(impact));
+  }
+
+  /** Returns what the worst fault used; empty if none affected an operation. */
+  public Optional<Usage> worst() {
+    return Usage.worst(usages.values());
+  }
+
+  /**
+   * Returns the share of the budget that a whole window without faults would use. It needs the
+   * baseline run, or else takes the time before the first fault. The start-up is left out, because
+   * it does not recur.
+   */
+  public double usedWithoutFaults() {
+    ServiceLevels baseline = levels.baseline();
+    long from = Math.max(warmUp(ending), baseline.firstSuccessFrom(0).orElse(0L));
+    long to = baseline.faults().first();
+    long all = baseline.succeeded(from, to) + baseline.lost(from, to);
+    return all == 0 ? 0 : (double) bad(baseline, from, to) / (double) all / allowedShare();
+  }
+
+  /**
+   * Returns how many such events fit beside what is {@link #usedWithoutFaults}; at most so many for
+   * a lower bound, and empty if the event used nothing.
+   */
+  public Optional<Long> eventsThatFit(Usage event) {
+    return event.operations() == 0
+        ? Optional.empty()
+        : Optional.of(
+            (long)
+                (Math.max(0, 1 - usedWithoutFaults()) * operations / (double) event.operations()));
+  }
+
+  /** Returns {@code 52 300 errors in 30 days at 99.9 %}. */
+  public String inWords() {
+    long days = window().toDays();
+    return NumberFormats.grouped(THREE_DIGITS.round(BigDecimal.valueOf(operations)))
+        + (levels.objective().isStated() ? " lost or slow operations in " : " errors in ")
+        + (window().equals(Duration.ofDays(days))
+            ? NumberFormats.count(days, "day")
+            : NumberFormats.scaledDuration(window().toNanos()))
+        + " at "
+        + NumberFormats.percent(objective.value(), BigDecimal::stripTrailingZeros);
+  }
+
+  /** Formats a share of the budget. */
+  public static String percent(double share) {
+    return NumberFormats.percent(share, THREE_DIGITS);
+  }
+}

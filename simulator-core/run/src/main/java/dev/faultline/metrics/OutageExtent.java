@@ -1,0 +1,67 @@
+package dev.faultline.metrics;
+
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.SubjectOutage;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * A time with outages, and how much of the load they affected. A time alone would rate the outage
+ * of one shard like that of the whole system.
+ *
+ * @param share the mean share of the load whose subjects were out in that time; 1 without outages
+ */
+public record OutageExtent(long nanos, double share) {
+  /** Explains {@link #inWords}. */
+  public static final String LEGEND =
+      "a percentage marks partial outages, and is the mean share of the load that they affected";
+
+  private static final Rounding TWO_DIGITS = Rounding.significant(2);
+
+  /** Measures outages that do not overlap, such as those of {@link Availability#outages}. */
+  public static OutageExtent of(List<Availability.Outage> outages, ServiceLevels levels) {
+    long nanos = 0;
+    double weighted = 0;
+    for (Availability.Outage outage : outages) {
+      nanos += outage.to() - outage.from();
+      weighted += weightedNanos(levels.outages(outage.from(), outage.to()));
+    }
+    return new OutageExtent(nanos, nanos == 0 ? 1 : weighted / (double) nanos);
+  }
+
+  /** Subjects can have operations in common, so their shares may add up to more than the load. */
+  private static double weightedNanos(List<SubjectOutage> outages) {
+    NavigableMap<Long, Double> changes = new TreeMap<>();
+    for (SubjectOutage outage : outages) {
+      changes.merge(outage.from(), outage.share(), Double::sum);
+      changes.merge(outage.to(), -outage.share(), Double::sum);
+    }
+    double weighted = 0;
+    double share = 0;
+    long since = 0;
+    for (Map.Entry<Long, Double> change : changes.entrySet()) {
+      weighted += Math.min(1, share) * (double) (change.getKey() - since);
+      share += change.getValue();
+      since = change.getKey();
+    }
+    return weighted;
+  }
+
+  /** Returns whether the share, as it is printed, is below 100 %. */
+  public boolean isPartial() {
+    return share < 0.995;
+  }
+
+  public String shareInWords() {
+    return NumberFormats.percent(share, TWO_DIGITS);
+  }
+
+  /** Returns {@code 80 s}, or {@code 80 s (33 %)} for partial outages. */
+  public String inWords() {
+    return NumberFormats.duration(nanos) + (isPartial() ? " (" + shareInWords() + ")" : "");
+  }
+}
