@@ -22,6 +22,9 @@ final class OverdueOperationPolicy {
 
   private static final int MEAN_LATENCY_FACTOR = 3;
 
+  /** This many long waits that end in a success show that the system is steadily slow. */
+  private static final int STEADY = 3;
+
   private final long end;
   private final Latencies firstQuarter = Latencies.fine();
   private long firstTenth;
@@ -30,6 +33,9 @@ final class OverdueOperationPolicy {
 
   /** The slowest of the recent successes that took at least {@link #LONG_WAIT}. */
   private @Nullable Operation slowest;
+
+  /** How many successes in a row were the slowest, each while the one before it was recent. */
+  private int longWaits;
 
   OverdueOperationPolicy(long end) {
     this.end = end;
@@ -46,14 +52,22 @@ final class OverdueOperationPolicy {
       // Only a p99 above half of LONG_WAIT matters; storing 0 for the rest keeps them in cache.
       firstQuarter.add(took < LONG_WAIT / 2 ? 0 : took);
     }
-    if (now < end
-        && took >= LONG_WAIT
-        && (slowest == null || !isRecent(slowest, now) || isAboutAsLong(took, took(slowest)))) {
-      slowest = success;
+    if (now < end && took >= LONG_WAIT) {
+      recordLongWait(success);
     }
     if (now < end / 10) {
       firstTenth++;
       firstTenthNanos += (double) took;
+    }
+  }
+
+  private void recordLongWait(Operation success) {
+    if (slowest == null || !isRecent(slowest, success.completed())) {
+      slowest = success;
+      longWaits = 1;
+    } else if (isAboutAsLong(took(success), took(slowest))) {
+      slowest = success;
+      longWaits++;
     }
   }
 
@@ -65,6 +79,7 @@ final class OverdueOperationPolicy {
    */
   boolean stillAnswersAfter(long age, long lastChange) {
     return slowest != null
+        && longWaits >= STEADY
         && slowest.invoked() >= lastChange
         && isRecent(slowest, end)
         && isAboutAsLong(took(slowest), age);

@@ -71,6 +71,7 @@ class FaultImpactTest {
       new Runs().workload(Runs.kv(1, Optional.of(new Rate(100))).withOpen(Capacity.UNLIMITED));
   private final SortedMap<Integer, Fact> factsOfN3 = new TreeMap<>();
   private LongPredicate fails = time -> false;
+  private LongPredicate failsWithoutFaults = time -> false;
   private LongUnaryOperator takes = time -> 2;
 
   FaultImpactTest() {
@@ -89,12 +90,17 @@ class FaultImpactTest {
     Stage stage =
         new Stage()
             .serving((context, operation, done) -> {
-              long time = times.nextLong();
+              // The operations after the first ten seconds are those of the run without faults.
+              long count = times.nextLong();
+              long time = count % 10_000;
+              boolean isBaseline = count >= 10_000;
               Outcome<Object> outcome =
-                  fails.test(time) ? new Outcome.Failed<>("no") : new Outcome.Ok<>("yes");
+                  (isBaseline ? failsWithoutFaults : fails).test(time)
+                      ? new Outcome.Failed<>("no")
+                      : new Outcome.Ok<>("yes");
               context
                   .timer("answer", () -> done.accept(outcome))
-                  .restart(millis(takes.applyAsLong(time)));
+                  .restart(millis(isBaseline ? 2 : takes.applyAsLong(time)));
             });
     stage.opening((node, context) -> {
       if (node.name().equals("n3")) {
@@ -217,12 +223,13 @@ class FaultImpactTest {
 
   @Test
   void aBackgroundOfErrorsIsNoDipAndHidesNone() {
-    fails = time -> time % 100 == 50;
+    failsWithoutFaults = time -> time % 100 == 50;
+    fails = failsWithoutFaults;
     assertThat(crashFrom2To6())
         .returns(40L, FaultImpact::lost)
         .returns(TimeTo.NO_DIP, FaultImpact::recover);
-    fails = fails.or(during(2000, 3000).and(time -> time % 20 == 0));
-    assertThat(impacts().getFirst().recover()).isEqualTo(afterLossAt(980));
+    fails = fails.or(during(2000, 3000).and(time -> time % 30 == 0));
+    assertThat(impacts().getFirst().recover()).isEqualTo(afterLossAt(970));
   }
 
   @Test
