@@ -70,7 +70,7 @@ class MetamorphicTest {
   @ParameterizedTest
   @MethodSource("protocolsWithRecoveryTimes")
   void timeoutCalmTailAndIdleClientsChangeNoTimeOfAFault(String protocol, int seed) {
-    String yaml = incident(protocol, seed, "majority", "1500ms");
+    String yaml = incident(protocol, seed, "all", protocol.equals("block-store") ? "3s" : "1500ms");
     if (protocol.equals("kafka") || protocol.equals("stream")) {
       yaml = yaml.replace("config: {}", "config: " + QUICK_KAFKA);
     }

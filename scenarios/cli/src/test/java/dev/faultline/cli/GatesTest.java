@@ -94,8 +94,8 @@ class GatesTest extends GatesFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "'{ atLeast: 100% }', 20s, undecided",
-    "'{ atLeast: 100%, window: 5s }', 20s, undecided",
+    "'{ atLeast: 100% }', 20s, pass",
+    "'{ atLeast: 100%, window: 5s }', 20s, pass",
     "'{ atLeast: 100% }', 3300ms, violation"
   })
   void withoutASuccessBeforeTheFirstFaultOnlyRealLossesBreakAGate(

@@ -227,7 +227,7 @@ class PartialFailureTest {
     assertThat(run(HEALTHY, "workload={ clients: 1 }", listed)).contains("no outage", "no dip");
     assertThat(run(HEALTHY, "workload={ clients: 1 }", listed, "faults[0].at=12s"))
         .contains("no outage");
-    assertThat(run(HEALTHY, "workload={ clients: 1 }", listed, "faults[0].at=14s"))
+    assertThat(run(HEALTHY, "workload={ clients: 1 }", listed, "faults[0].at=14.9s"))
         .contains("outage 15–15.3");
   }
 

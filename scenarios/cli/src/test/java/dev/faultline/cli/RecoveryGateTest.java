@@ -76,7 +76,7 @@ class RecoveryGateTest extends GateScenarios {
                 "faults=[{ at: 5500ms, for: 9s, crash: { target: all } }]",
                 "checks=[{ timeToRecover: \"< 2s\" }]"))
         .startsWith("UNDECIDED")
-        .contains("no operation that was scheduled");
+        .contains("no operation succeeded within the time limit");
   }
 
   @Test
@@ -105,7 +105,7 @@ class RecoveryGateTest extends GateScenarios {
   }
 
   @ParameterizedTest
-  @CsvSource({"18s, UNDECIDED", "25s, PASS"})
+  @CsvSource({"18s, VIOLATION", "25s, PASS"})
   void aHarmlessFaultDoesNotTakeOverDelayedDamage(String limit, String verdict) {
     String cached =
         """
@@ -131,8 +131,8 @@ class RecoveryGateTest extends GateScenarios {
                 "faults=[{ at: 5s, for: 20s, partition: [[c1], [b1]] },"
                     + " { at: 15s, for: 1s, crash: { target: c1 } }]",
                 "checks=[{ timeToRecover: \"< 12s\" }]"))
-        .startsWith("UNDECIDED")
-        .contains("may be due to the partition fault");
+        .startsWith("VIOLATION")
+        .contains("the partition fault at 5s: recovery after");
   }
 
   @ParameterizedTest
@@ -174,7 +174,7 @@ class RecoveryGateTest extends GateScenarios {
                 "faults=[{ at: 3s, network: { from: [c1, c2, c3], to: b1, latency: 500ms } }]",
                 "checks=[{ timeToRecover: \"< 2s\" }]"))
         .startsWith("UNDECIDED")
-        .contains("a tenth of their time");
+        .contains("operations took over 100ms");
   }
 
   @Test
@@ -206,8 +206,8 @@ class RecoveryGateTest extends GateScenarios {
                 "workload={ clients: 10, rate: 200/s, work: 10ms, timeout: 1s }",
                 "faults=[{ at: 10s, for: 20s, network: { to: s1, loss: 10% } }]",
                 "checks=[{ timeToRecover: \"< 10s\" }]"))
-        .startsWith("UNDECIDED")
-        .contains("more operations were still lost");
+        .startsWith("VIOLATION")
+        .containsPattern("recovery after (1[5-9]|2[01])\\.");
   }
 
   @Test

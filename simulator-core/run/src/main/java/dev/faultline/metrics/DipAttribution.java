@@ -6,6 +6,7 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -45,6 +46,13 @@ final class DipAttribution {
     for (Dip dip : dips) {
       List<Integer> owners = new ArrayList<>(causes(dip, lastEnd));
       byStart.subMap(dip.from(), false, dip.to(), false).values().forEach(owners::addAll);
+      if (!owners.isEmpty() && outlasts(dip, owners)) {
+        owners.addAll(
+            active(dip.from())
+                .filter(fault -> !owners.contains(fault) && !dipsOf(fault).isEmpty())
+                .boxed()
+                .toList());
+      }
       owners.forEach(fault -> dipsByFault.get(fault).add(dip));
       if (!owners.isEmpty()) {
         lastEnd = dip.to();
@@ -72,14 +80,28 @@ final class DipAttribution {
       return byStart.get(change);
     }
     List<Integer> latest = byStart.getOrDefault(change, byEnd.getOrDefault(change, List.of()));
-    if (dip.from() - Math.max(change, previousDip) < Disruptions.QUIET) {
+    List<Integer> active = active(dip.from()).boxed().toList();
+    boolean followsClosely = dip.from() - Math.max(change, previousDip) < Disruptions.QUIET;
+    if (active.isEmpty()) {
+      return followsClosely || dip.hasOutage() ? latest : List.of();
+    }
+    if (followsClosely && !outlasts(dip, latest)) {
       return latest;
     }
-    return byStart.headMap(change, true).reversed().values().stream()
-        .filter(started -> isActive(started, dip.from()))
-        .findFirst()
-        .map(started -> started.stream().filter(i -> faults.get(i).spent() > dip.from()).toList())
-        .orElse(dip.hasOutage() ? latest : List.of());
+    long newest = faults.get(active.getLast()).from();
+    return active.stream().filter(fault -> faults.get(fault).from() == newest).toList();
+  }
+
+  private IntStream active(long time) {
+    int started = BinarySearch.countWhile(faults, fault -> fault.from() <= time);
+    return IntStream.range(0, timeline.isAnyActiveAt(time) ? started : 0)
+        .filter(fault -> faults.get(fault).spent() > time);
+  }
+
+  /** Returns whether a dip goes on long after these faults have ended. */
+  private boolean outlasts(Dip dip, List<Integer> some) {
+    long end = Math.min(dip.to(), timeline.until());
+    return some.stream().allMatch(fault -> end - faults.get(fault).spent() >= Disruptions.QUIET);
   }
 
   private boolean isActive(List<Integer> started, long time) {

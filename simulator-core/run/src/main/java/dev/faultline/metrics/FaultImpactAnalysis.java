@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Measures the impact period of each fault of a run. Times are virtual nanoseconds. */
 final class FaultImpactAnalysis {
@@ -38,7 +37,6 @@ final class FaultImpactAnalysis {
   private final List<Tally.Span> outages;
   private final DipAttribution dips;
   private final List<FaultImpact> perFault;
-  private @Nullable DipAttribution withSlowdowns;
 
   /** Returns the analysis of a run, which is computed once; empty if no fault had an effect. */
   static Optional<FaultImpactAnalysis> of(Ending ending) {
@@ -155,14 +153,19 @@ final class FaultImpactAnalysis {
     return found;
   }
 
-  /** Returns the time to recover from a fault if slow successes count as a dip too. */
-  TimeTo recoveryFromSlowdown(FaultImpact impact) {
-    if (withSlowdowns == null) {
-      withSlowdowns = new DipAttribution(faults, levels.dipsAndSlowdowns(), levels, planned);
+  /**
+   * Returns the time to recover from each fault if slow successes count as a dip too.
+   *
+   * @param includesQueueing whether the wait for a busy client counts
+   */
+  Map<FaultSpan, TimeTo> recoveryFromSlowdowns(boolean includesQueueing) {
+    DipAttribution all =
+        new DipAttribution(faults, levels.dipsAndSlowdowns(includesQueueing), levels, planned);
+    Map<FaultSpan, TimeTo> times = new LinkedHashMap<>();
+    for (int i = 0; i < faults.size(); i++) {
+      times.put(faults.get(i), all.recovery(i));
     }
-    int first = BinarySearch.countWhile(faults, fault -> fault.from() < impact.fault().from());
-    return withSlowdowns.recovery(
-        first + faults.subList(first, faults.size()).indexOf(impact.fault()));
+    return times;
   }
 
   List<UnexplainedLoss> unexplained() {

@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally.Span;
@@ -8,6 +9,7 @@ import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +24,8 @@ final class FaultTimeCaveatFinder {
 
   private final long limit;
   private final Ending ending;
-  private final Optional<FaultImpactAnalysis> analysis;
+  private final Map<FaultSpan, TimeTo> slowResponses;
+  private final Map<FaultSpan, TimeTo> slowOperations;
   private final List<FaultImpact> impacts;
   private final ServiceLevels levels;
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
@@ -30,22 +33,25 @@ final class FaultTimeCaveatFinder {
   FaultTimeCaveatFinder(Threshold limit, Ending ending) {
     this.limit = (long) limit.limit();
     this.ending = ending;
-    this.analysis = FaultImpactAnalysis.of(ending);
+    Optional<FaultImpactAnalysis> analysis = FaultImpactAnalysis.of(ending);
+    this.slowResponses = analysis.map(all -> all.recoveryFromSlowdowns(false)).orElse(Map.of());
+    this.slowOperations = analysis.map(all -> all.recoveryFromSlowdowns(true)).orElse(Map.of());
     this.impacts = FaultImpactAnalysis.perFault(analysis);
     this.levels = Traffic.of(ending).serviceLevels();
     this.suspicions = FaultImpactAnalysis.suspicionsByTime(ending);
   }
 
-  /**
-   * Returns whether slow successes lasted beyond the limit and the dips, as when retries hide
-   * losses.
-   */
+  /** Returns whether the system stayed slow beyond the limit, as when retries hide losses. */
   boolean isSlowAfterLimit(FaultImpact impact) {
-    return withSlowdowns(impact).nanos() > Math.max(limit, impact.recover().nanos());
+    return slowdown(impact, slowResponses).isPresent();
   }
 
-  private TimeTo withSlowdowns(FaultImpact impact) {
-    return analysis.orElseThrow().recoveryFromSlowdown(impact);
+  /**
+   * Returns the time to recover from slow operations, if it exceeds the limit and that from dips.
+   */
+  private Optional<Long> slowdown(FaultImpact impact, Map<FaultSpan, TimeTo> recovery) {
+    return Optional.of(recovery.getOrDefault(impact.fault(), TimeTo.NO_DIP).nanos())
+        .filter(nanos -> nanos > Math.max(limit, impact.recover().nanos()));
   }
 
   /** Returns the first reason to doubt that service recovered in time from the selected faults. */
@@ -79,12 +85,13 @@ final class FaultTimeCaveatFinder {
           "clients were still waiting when the time limit was reached, and "
               + CoordinatedOmission.WHY);
     }
-    if (isSlowAfterLimit(impact)) {
+    Optional<Long> slowdown = slowdown(impact, slowOperations);
+    if (slowdown.isPresent()) {
       return Optional.of(
           "operations took over "
               + ThresholdResultBuilder.time(levels.objective().nanos())
               + " for "
-              + ThresholdResultBuilder.time(withSlowdowns(impact).nanos())
+              + ThresholdResultBuilder.time(slowdown.get())
               + "; state slo.latency to decide whether that counts");
     }
     long served = levels.firstSuccessFrom(impact.fault().from()).orElse(Long.MAX_VALUE);

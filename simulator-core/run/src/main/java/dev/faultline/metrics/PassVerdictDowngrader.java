@@ -46,7 +46,7 @@ final class PassVerdictDowngrader {
                     .map(
                         loss -> ", first in " + ThresholdResultBuilder.span(loss.from(), loss.to()))
                     .orElse("")
-                + ", perhaps as a late effect of a fault");
+                + ", perhaps a late effect of a fault");
   }
 
   static Judgement downgradeIf(Judgement judgement, Supplier<Optional<String>> caveat) {

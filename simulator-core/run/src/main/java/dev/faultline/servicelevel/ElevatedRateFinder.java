@@ -22,16 +22,19 @@ final class ElevatedRateFinder {
   /** A dip is over once service has been normal for as long as this many of its errors take. */
   private static final int CONCLUSIVE = 7;
 
-  /** A period extends to another bad operation if the rate up to it is this many times normal. */
-  private static final int EXCESS_FACTOR = 3;
+  /** A period extends to another bad operation if the rate up to it is this share above normal. */
+  private static final double RELATIVE_EXCESS = 0.5;
 
   private static final double MAX_EXCESS = 0.1;
 
   /** The search for a later bad operation stops when this many are missing to the rate. */
-  private static final int MAX_DEFICIT = 3;
+  private static final int MAX_DEFICIT = 5;
 
   /** The normal rate at a time is measured on at least twice this many baseline operations. */
   private static final int BASELINE_MARGIN = 500;
+
+  /** One success after a few losses is not yet a recovery. */
+  private static final double MAX_RATE = 0.63;
 
   private static final long SECOND = 1_000_000_000;
 
@@ -120,7 +123,7 @@ final class ElevatedRateFinder {
     List<Dip> dips = new ArrayList<>();
     long lastEnd = 0;
     for (int first = 0; first < bad.length; ) {
-      int last = extend(first);
+      int last = mostLikelyEnd(first, extend(first));
       if (last - first + 1 >= rule.minOperations() && isSignificant(first, last, lastEnd)) {
         long lost =
             Math.round(
@@ -129,7 +132,12 @@ final class ElevatedRateFinder {
                     .filter(table::isLost)
                     .mapToDouble(table::weight)
                     .sum());
-        dips.add(new Dip(time(first), end(first, last), false, lost));
+        dips.add(
+            new Dip(
+                time(first),
+                isOver(first, last) ? endOfWaits(bad[last]) : Dip.NO_END,
+                false,
+                lost));
         lastEnd = time(last);
       }
       first = last + 1;
@@ -155,11 +163,7 @@ final class ElevatedRateFinder {
       }
       double normal = normalRate(time(next), time(next));
       double threshold =
-          normal
-              + Math.clamp(
-                  (EXCESS_FACTOR - 1) * normal,
-                  rule.minExcess(),
-                  Math.max(rule.minExcess(), MAX_EXCESS));
+          normal + Math.max(rule.minExcess(), Math.min(RELATIVE_EXCESS * normal, MAX_EXCESS));
       surplus += table.weight(bad[next]) * (1 - threshold) - good * threshold;
       if (surplus > 0) {
         last = next;
@@ -191,32 +195,55 @@ final class ElevatedRateFinder {
     return (baselineBad[to] - baselineBad[from]) / Math.max(1, baselineAll[to] - baselineAll[from]);
   }
 
+  /** Returns the change point of maximum likelihood, which leaves out normal errors after a dip. */
+  private int mostLikelyEnd(int first, int limit) {
+    double normal = expectedRate(first, limit);
+    int best = first;
+    for (int last = first + 1; last <= limit; last++) {
+      best = evidence(first, last, normal) >= evidence(first, best, normal) ? last : best;
+    }
+    return best;
+  }
+
+  /** Allows for rare errors that the baseline happens to lack at this time. */
+  private double expectedRate(int first, int last) {
+    double overall = Math.min(rule.minExcess(), baselineRate(0, baseline.size()));
+    return Math.max(
+        normalRate(time(first), time(last)), Math.max(overall, OutageSignificance.MIN_PROBABILITY));
+  }
+
+  private double evidence(int first, int last, double normal) {
+    double rate = rate(first, last);
+    return rate <= normal ? 0 : logLikelihoodRatio(count(first, last) / rate, rate, normal);
+  }
+
+  /** Returns how much better its own rate explains a sample than another rate does. */
+  private static double logLikelihoodRatio(double operations, double rate, double other) {
+    double ofBad = rate == 0 ? 0 : rate * StrictMath.log(rate / other);
+    double ofGood = rate == 1 ? 0 : (1 - rate) * StrictMath.log((1 - rate) / (1 - other));
+    return operations * (ofBad + ofGood);
+  }
+
   /** Tests the Chernoff bound on the binomial tail, for each place since the last cause. */
   private boolean isSignificant(int first, int last, long lastEnd) {
-    double overall = Math.min(rule.minExcess(), baselineRate(0, baseline.size()));
-    double normal =
-        Math.max(
-            normalRate(time(first), time(last)),
-            Math.max(overall, OutageSignificance.MIN_PROBABILITY));
-    double rate = rate(first, last);
-    if (rate <= normal) {
-      return false;
-    }
-    double divergence =
-        rate * StrictMath.log(rate / normal)
-            + (rate == 1 ? 0 : (1 - rate) * StrictMath.log((1 - rate) / (1 - normal)));
     long cause = Math.max(lastEnd, faults.changeUpTo(time(first)));
     long places = 1 + table.succeeded(cause, time(first));
-    return count(first, last) / rate * divergence
+    return evidence(first, last, expectedRate(first, last))
         > StrictMath.log((double) places / OutageSignificance.LEVEL);
   }
 
-  private long end(int first, int last) {
-    boolean wasChanged = table.succeeded(faults.changeAfter(time(last)), faults.until()) > 0;
-    double goodAfter = goodBefore[bad.length] - goodBefore[last];
-    return wasChanged || goodAfter * rate(first, last) >= CONCLUSIVE
-        ? endOfWaits(bad[last])
-        : Dip.NO_END;
+  /** A dip is over if the operations after it are clearly better, or succeed after all faults. */
+  private boolean isOver(int first, int last) {
+    double rate = Math.min(rate(first, last), MAX_RATE);
+    for (int next = last + 1; next <= bad.length; next++) {
+      double badAfter = (next - last - 1) * table.weight(bad[last]);
+      double after = badAfter + goodBefore[next] - goodBefore[last];
+      if (badAfter < rate * after
+          && logLikelihoodRatio(after, badAfter / after, rate) >= CONCLUSIVE) {
+        return true;
+      }
+    }
+    return faults.healedAt() > time(last) && table.succeeded(faults.healedAt(), faults.until()) > 0;
   }
 
   /**

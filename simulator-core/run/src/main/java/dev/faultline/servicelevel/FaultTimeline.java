@@ -66,6 +66,11 @@ public final class FaultTimeline {
     return Objects.requireNonNullElse(changes.floor(time), 0L);
   }
 
+  /** Returns when the last fault ended, at the latest with the fault phase. */
+  public long healedAt() {
+    return latestEnds.isEmpty() ? 0 : Math.min(until, latestEnds.lastEntry().getValue());
+  }
+
   public boolean isAnyActiveAt(long time) {
     Map.Entry<Long, Long> started = latestEnds.floorEntry(time);
     return started != null && started.getValue() > time;

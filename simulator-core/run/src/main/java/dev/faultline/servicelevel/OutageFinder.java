@@ -93,7 +93,7 @@ final class OutageFinder {
     long last = table.scheduled(rows[gap.end() - 1]);
     double meanGap = (double) last / rows.length;
     return gap.to() < faults.until()
-        && (faults.changeAfter(gap.to()) < faults.until()
+        && ((faults.healedAt() > last && faults.healedAt() < faults.until())
             || (double) (faults.until() - last) > MAX_MISSING_ARRIVALS * meanGap);
   }
 

@@ -104,8 +104,13 @@ final class OutageSignificance {
         own == gap.end() - gap.first()
             ? length >= (double) objective.shortestOutage()
             : objective.isMissedBy((long) length);
+    // An operation that waits from a fault on shows the whole gap, however few others arrive.
+    boolean isObserved =
+        partition.size() == 1
+            && faults.startUpTo(gap.to()) >= Math.max(faults.first(), gap.previousSuccess())
+            && table.ended(rows[gap.first()]) >= gap.to();
     // The last operation may be the success that ends the gap.
-    return isLongEnough && Math.max(own - 1, expected) >= MIN_ARRIVALS;
+    return isLongEnough && (isObserved || Math.max(own - 1, expected) >= MIN_ARRIVALS);
   }
 
   private Streak longestStreak(int[] rows, SuccessGap gap) {

@@ -262,15 +262,23 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     return Dip.merged(all);
   }
 
-  /** Returns the {@link #dips} together with the periods that miss a default objective. */
-  public List<Dip> dipsAndSlowdowns() {
+  /**
+   * Returns the {@link #dips} together with the periods that miss a default objective.
+   *
+   * @param includesQueueing whether the wait for a busy client counts
+   */
+  public List<Dip> dipsAndSlowdowns(boolean includesQueueing) {
     if (!measuresOutages() || objective.isStated()) {
       return dips();
     }
     Rule slow =
         new Rule(
-            (run, row) -> !run.isLost(row) && objective.isMissedBy(run.responseTime(row)),
-            Disruptions.SLOW_SHARE,
+            (run, row) ->
+                !run.isLost(row)
+                    && objective.isMissedBy(
+                        includesQueueing ? run.latency(row) : run.responseTime(row)),
+            // A closed loop sends few slow operations, because it waits for each.
+            settings.isClosedLoop() ? MIN_EXCESS_LOSS : Disruptions.SLOW_SHARE,
             MIN_SLOW);
     return Dip.merged(Stream.concat(dips().stream(), elevated(slow).stream()).toList());
   }

@@ -22,20 +22,16 @@ final class OverdueOperationPolicy {
 
   private static final int MEAN_LATENCY_FACTOR = 3;
 
-  /** This many long waits that end in a success show that the system is steadily slow. */
-  private static final int STEADY = 3;
-
   private final long end;
   private final Latencies firstQuarter = Latencies.fine();
   private long firstTenth;
   private double firstTenthNanos;
   private long fastest = Long.MAX_VALUE;
 
-  /** The slowest of the recent successes that took at least {@link #LONG_WAIT}. */
-  private @Nullable Operation slowest;
+  /** The first and the last of a series of long waits that are about equal and end in a success. */
+  private @Nullable Operation firstLongWait;
 
-  /** How many successes in a row were the slowest, each while the one before it was recent. */
-  private int longWaits;
+  private long lastLongWait;
 
   OverdueOperationPolicy(long end) {
     this.end = end;
@@ -61,36 +57,37 @@ final class OverdueOperationPolicy {
     }
   }
 
+  /** A growing backlog starts a new series again and again. */
   private void recordLongWait(Operation success) {
-    if (slowest == null || !isRecent(slowest, success.completed())) {
-      slowest = success;
-      longWaits = 1;
-    } else if (isAboutAsLong(took(success), took(slowest))) {
-      slowest = success;
-      longWaits++;
+    if (firstLongWait == null
+        || !isRecent(success.completed(), firstLongWait)
+        || !isAboutAsLong(took(firstLongWait), took(success))) {
+      firstLongWait = success;
+    }
+    if (isAboutAsLong(took(success), took(firstLongWait))) {
+      lastLongWait = success.completed();
     }
   }
 
   /**
-   * Returns whether operations that waited this long were still succeeding when the fault phase
+   * Returns whether operations that waited this long were steadily succeeding when the fault phase
    * ended. Open operations of that age are then slow, and not stalled.
    *
-   * @param lastChange when a fault last started or ended; what began earlier is no evidence
+   * @param lastChange when a fault last started or ended; an earlier success is no evidence
    */
   boolean stillAnswersAfter(long age, long lastChange) {
-    return slowest != null
-        && longWaits >= STEADY
-        && slowest.invoked() >= lastChange
-        && isRecent(slowest, end)
-        && isAboutAsLong(took(slowest), age);
+    return firstLongWait != null
+        && lastLongWait - took(firstLongWait) >= Math.max(firstLongWait.completed(), lastChange)
+        && isRecent(end, firstLongWait)
+        && isAboutAsLong(took(firstLongWait), age);
   }
 
   private static long took(Operation success) {
     return success.completed() - success.invoked();
   }
 
-  private static boolean isRecent(Operation success, long now) {
-    return now - success.completed() < took(success) / 2;
+  private boolean isRecent(long now, Operation longWait) {
+    return now - lastLongWait < took(longWait) / 2;
   }
 
   private static boolean isAboutAsLong(long time, long other) {

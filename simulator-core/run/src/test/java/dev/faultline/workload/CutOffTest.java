@@ -128,11 +128,11 @@ class CutOffTest {
   void anOperationThatIsAsSlowAsRecentSuccessesIsNoStall() {
     runs.fault(fault("a", 10_000, crash("n1"))).recovering();
     due(0, 1);
-    for (long at = 81_000; at < 100_000; at += 2_000) {
-      due(at, 10_000);
+    for (long at = 80_500; at < 100_000; at += 1_000) {
+      due(at, 5_000);
     }
 
-    assertThat(entries(60_000, Capacity.UNLIMITED)).hasSize(11).allMatch(LedgerEntry::succeeded);
+    assertThat(entries(60_000, Capacity.UNLIMITED)).hasSize(21).allMatch(LedgerEntry::succeeded);
   }
 
   @ParameterizedTest
