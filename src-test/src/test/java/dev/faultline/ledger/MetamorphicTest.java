@@ -70,7 +70,11 @@ class MetamorphicTest {
   @ParameterizedTest
   @MethodSource("protocolsWithRecoveryTimes")
   void timeoutCalmTailAndIdleClientsChangeNoTimeOfAFault(String protocol, int seed) {
-    String yaml = incident(protocol, seed, "all", protocol.equals("block-store") ? "3s" : "1500ms");
+    // Reading a block takes over a second, so a shorter stall is not slow.
+    String yaml =
+        protocol.equals("block-store")
+            ? incident(protocol, seed, "majority", "4s")
+            : incident(protocol, seed, "all", "1500ms");
     if (protocol.equals("kafka") || protocol.equals("stream")) {
       yaml = yaml.replace("config: {}", "config: " + QUICK_KAFKA);
     }

@@ -94,8 +94,8 @@ class GatesTest extends GatesFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "'{ atLeast: 100% }', 20s, pass",
-    "'{ atLeast: 100%, window: 5s }', 20s, pass",
+    "'{ atLeast: 100% }', 20s, undecided",
+    "'{ atLeast: 100%, window: 5s }', 20s, undecided",
     "'{ atLeast: 100% }', 3300ms, violation"
   })
   void withoutASuccessBeforeTheFirstFaultOnlyRealLossesBreakAGate(
@@ -341,6 +341,7 @@ class GatesTest extends GatesFixture {
     JsonNode result =
         result(
             DEAD_HOLDER,
+            "slo.latency=900ms",
             "faults=[{ at: 5s, crash: { target: c1 } }]",
             "operations=[{ at: 1s, client: c1, hold: { lock: a, work: 18s } },"
                 + " { at: 2s, client: c2, hold: { lock: a, work: 10ms } }]");

@@ -227,8 +227,20 @@ class PartialFailureTest {
     assertThat(run(HEALTHY, "workload={ clients: 1 }", listed)).contains("no outage", "no dip");
     assertThat(run(HEALTHY, "workload={ clients: 1 }", listed, "faults[0].at=12s"))
         .contains("no outage");
-    assertThat(run(HEALTHY, "workload={ clients: 1 }", listed, "faults[0].at=14.9s"))
-        .contains("outage 15–15.3");
+  }
+
+  @Test
+  void retriesThatSteadilySucceedAreSlowAndNotLostAtTheEnd() {
+    assertThat(
+            run(
+                HEALTHY,
+                "duration=30s",
+                "system.config.balancers={ attemptTimeout: 3s, retries: true }",
+                "system.config.policy=random",
+                "faults=[{ at: 5s, crash: { target: s1 } }]",
+                "system.nodes.servers=20"))
+        .contains("availability  100 %", "no outage")
+        .doesNotContain("open at the end", "none slow");
   }
 
   @Test

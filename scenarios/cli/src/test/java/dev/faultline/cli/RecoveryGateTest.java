@@ -48,10 +48,10 @@ class RecoveryGateTest extends GateScenarios {
   }
 
   @Test
-  void theFailoverOfOneShardIsNoProofOfRecovery() {
+  void theFailoverOfOneShardIsAnOutageThoughNothingIsLost() {
     assertThat(failoverOfOneShard("5s"))
-        .startsWith("UNDECIDED")
-        .contains("operations waited up to");
+        .startsWith("VIOLATION")
+        .containsPattern("recovery after 1\\.[4-7]");
   }
 
   @ParameterizedTest

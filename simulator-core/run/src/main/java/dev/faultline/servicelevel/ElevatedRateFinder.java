@@ -30,7 +30,7 @@ final class ElevatedRateFinder {
   /** The search for a later bad operation stops when this many are missing to the rate. */
   private static final int MAX_DEFICIT = 5;
 
-  /** The normal rate at a time is measured on at least twice this many baseline operations. */
+  /** The normal rate at a time is measured on this many more baseline operations. */
   private static final int BASELINE_MARGIN = 500;
 
   /** One success after a few losses is not yet a recovery. */
@@ -185,7 +185,10 @@ final class ElevatedRateFinder {
   private double normalRate(long from, long to) {
     int first = baseline.rowAt(from);
     int end = baseline.rowAt(to + 1);
-    double around = baselineRate(first - BASELINE_MARGIN, end + BASELINE_MARGIN);
+    // The load may have changed on one side.
+    double around =
+        Math.min(
+            baselineRate(first - BASELINE_MARGIN, end), baselineRate(first, end + BASELINE_MARGIN));
     return end - first < BASELINE_MARGIN / 10 ? around : Math.max(around, baselineRate(first, end));
   }
 

@@ -19,6 +19,9 @@ final class OutageSignificance {
   /** An outage spans at least this many arrivals; a shorter one cannot be measured. */
   private static final int MIN_ARRIVALS = 4;
 
+  /** Or it is as long as this many take on average, since a closed loop omits them. */
+  private static final int MIN_OMITTED = 10;
+
   /** Losses at a higher rate are outages, even if a few operations succeed between them. */
   private static final double MAX_ERROR_RATE = 0.9;
 
@@ -110,7 +113,7 @@ final class OutageSignificance {
             && faults.startUpTo(gap.to()) >= Math.max(faults.first(), gap.previousSuccess())
             && table.ended(rows[gap.first()]) >= gap.to();
     // The last operation may be the success that ends the gap.
-    return isLongEnough && (isObserved || Math.max(own - 1, expected) >= MIN_ARRIVALS);
+    return isLongEnough && (isObserved || own - 1 >= MIN_ARRIVALS || expected >= MIN_OMITTED);
   }
 
   private Streak longestStreak(int[] rows, SuccessGap gap) {

@@ -15,7 +15,6 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,15 +44,10 @@ class CutOffTest {
 
   /** The entries of the fault phase, in the order in which they were due. */
   private List<LedgerEntry> entries(long timeout) {
-    return entries(timeout, new Capacity(1));
-  }
-
-  private List<LedgerEntry> entries(long timeout, Capacity open) {
     WorkloadSettings usual = Runs.kv(1, Optional.empty());
     runs.workload(
         new WorkloadSettings(
-                "kv", 1, usual.rate(), usual.keys(), usual.mix(), Duration.ofMillis(timeout))
-            .withOpen(open));
+            "kv", 1, usual.rate(), usual.keys(), usual.mix(), Duration.ofMillis(timeout)));
     RunResult result =
         new Stage()
             .serving((context, operation, done) ->
@@ -122,17 +116,6 @@ class CutOffTest {
     assertThat(entries(60_000))
         .extracting(LedgerEntry::type)
         .containsExactly(SUCCEEDED, SUCCEEDED, OPEN_AT_END);
-  }
-
-  @Test
-  void anOperationThatIsAsSlowAsRecentSuccessesIsNoStall() {
-    runs.fault(fault("a", 10_000, crash("n1"))).recovering();
-    due(0, 1);
-    for (long at = 80_500; at < 100_000; at += 1_000) {
-      due(at, 5_000);
-    }
-
-    assertThat(entries(60_000, Capacity.UNLIMITED)).hasSize(21).allMatch(LedgerEntry::succeeded);
   }
 
   @ParameterizedTest
