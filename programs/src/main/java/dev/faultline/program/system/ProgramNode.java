@@ -1,5 +1,6 @@
 package dev.faultline.program.system;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
@@ -57,6 +58,7 @@ final class ProgramNode
   private @Nullable GuestProcessProxy process;
   private @Nullable Shutdown shutdown;
   private long operation;
+private OperationLabels labels = new OperationLabels();
   private Consumer<Outcome<Object>> done = outcome -> {};
 
   ProgramNode(
@@ -118,6 +120,12 @@ final class ProgramNode
   }
 
   @Override
+  public void invoke(Object request, long timeoutNanos, OperationLabels next, Consumer<Outcome<Object>> callback) {
+    labels = next;
+    invoke(request, timeoutNanos, callback);
+  }
+
+  @Override
   public void stop(Shutdown request) {
     shutdown = request;
     if (process == null) {
@@ -164,6 +172,10 @@ final class ProgramNode
   @SuppressWarnings("unchecked") // The service checks the result.
   private void complete(ProcessOutputAction.Complete completion) {
     if (completion.id() == operation) {
+      String exception = completion.exception();
+      if (!exception.isEmpty()) {
+        labels.error(exception.substring(Math.max(exception.lastIndexOf('.'), exception.lastIndexOf('$')) + 1));
+      }
       done.accept((Outcome<Object>) WireDecoder.fromText(completion.outcome(), loader));
     }
   }

@@ -19,8 +19,12 @@ public sealed interface ProcessOutputAction {
   /** A line on standard output or standard error. */
   record Log(String line) implements ProcessOutputAction {}
 
-  /** The encoded outcome of an {@link ProcessInputEvent.Invoke}. */
-  record Complete(long id, String outcome) implements ProcessOutputAction {}
+  /**
+   * The encoded outcome of an {@link ProcessInputEvent.Invoke}.
+   *
+   * @param exception the class of the exception that made the outcome unknown, or empty
+   */
+  record Complete(long id, String outcome, String exception) implements ProcessOutputAction {}
 
   /**
    * The process has exited.

@@ -50,6 +50,7 @@ final class ClientDriver {
     private final Thread thread = lifecycle.spawn("client-" + ++callers, this::serve);
     private ProcessInputEvent.@Nullable Invoke current;
     private @Nullable ClientAdapter<Object, Object> adapter;
+private String exception = "";
 
     void submit(ProcessInputEvent.Invoke request) {
       current = request;
@@ -66,9 +67,10 @@ final class ClientDriver {
                 .schedule(
                     request.timeoutNanos(),
                     () -> lifecycle.spawn("timeout", () -> interrupt(request)));
-        Outcome<Object> outcome = perform(WireDecoder.fromText(request.operation(), loader));
+        exception = "";
+Outcome<Object> outcome = perform(WireDecoder.fromText(request.operation(), loader));
         timeout.cancel(false);
-        kernel.emit(new ProcessOutputAction.Complete(request.id(), WireEncoder.toText(outcome)));
+        kernel.emit(new ProcessOutputAction.Complete(request.id(), WireEncoder.toText(outcome), exception));
         current = null;
         Thread.interrupted();
         idle.push(this);
@@ -99,6 +101,7 @@ final class ClientDriver {
         return new Outcome.Failed<>(String.valueOf(e.getMessage()));
       } catch (Exception e) {
         log("the outcome of " + operation + " is unknown", e);
+exception = e.getClass().getName();
         return new Outcome.Unknown<>();
       }
     }

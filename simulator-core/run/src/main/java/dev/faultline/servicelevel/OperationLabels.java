@@ -50,6 +50,13 @@ public final class OperationLabels {
     }
   }
 
+  /** Withdraws the error, because a later attempt succeeded and the operation goes on. */
+  public void clearError() {
+    if (!hasEnded) {
+      error = null;
+    }
+  }
+
   public List<MetricSubject> subjects() {
     return subjects;
   }

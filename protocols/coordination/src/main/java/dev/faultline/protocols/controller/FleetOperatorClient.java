@@ -1,5 +1,6 @@
 package dev.faultline.protocols.controller;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.MultiStepClient;
 import dev.faultline.protocols.client.MultiStepOperation;
@@ -23,6 +24,11 @@ final class FleetOperatorClient extends MultiStepClient<ControllerMessage, Deplo
   FleetOperatorClient(Context<ControllerMessage> context, Ensemble ensemble) {
     super(context);
     connection = ensemble.connect(context.embed(OfService::new));
+  }
+
+  @Override
+  protected void reportErrorsTo(OperationLabels labels) {
+    connection.reportErrorsTo(labels);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.coordination;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -75,6 +76,11 @@ public final class Connection implements Node<CoordinationMessage> {
     heartbeat =
         new SessionKeepAlive(
             context, heartbeats, interval, () -> watches.delivered(), this::onHeartbeatResponse);
+  }
+
+  /** Names the errors of calls, but not of heartbeats, in these labels from now on. */
+  public void reportErrorsTo(OperationLabels labels) {
+    calls.reportErrorsTo(labels);
   }
 
   public void call(Request request, Consumer<Response> then) {

@@ -2,6 +2,7 @@ package dev.faultline.protocols.discovery;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -36,6 +37,7 @@ final class DiscoveryClient extends MultiStepClient<DiscoveryMessage, Operation,
   private final Duration callTimeout;
   private final Timer callTimer;
   private long calls;
+  private OperationLabels labels = new OperationLabels();
 
   /** The operation that is waiting for the response of an instance. */
   private @Nullable MultiStepOperation<Endpoints> pendingCall;
@@ -48,6 +50,12 @@ final class DiscoveryClient extends MultiStepClient<DiscoveryMessage, Operation,
     caches = config.caches();
     callTimeout = config.callTimeout();
     callTimer = context.timer("call", () -> endCall(new Outcome.Unknown<>()));
+  }
+
+  @Override
+  protected void reportErrorsTo(OperationLabels next) {
+    labels = next;
+    connection.reportErrorsTo(next);
   }
 
   @Override
@@ -80,6 +88,9 @@ final class DiscoveryClient extends MultiStepClient<DiscoveryMessage, Operation,
 
   private void call(List<NodeId> endpoints, MultiStepOperation<Endpoints> running) {
     pendingCall = running;
+    // The call no longer depends on the registry, which the resolver may still be asking.
+    labels.clearError();
+    connection.reportErrorsTo(new OperationLabels());
     if (endpoints.isEmpty()) {
       endCall(new Outcome.Failed<>("no instance is registered"));
       return;

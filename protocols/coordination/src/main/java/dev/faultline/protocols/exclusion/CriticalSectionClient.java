@@ -2,6 +2,10 @@ package dev.faultline.protocols.exclusion;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.HashMap;
+import java.util.Map;
+import dev.faultline.figures.MetricSubject;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.network.Envelope;
 import dev.faultline.node.Context;
@@ -39,6 +43,10 @@ public final class CriticalSectionClient<M> extends MultiStepClient<M, Hold, Rai
   private final Duration retryTimeout;
   private final Timer retry;
   private final Timer work;
+  
+  /** The subjects of each lock; never iterated. */
+  private final Map<String, List<MetricSubject>> subjects = new HashMap<>();
+
   private Session session;
   private long acquisitions;
   private @Nullable CriticalSection section;
@@ -61,6 +69,24 @@ public final class CriticalSectionClient<M> extends MultiStepClient<M, Hold, Rai
   /** Returns the server that is responsible for a lock, by the hash of the lock's name. */
   public static NodeId inChargeOf(String lock, List<NodeId> servers) {
     return servers.get(Math.floorMod(Hash.of(lock), servers.size()));
+  }
+
+  @Override
+  public List<MetricSubject> subjects(Hold hold) {
+    return subjects.computeIfAbsent(hold.lock(), this::subjectsOf);
+  }
+
+  /** The lock comes first, so that it names an outage if each resource has only one lock. */
+  private List<MetricSubject> subjectsOf(String name) {
+    MetricSubject lock = MetricSubject.of("lock", name);
+    return resources.size() == 1
+        ? List.of(lock)
+        : List.of(lock, MetricSubject.of("resource", inChargeOf(name, resources).name()));
+  }
+
+  @Override
+  protected void reportErrorsTo(OperationLabels labels) {
+    locker.reportErrorsTo(labels);
   }
 
   @Override

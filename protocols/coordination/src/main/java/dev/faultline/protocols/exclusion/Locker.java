@@ -1,5 +1,6 @@
 package dev.faultline.protocols.exclusion;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.node.Node;
 import java.time.Duration;
 import java.util.function.LongConsumer;
@@ -20,4 +21,7 @@ public interface Locker<M> extends Node<M> {
    * left to expire, or the next holder could read before that write arrives.
    */
   void abandon(Runnable abandoned);
+
+  /** Names the errors of the lock service in these labels from now on, if it has any. */
+  default void reportErrorsTo(OperationLabels labels) {}
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.lock;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.coordination.Connection;
 import dev.faultline.protocols.coordination.CoordinationMessage;
@@ -30,6 +31,11 @@ final class QueueLockAcquirer implements Locker<LockMessage> {
     this.context = context;
     this.rules = ensemble.rules();
     this.connection = ensemble.connect(context.embed(OfService::new));
+  }
+
+  @Override
+  public void reportErrorsTo(OperationLabels labels) {
+    connection.reportErrorsTo(labels);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.coap;
 
+import dev.faultline.figures.MetricSubject;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.coap.CoapMessage.Acknowledgement;
@@ -22,12 +24,14 @@ import java.util.function.Function;
  */
 public final class CoapClient implements Client<CoapMessage, Post, Created> {
   private final List<NodeId> servers;
+private final List<MetricSubject> subjects;
   private final Function<NodeId, CoapRequestSender> newSender;
   private final Map<NodeId, CoapRequestSender> senders = new LinkedHashMap<>();
 
   public CoapClient(
       Context<CoapMessage> context, List<NodeId> servers, CoapConfig config, CoapRules rules) {
     this.servers = servers;
+this.subjects = servers.stream().map(server -> MetricSubject.of("server", server.name())).toList();
     this.newSender =
         server -> new CoapRequestSender(context, server, config.messageIdBits(), rules);
   }
@@ -42,8 +46,16 @@ public final class CoapClient implements Client<CoapMessage, Post, Created> {
 
   @Override
   public void invoke(Post post, long timeoutNanos, Consumer<Outcome<Created>> done) {
-    NodeId server = servers.get(Math.floorMod(Hash.of(post.resource()), servers.size()));
-    senders.computeIfAbsent(server, newSender).post(timeoutNanos, done);
+    invoke(post, timeoutNanos, new OperationLabels(), done);
+  }
+
+  @Override
+  public void invoke(Post post, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Created>> done) {
+    int index = Math.floorMod(Hash.of(post.resource()), servers.size());
+    if (servers.size() > 1) {
+      labels.subject(subjects.get(index));
+    }
+    senders.computeIfAbsent(servers.get(index), newSender).post(timeoutNanos, labels, done);
   }
 
   @Override

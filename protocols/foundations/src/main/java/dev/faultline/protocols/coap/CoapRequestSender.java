@@ -1,5 +1,6 @@
 package dev.faultline.protocols.coap;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -37,19 +38,18 @@ final class CoapRequestSender {
 
   private long nextToken;
 
-  private record Queued(long since, long timeoutNanos, Consumer<Outcome<Created>> done) {}
+  private record Queued(long since, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Created>> done) {}
 
   private static final class Exchange {
     final Confirmable request;
     final long started;
-    final Consumer<Outcome<Created>> done;
-    int retransmissions;
+    final Queued caller; int retransmissions;
     long timeoutNanos;
 
-    Exchange(Confirmable request, long started, Consumer<Outcome<Created>> done) {
+    Exchange(Confirmable request, long started, Queued caller) {
       this.request = request;
       this.started = started;
-      this.done = done;
+      this.caller = caller;
     }
   }
 
@@ -66,8 +66,8 @@ final class CoapRequestSender {
     this.nextToken = context.random().nextLong(1L << 62);
   }
 
-  void post(long timeoutNanos, Consumer<Outcome<Created>> done) {
-    queue.addLast(new Queued(context.nanoTime(), timeoutNanos, done));
+  void post(long timeoutNanos, OperationLabels labels, Consumer<Outcome<Created>> done) {
+    queue.addLast(new Queued(context.nanoTime(), timeoutNanos, labels, done));
     startQueued();
   }
 
@@ -97,7 +97,7 @@ final class CoapRequestSender {
 
   private void start(Queued queued, long now) {
     Confirmable request = new Confirmable(messageIds.allocate(now), nextToken++);
-    Exchange exchange = new Exchange(request, now, queued.done());
+    Exchange exchange = new Exchange(request, now, queued);
     outstanding.put(request.token(), exchange);
     transmit(exchange, rules.initialTimeoutNanos(context.random()));
   }
@@ -128,7 +128,8 @@ final class CoapRequestSender {
       Outcome<Created> outcome = rules.outcomeOfGivingUp();
       boolean unknown = outcome instanceof Outcome.Unknown;
       context.report(new GaveUp(server, request.messageId(), request.token(), unknown, now));
-      finish(exchange, outcome);
+      exchange.caller.labels().error("MAX_RETRANSMIT");
+finish(exchange, outcome);
     }
   }
 
@@ -145,7 +146,7 @@ final class CoapRequestSender {
   private void finish(Exchange exchange, Outcome<Created> outcome) {
     outstanding.remove(exchange.request.token());
     timeouts.cancel(exchange.request.token());
-    exchange.done.accept(outcome);
+    exchange.caller.done().accept(outcome);
     startQueued();
   }
 

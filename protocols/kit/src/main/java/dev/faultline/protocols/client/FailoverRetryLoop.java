@@ -159,6 +159,11 @@ public class FailoverRetryLoop<M> {
     }
   }
 
+  /** Returns whether the open request was rejected or deferred, and waits for its retry. */
+  public boolean isBackingOff() {
+    return request != null && !awaitingResponse;
+  }
+
   public NodeId server() {
     return server;
   }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.client;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -30,6 +31,12 @@ public abstract class MultiStepClient<M, O, R> implements Client<M, O, R> {
   /** Starts an operation, which must eventually call {@link MultiStepOperation#end}. */
   protected abstract void run(O operation, MultiStepOperation<R> running);
 
+  /**
+   * Gets the labels of an operation when it is invoked, which may be before it runs: the errors
+   * that hold up an earlier operation hold up this one too.
+   */
+  protected void reportErrorsTo(OperationLabels labels) {}
+
   @Override
   public final void invoke(O operation, Consumer<Outcome<R>> done) {
     timeout.cancel();
@@ -44,6 +51,12 @@ public abstract class MultiStepClient<M, O, R> implements Client<M, O, R> {
     if (running != null) {
       timeout.restart(timeoutNanos);
     }
+  }
+
+  @Override
+  public final void invoke(O operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<R>> done) {
+    reportErrorsTo(labels);
+    Client.super.invoke(operation, timeoutNanos, labels, done);
   }
 
   private void giveUp() {

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kit;
 
+import dev.faultline.figures.MetricSubject;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.FailoverRetryLoop;
@@ -40,6 +42,8 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
   private final List<BiConsumer<NodeId, M>> handlers = new ArrayList<>();
   private BiConsumer<RequestId, R> listener = (id, result) -> {};
   private Predicate<O> failsOver = operation -> true;
+  private Function<O, List<MetricSubject>> subjects = operation -> List.of();
+  private OperationLabels labels = new OperationLabels();
   private int attempts;
   private boolean startsAnywhere;
   private boolean spreadsRequests;
@@ -107,7 +111,8 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
   }
 
   /**
-   * Follows redirects to the leader.
+   * Follows redirects to the leader. One without a usable hint names the operation's error: {@code
+   * NotLeader}.
    *
    * @param redirect the class of the message with which other servers reject a request
    * @param backoff how long to wait before trying the next server, if there is no usable hint
@@ -118,7 +123,18 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
       Function<A, Optional<NodeId>> leader,
       Duration backoff) {
     handle(
-        redirect, id, (from, message) -> retryLoop.redirect(from, leader.apply(message), backoff));
+        redirect, id, (from, message) -> {
+          retryLoop.redirect(from, leader.apply(message), backoff);
+          if (retryLoop.isBackingOff()) {
+            labels.error("NotLeader");
+          }
+        });
+    return this;
+  }
+
+  /** Names the parts of the system that each operation needs; see {@link Client#subjects}. */
+  public RpcClient<M, O, R> withSubjects(Function<O, List<MetricSubject>> ofOperation) {
+    subjects = ofOperation;
     return this;
   }
 
@@ -153,6 +169,17 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
     if (startsAnywhere) {
       retryLoop.beginAnywhere();
     }
+  }
+
+  @Override
+  public List<MetricSubject> subjects(O operation) {
+    return subjects.apply(operation);
+  }
+
+  @Override
+  public void invoke(O operation, long timeoutNanos, OperationLabels next, Consumer<Outcome<R>> whenDone) {
+    labels = next;
+    Client.super.invoke(operation, timeoutNanos, next, whenDone);
   }
 
   @Override

@@ -1,5 +1,8 @@
 package dev.faultline.protocols.replicated;
 
+import java.util.function.Function;
+import dev.faultline.figures.MetricSubject;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.service.KvOperation;
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.STABLE)
 public final class KvClient<M> implements Client<M, KvOperation, KvResult> {
   private final LogClient<M, KvOperation, KvResult> client;
+  private Function<KvOperation, List<MetricSubject>> subjects = operation -> List.of();
 
   /**
    * A client's timeouts before it tries the next server.
@@ -55,6 +59,12 @@ public final class KvClient<M> implements Client<M, KvOperation, KvResult> {
             DurationRange.of(timeouts.silence()),
             timeouts.refusal(),
             readsAnywhere);
+  }
+
+  /** Names the parts of the system that each operation needs; see {@link Client#subjects}. */
+  public KvClient<M> withSubjects(Function<KvOperation, List<MetricSubject>> ofOperation) {
+    subjects = ofOperation;
+    return this;
   }
 
   private record KvWire<M>(Wire<M> wire) implements LogWire<M, KvOperation, KvResult> {
@@ -92,6 +102,17 @@ public final class KvClient<M> implements Client<M, KvOperation, KvResult> {
   @Override
   public void invoke(KvOperation operation, Consumer<Outcome<KvResult>> whenDone) {
     client.invoke(operation, whenDone);
+  }
+
+  @Override
+  public void invoke(KvOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<KvResult>> whenDone) {
+    client.reportErrorsTo(labels);
+    Client.super.invoke(operation, timeoutNanos, labels, whenDone);
+  }
+
+  @Override
+  public List<MetricSubject> subjects(KvOperation operation) {
+    return subjects.apply(operation);
   }
 
   @Override

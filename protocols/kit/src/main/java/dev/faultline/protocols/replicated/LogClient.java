@@ -1,5 +1,6 @@
 package dev.faultline.protocols.replicated;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -82,6 +83,7 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   private long sequence;
   private @Nullable Request<M, O> open;
   private Consumer<Outcome<R>> done = outcome -> {};
+  private OperationLabels labels = new OperationLabels();
 
   /**
    * The request in progress.
@@ -128,6 +130,14 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
     server = leader;
   }
 
+  /**
+   * Names errors in these labels from now on: {@code NotLeader} from a rejection without a usable
+   * hint until the request is answered, and {@code SessionExpired}.
+   */
+  public void reportErrorsTo(OperationLabels operation) {
+    labels = operation;
+  }
+
   @Override
   public void invoke(O operation, Consumer<Outcome<R>> whenDone) {
     sequence++;
@@ -169,15 +179,18 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   private void receive(Request<M, O> request, NodeId from, Reply reply) {
     switch (reply) {
       case Done answer -> {
+labels.clearError();
         switchTo(from);
         finish(new Outcome.Ok<>(wire.result(answer.result())));
       }
       case Opened answer -> {
+labels.clearError();
         opened = answer.opened();
         switchTo(from);
         begin(request.operation());
       }
       case Expired expired -> {
+labels.error("SessionExpired");
         opened = null;
         finish(new Outcome.Unknown<>());
       }
@@ -202,7 +215,8 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
       send(request);
     } else if (awaitingResponse && from.equals(server)) {
       awaitingResponse = false;
-      leading.or(servers::nextSilent).ifPresent(one -> probe(one, request.message()));
+labels.error("NotLeader");
+leading.or(servers::nextSilent).ifPresent(one -> probe(one, request.message()));
       retry.restart(backoff);
     }
   }

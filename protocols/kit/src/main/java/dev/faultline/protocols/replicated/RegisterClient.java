@@ -1,5 +1,6 @@
 package dev.faultline.protocols.replicated;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
@@ -39,6 +40,11 @@ public final class RegisterClient<M> implements Client<M, RegisterOperation, Reg
   @Override
   public void invoke(RegisterOperation operation, Consumer<Outcome<RegisterResult>> done) {
     client.invoke(onKey(operation), outcome -> done.accept(ofRegister(outcome)));
+  }
+
+  @Override
+  public void invoke(RegisterOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<RegisterResult>> done) {
+    client.invoke(onKey(operation), timeoutNanos, labels, outcome -> done.accept(ofRegister(outcome)));
   }
 
   @Override

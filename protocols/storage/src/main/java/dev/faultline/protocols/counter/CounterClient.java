@@ -1,5 +1,6 @@
 package dev.faultline.protocols.counter;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -12,13 +13,17 @@ import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.function.Consumer;
 
-/** A counter client. It sends through {@code servers}, and {@code node} gets the responses. */
+/**
+ * A counter client. It sends through {@code servers}, and {@code node} gets the responses.
+ *
+ * @param reportErrorsTo gets the labels of each operation
+ */
 record CounterClient(
     Context<CounterMessage> context,
     Kind kind,
     CounterRules rules,
     Node<CounterMessage> node,
-    CounterRules.Servers servers)
+    CounterRules.Servers servers, Consumer<OperationLabels> reportErrorsTo)
     implements Client<CounterMessage, CounterOperation, CounterValue> {
   @Override
   public void invoke(CounterOperation operation, Consumer<Outcome<CounterValue>> done) {
@@ -29,6 +34,12 @@ record CounterClient(
     } else {
       add(new Add(operation.counter(), operation.delta()), done);
     }
+  }
+
+  @Override
+  public void invoke(CounterOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<CounterValue>> done) {
+    reportErrorsTo.accept(labels);
+    invoke(operation, done);
   }
 
   private void add(Add add, Consumer<Outcome<CounterValue>> done) {

@@ -64,11 +64,11 @@ public class CounterNodeFactory {
               answer -> new RequestId(answer.session(), answer.number()),
               answer -> new CounterValue(answer.value()));
       client.startAnywhere().sticky(ATTEMPTS, command -> command instanceof CounterCommand.Load);
-      return new CounterClient(context, config.kind(), rules, client, client::invoke);
+      return new CounterClient(context, config.kind(), rules, client, client::invoke, labels -> {});
     }
     LogClient<LogMessage, CounterCommand, CounterValue> client =
         log.get().client(context.embed(OfLog::new), CounterValue.class);
     return new CounterClient(
-        context, config.kind(), rules, new InnerNode<>(client, LogMessage.class), client::invoke);
+        context, config.kind(), rules, new InnerNode<>(client, LogMessage.class), client::invoke, client::reportErrorsTo);
   }
 }

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.primarybackup;
 
+import dev.faultline.figures.MetricSubject;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -46,11 +48,13 @@ public final class PrimaryBackupClient
   private @Nullable Call pending;
 
   private static final class Route {
-    private List<NodeId> targets;
+    private final MetricSubject subject;
+private List<NodeId> targets;
     private long writes;
     private OptionalLong unansweredSince = OptionalLong.empty();
 
-    Route(NodeId primary) {
+    Route(int group, NodeId primary) {
+subject = MetricSubject.of("group", Integer.toString(group));
       targets = List.of(primary);
     }
   }
@@ -89,7 +93,7 @@ public final class PrimaryBackupClient
   private Route route(int group) {
     Route route = routes.get(group);
     if (route == null) {
-      route = new Route(layout.members(group).getFirst());
+      route = new Route(group, layout.members(group).getFirst());
       routes.put(group, route);
     }
     return route;
@@ -97,11 +101,19 @@ public final class PrimaryBackupClient
 
   @Override
   public void invoke(KvOperation operation, Consumer<Outcome<KvResult>> done) {
+    invoke(operation, Long.MAX_VALUE, new OperationLabels(), done);
+  }
+
+  @Override
+  public void invoke(KvOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<KvResult>> done) {
     if (pending != null) {
       fallbacks.remove(pending.standIn);
     }
     int group = layout.groupOfKey(operation.key());
     Route route = route(group);
+    if (config.groups() > 1) {
+      labels.subject(route.subject);
+    }
     route.writes += operation instanceof KvOperation.Get ? 0 : 1;
     number++;
     pending = new Call(new Command(new WriteId(session, group, route.writes), operation), done);

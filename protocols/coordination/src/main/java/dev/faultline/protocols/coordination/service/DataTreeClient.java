@@ -2,6 +2,7 @@ package dev.faultline.protocols.coordination.service;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -69,6 +70,11 @@ public final class DataTreeClient
     connection = ensemble.connect(context);
     safeLease = Lease.length(ensemble.config().lease(), clockError);
     work = context.timer("work", () -> requireNonNull(election).workIsDone());
+  }
+
+  @Override
+  protected void reportErrorsTo(OperationLabels labels) {
+    connection.reportErrorsTo(labels);
   }
 
   @Override

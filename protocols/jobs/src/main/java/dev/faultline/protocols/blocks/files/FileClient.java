@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.files;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.flow.FlowHandle;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
@@ -60,13 +61,18 @@ public final class FileClient
 
   @Override
   public void invoke(FileOperation operation, Consumer<Outcome<FileResult>> done) {
-    new Invocation(done).start(operation);
+    new Invocation(new OperationLabels(), done).start(operation);
   }
 
   @Override
   public void invoke(
       FileOperation operation, long timeoutNanos, Consumer<Outcome<FileResult>> done) {
-    Invocation invocation = new Invocation(done);
+    invoke(operation, timeoutNanos, new OperationLabels(), done);
+  }
+
+  @Override
+  public void invoke(FileOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<FileResult>> done) {
+    Invocation invocation = new Invocation(labels, done);
     timeouts.set(invocation, Duration.ofNanos(timeoutNanos));
     invocation.start(operation);
   }
@@ -82,11 +88,13 @@ public final class FileClient
   }
 
   private final class Invocation extends SequentialAsyncSteps {
-    private final Consumer<Outcome<FileResult>> done;
+    private final OperationLabels labels;
+private final Consumer<Outcome<FileResult>> done;
     private long length;
     private long digest;
 
-    Invocation(Consumer<Outcome<FileResult>> done) {
+    Invocation(OperationLabels labels, Consumer<Outcome<FileResult>> done) {
+this.labels = labels;
       this.done = done;
     }
 
@@ -144,7 +152,8 @@ public final class FileClient
 
     private void onBlock(Optional<Block> content, Iterator<LocatedBlock> remaining) {
       if (content.isEmpty()) {
-        complete(new Outcome.Failed<>("no data node served a block"));
+        labels.error("BlockMissingException");
+complete(new Outcome.Failed<>("no data node served a block"));
         return;
       }
       length += content.get().length();
@@ -153,6 +162,9 @@ public final class FileClient
     }
 
     private void finish(FileOperationStatus status) {
+      if (status == FileOperationStatus.LEASE_EXPIRED) {
+        labels.error("LeaseExpiredException");
+      }
       complete(
           switch (status) {
             case OK -> new Outcome.Ok<>(new FileResult.Changed());

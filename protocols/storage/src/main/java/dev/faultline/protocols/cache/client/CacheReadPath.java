@@ -1,5 +1,6 @@
 package dev.faultline.protocols.cache.client;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.cache.CacheFact.AnswerSource;
@@ -27,7 +28,9 @@ final class CacheReadPath {
   private final BackingStoreClient database;
   private final TimerQueue<Runnable> leaseWaits;
   private final TimerQueue<Runnable> recomputations;
-  private final SingleFlight<String, Outcome<Object>> loads;
+  private final SingleFlight<String, Loaded> loads;
+
+  private record Loaded(Outcome<Object> outcome, OperationLabels labels) {}
 
   CacheReadPath(
       Context<CacheMessage> context,
@@ -100,7 +103,11 @@ final class CacheReadPath {
   }
 
   private boolean joinsLoad(PendingCacheOperation call, String key) {
-    return loads.join(key, outcome -> call.finish(outcome, AnswerSource.SHARED_READ));
+    return loads.join(key, loaded -> {
+          loaded.labels().subjects().forEach(call.labels()::subject);
+          loaded.labels().lastError().ifPresent(call.labels()::error);
+          call.finish(loaded.outcome(), AnswerSource.SHARED_READ);
+        });
   }
 
   private void load(PendingCacheOperation call, String key, Consumer<Outcome<Object>> updateCache) {
@@ -114,7 +121,7 @@ final class CacheReadPath {
                 outcome,
                 () -> {
                   updateCache.accept(outcome);
-                  loads.complete(key, outcome);
+                  loads.complete(key, new Loaded(outcome, call.labels()));
                   call.finish(outcome, AnswerSource.DATABASE);
                 }));
   }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.cache.client;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
@@ -52,11 +53,16 @@ public final class CachingClient
 
   @Override
   public void invoke(Object operation, long timeoutNanos, Consumer<Outcome<Object>> done) {
+    invoke(operation, timeoutNanos, new OperationLabels(), done);
+  }
+
+  /** Only the store labels operations: a hit needs no part of it, and none needs a cache node. */
+  @Override
+  public void invoke(Object operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Object>> done) {
     latest = new RequestId(latest.session(), latest.number() + 1);
     PendingCacheOperation call =
         new PendingCacheOperation(
-            context, latest, operation, context.nanoTime() + timeoutNanos, done);
-    Optional<String> read = store.keyRead(operation);
+            context, latest, operation, context.nanoTime() + timeoutNanos, labels, done); Optional<String> read = store.keyRead(operation);
     Optional<String> written = store.keyWritten(operation);
     if (read.isPresent()) {
       reads.read(call, read.get());

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.cache.client;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.cache.CacheFact.AnswerSource;
@@ -12,7 +13,7 @@ record PendingCacheOperation(
     Context<?> context,
     RequestId id,
     Object operation,
-    long deadline,
+    long deadline, OperationLabels labels,
     Consumer<Outcome<Object>> done) {
   long remainingNanos() {
     return deadline - context.nanoTime();

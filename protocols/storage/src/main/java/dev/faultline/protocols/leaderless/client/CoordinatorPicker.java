@@ -40,12 +40,19 @@ final class CoordinatorPicker {
     }
   }
 
+  List<NodeId> replicas(Query query) {
+    return ring.replicas(query.key());
+  }
+
+  int ringSize() {
+    return ring.nodes().size();
+  }
+
   /**
    * Returns an eligible coordinator, if any. A local level never leaves the nearest region that has
    * replicas.
    */
-  Optional<NodeId> pick(Query query, Predicate<NodeId> eligible) {
-    List<NodeId> replicas = ring.replicas(query.key());
+  Optional<NodeId> pick(Query query, List<NodeId> replicas, Predicate<NodeId> eligible) {
     String home = ring.region(Collections.min(replicas, proximity));
     Predicate<NodeId> local = eligible.and(node -> ring.region(node).equals(home));
     Optional<NodeId> near = anyOf(replicas, local).or(() -> anyOf(ring.nodes(), local));

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.leaderless.client;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.leaderless.Query;
 import dev.faultline.protocols.leaderless.RequestOutcome;
@@ -43,8 +44,7 @@ final class FreshnessProbe {
             query,
             Optional.empty(),
             /* isProbe= */ true,
-            deadline,
-            (status, row) ->
+            deadline, new OperationLabels(), (status, row) ->
                 context.report(new Probed(delay.toNanos(), result(status, row, written)))));
   }
 

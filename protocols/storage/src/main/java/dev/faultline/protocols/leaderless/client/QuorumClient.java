@@ -1,5 +1,6 @@
 package dev.faultline.protocols.leaderless.client;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.leaderless.AuditFact.WriteFailed;
@@ -49,7 +50,7 @@ public final class QuorumClient implements Client<QuorumMessage, QuorumKvOperati
   }
 
   private record Call(
-      QuorumKvOperation operation, long deadline, Consumer<Outcome<KvResult>> done) {
+      QuorumKvOperation operation, long deadline, OperationLabels labels, Consumer<Outcome<KvResult>> done) {
     Query query(Optional<ConsistencyLevel> usual) {
       return new Query(
           operation.key(),
@@ -80,7 +81,12 @@ public final class QuorumClient implements Client<QuorumMessage, QuorumKvOperati
   @Override
   public void invoke(
       QuorumKvOperation operation, long timeoutNanos, Consumer<Outcome<KvResult>> done) {
-    Call call = new Call(operation, context.nanoTime() + timeoutNanos, done);
+    invoke(operation, timeoutNanos, new OperationLabels(), done);
+  }
+
+  @Override
+  public void invoke(QuorumKvOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<KvResult>> done) {
+    Call call = new Call(operation, context.nanoTime() + timeoutNanos, labels, done);
     switch (operation) {
       case Get get ->
           read(call, (status, row) -> call.finish(status, new KvResult.Found(row.value().text())));
@@ -102,8 +108,7 @@ public final class QuorumClient implements Client<QuorumMessage, QuorumKvOperati
             query,
             write,
             /* isProbe= */ false,
-            call.deadline(),
-            (status, row) -> {
+            call.deadline(), call.labels(), (status, row) -> {
               if (status == RequestOutcome.OK) {
                 context.report(new Answered(write.isPresent(), context.nanoTime() - sent));
               }

@@ -1,5 +1,8 @@
 package dev.faultline.protocols.leaderless.client;
 
+import dev.faultline.protocols.client.NodeSetSubjects;
+import java.util.List;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.leaderless.Query;
@@ -46,8 +49,7 @@ final class QuorumClientDriver {
       Query query,
       Optional<Version> write,
       boolean isProbe,
-      long deadline,
-      BiConsumer<RequestOutcome, Row> done) {}
+      long deadline, OperationLabels labels, BiConsumer<RequestOutcome, Row> done) {}
 
   private record Attempt(Request request, NodeId coordinator, long sent, boolean isRetry) {}
 
@@ -55,6 +57,7 @@ final class QuorumClientDriver {
   private final QuorumClusterSetup setup;
   private final CoordinatorPicker picker;
   private final Timer heartbeat;
+  private final NodeSetSubjects replicaSets = new NodeSetSubjects("replica set");
   private final Map<Dot, Attempt> open = new LinkedHashMap<>();
   private final Map<NodeId, Integer> generations = new HashMap<>();
 
@@ -84,10 +87,13 @@ final class QuorumClientDriver {
   }
 
   void execute(Request request) {
+    List<NodeId> replicas = picker.replicas(request.query());
+    if (replicas.size() < picker.ringSize()) {
+      request.labels().subject(replicaSets.of(replicas));
+    }
     NodeId coordinator =
         picker
-            .pick(request.query(), this::isUp)
-            .or(() -> picker.pick(request.query(), any -> true))
+            .pick(request.query(), replicas, this::isUp).or(() -> picker.pick(request.query(), replicas, any -> true))
             .orElseThrow();
     send(request, coordinator, false);
   }
@@ -131,7 +137,8 @@ final class QuorumClientDriver {
     picker.learn(reply.ring());
     Attempt attempt = open.remove(reply.id());
     if (attempt != null) {
-      boolean mayHaveWritten = attempt.isRetry() && attempt.request().write().isPresent();
+      nameError(attempt.request(), reply.status());
+boolean mayHaveWritten = attempt.isRetry() && attempt.request().write().isPresent();
       attempt
           .request()
           .done()
@@ -140,6 +147,15 @@ final class QuorumClientDriver {
                   ? RequestOutcome.TIMEOUT
                   : reply.status(),
               reply.row());
+    }
+  }
+
+  /** Errors have the names that Cassandra's Python driver gives them. */
+  private static void nameError(Request request, RequestOutcome status) {
+    switch (status) {
+      case OK -> {}
+      case UNAVAILABLE -> request.labels().error("Unavailable");
+      case TIMEOUT -> request.labels().error(request.write().isPresent() ? "WriteTimeout" : "ReadTimeout");
     }
   }
 
@@ -165,11 +181,11 @@ final class QuorumClientDriver {
     Request request = attempt.request();
     if (isLost(attempt)) {
       open.remove(id);
-      request.done().accept(RequestOutcome.TIMEOUT, Row.EMPTY);
+      request.labels().error("OperationTimedOut");
+request.done().accept(RequestOutcome.TIMEOUT, Row.EMPTY);
     } else if (!isUp(attempt.coordinator()) && mayRetry(request)) {
       picker
-          .pick(request.query(), this::isUp)
-          .ifPresent(next -> {
+          .pick(request.query(), picker.replicas(request.query()), this::isUp).ifPresent(next -> {
             open.remove(id);
             context.report(new FailedOver(request.query().key(), next));
             send(request, next, true);

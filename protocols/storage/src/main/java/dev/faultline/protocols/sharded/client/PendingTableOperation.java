@@ -1,5 +1,6 @@
 package dev.faultline.protocols.sharded.client;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
@@ -27,7 +28,8 @@ final class PendingTableOperation {
   /** The id of every attempt of a write, at whichever shard; empty for a read. */
   final Optional<RequestId> writeId;
 
-  final Consumer<Outcome<TableResult>> done;
+  final OperationLabels labels;
+final Consumer<Outcome<TableResult>> done;
   final Set<ShardRequestAttempts> calls = new LinkedHashSet<>();
 
   private final ShardedConfig config;
@@ -36,10 +38,11 @@ final class PendingTableOperation {
   private boolean acceptsPartial;
 
   PendingTableOperation(
-      ShardedConfig config, Optional<RequestId> writeId, Consumer<Outcome<TableResult>> done) {
+      ShardedConfig config, Optional<RequestId> writeId, OperationLabels labels, Consumer<Outcome<TableResult>> done) {
     this.config = config;
     this.writeId = writeId;
-    this.done = done;
+    this.labels = labels;
+this.done = done;
   }
 
   /** Adds an answer. A shard that has merged also returns cells that belong to other calls. */

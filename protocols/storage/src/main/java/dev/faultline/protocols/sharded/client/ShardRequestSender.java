@@ -1,5 +1,6 @@
 package dev.faultline.protocols.sharded.client;
 
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kit.RequestId;
@@ -40,9 +41,10 @@ final class ShardRequestSender {
   private final TimerQueue<ShardRequestAttempts> retries;
   private final TimerQueue<ShardRequestAttempts> hedges;
 
-  // Neither map is iterated.
+  // None of these maps is iterated.
   private final Map<RequestId, ShardRequestAttempts> calls = new HashMap<>();
   private final Map<List<NodeId>, NodeId> leaders = new HashMap<>();
+ private final Map<Integer, MetricSubject> subjects = new HashMap<>();
 
   ShardRequestSender(
       Context<ShardMessage> context,
@@ -63,8 +65,13 @@ final class ShardRequestSender {
     this.hedges = new TimerQueue<>(context, "hedge", this::hedge);
   }
 
+  /** Starts an operation. It has a subject only if it needs a single shard. */
   void scatter(TableOperation operation, PendingTableOperation parent) {
-    router.route(operation).forEach(part -> start(part, parent));
+    List<Part> parts = router.route(operation);
+    if (parts.size() == 1) {
+      label(parent, parts.getFirst().shard());
+    }
+    parts.forEach(part -> start(part, parent));
   }
 
   void close(ShardRequestAttempts call) {
@@ -97,10 +104,16 @@ final class ShardRequestSender {
       case WrongShard refusal -> {
         learn(refusal.newer());
         if (!reroute(call) && isAwaited) {
+call.parent.labels.error("WrongShard");
           backOff(call);
         }
       }
     }
+  }
+
+  private void label(PendingTableOperation operation, Shard shard) {
+    operation.labels.subject(
+          subjects.computeIfAbsent(shard.id(), id -> MetricSubject.of("shard", id.toString())));
   }
 
   private void start(Part part, PendingTableOperation parent) {
@@ -139,7 +152,8 @@ final class ShardRequestSender {
       leaders.put(call.replicas(), call.target);
       attempt(call);
     } else {
-      call.rotate();
+      call.parent.labels.error("NotLeader");
+call.rotate();
       backOff(call);
     }
   }
@@ -178,6 +192,9 @@ final class ShardRequestSender {
       return false;
     }
     close(call);
+    if (parts.size() == 1 && !call.parent.labels.subjects().isEmpty()) {
+      label(call.parent, parts.getFirst().shard());
+    }
     parts.forEach(part -> start(part, call.parent));
     return true;
   }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.sharded.client;
 
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
@@ -53,22 +54,25 @@ public final class TableClient implements Client<ShardMessage, TableOperation, T
 
   @Override
   public void invoke(TableOperation operation, Consumer<Outcome<TableResult>> done) {
-    open(operation, done);
-  }
+    open(operation, new OperationLabels(), done); }
 
   @Override
   public void invoke(
       TableOperation operation, long timeoutNanos, Consumer<Outcome<TableResult>> done) {
-    timeouts.set(open(operation, done), Duration.ofNanos(timeoutNanos));
+    invoke(operation, timeoutNanos, new OperationLabels(), done);
   }
 
-  private PendingTableOperation open(
-      TableOperation operation, Consumer<Outcome<TableResult>> done) {
+  @Override
+  public void invoke(TableOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<TableResult>> done) {
+    timeouts.set(open(operation, labels, done), Duration.ofNanos(timeoutNanos));
+  }
+
+  private PendingTableOperation open(TableOperation operation, OperationLabels labels, Consumer<Outcome<TableResult>> done) {
     boolean writes = operation instanceof Write;
     boolean isQuery = !(operation instanceof Point);
     PendingTableOperation open =
         new PendingTableOperation(
-            config, writes ? Optional.of(ids.forWrite()) : Optional.empty(), done);
+            config, writes ? Optional.of(ids.forWrite()) : Optional.empty(), labels, done);
     openOperations++;
     caller.scatter(operation, open);
     if (!writes) {

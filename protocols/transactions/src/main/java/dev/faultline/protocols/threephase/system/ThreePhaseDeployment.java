@@ -36,8 +36,7 @@ import java.util.function.Function;
  * also coordinate.
  */
 record ThreePhaseDeployment(
-    DeploymentSpec<ThreePhaseMessage> spec, ThreePhaseConfig config, List<NodeId> servers)
-    implements DeclaredDeployment<ThreePhaseMessage>, ConsistencyGuarantees {
+    DeploymentSpec<ThreePhaseMessage> spec, ThreePhaseConfig config, List<NodeId> servers, Shards shards) implements DeclaredDeployment<ThreePhaseMessage>, ConsistencyGuarantees {
   private static final Duration LATENCY = Duration.ofMillis(1);
 
   /**
@@ -66,7 +65,7 @@ record ThreePhaseDeployment(
             .maySee("back-in-doubt", InDoubt.class)
             .timeouts(
                 List.of(Waits.ofClients(config.clientRetry()), Waits.ofVotes(config.patience())));
-    return new ThreePhaseDeployment(spec, config, servers);
+    return new ThreePhaseDeployment(spec, config, servers, shards);
   }
 
   @Override
@@ -77,11 +76,11 @@ record ThreePhaseDeployment(
         servers,
         new ThreePhaseClientCodec(),
         ThreePhaseClientCodec.patience(config),
-        Translation.of(service, ThreePhaseProtocol.NAME));
-  }
+        Translation.of(service, ThreePhaseProtocol.NAME)).withParticipants(service, shards);
+}
 
-  @Override
-  public List<ConsistencyModel> guarantees(String service) {
+@Override
+public List<ConsistencyModel> guarantees(String service) {
     return List.of(ConsistencyModel.STRICT_SERIALIZABLE);
   }
 

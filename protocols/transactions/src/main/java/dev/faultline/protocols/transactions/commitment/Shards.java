@@ -4,6 +4,7 @@ import dev.faultline.protocols.transactions.Item;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,6 +33,19 @@ public record Shards(List<NodeId> participants) {
 
   private static boolean isDigit(char letter) {
     return letter >= '0' && letter <= '9';
+  }
+
+  /** Returns the participants of a transaction, in order and each once. */
+  List<NodeId> holdersOf(List<Item> items) {
+    List<NodeId> holders = new ArrayList<>(items.size());
+    for (Item item : items) {
+      NodeId holder = of(item.key());
+      if (!holders.contains(holder)) {
+        holders.add(holder);
+      }
+    }
+    holders.sort(null);
+return holders;
   }
 
   /** Splits a transaction by participant, keeping the order of its items. */

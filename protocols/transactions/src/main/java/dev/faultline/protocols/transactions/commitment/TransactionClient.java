@@ -1,5 +1,8 @@
 package dev.faultline.protocols.transactions.commitment;
 
+import dev.faultline.protocols.orders.OrdersService;
+import dev.faultline.protocols.client.NodeSetSubjects;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.FailoverRetryLoop;
@@ -34,6 +37,9 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
   private final Patience timeouts;
   private final Translation<O, R> translation;
 
+  private final NodeSetSubjects participantSets = new NodeSetSubjects("participant set");
+  private @Nullable Shards shards;
+  private OperationLabels labels = new OperationLabels();
   private long incarnation;
   private long number;
   private @Nullable Open<O, R> open;
@@ -64,6 +70,15 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
     this.translation = translation;
   }
 
+  /**
+   * Makes the set of participants that hold its keys the subject of each transaction. An order has
+   * none, because it needs every service.
+   */
+  public TransactionClient<M, O, R> withParticipants(String service, Shards keys) {
+    shards = service.equals(OrdersService.NAME) ? null : keys;
+    return this;
+  }
+
   @Override
   public void start() {
     incarnation = context.random().nextLong();
@@ -71,10 +86,19 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
 
   @Override
   public void invoke(O operation, Consumer<Outcome<R>> done) {
+    invoke(operation, Long.MAX_VALUE, new OperationLabels(), done);
+  }
+
+  @Override
+  public void invoke(O operation, long timeoutNanos, OperationLabels next, Consumer<Outcome<R>> done) {
+    labels = next;
     number++;
     context.report(new RequestStarted(new Session(context.self(), incarnation), number));
     Request request =
         new Request(incarnation, number, Optional.empty(), translation.items(operation));
+    if (shards != null && !request.items().isEmpty()) {
+      labels.subject(participantSets.of(shards.holdersOf(request.items())));
+    }
     open = new Open<>(operation, request, done);
     retryLoop.ask(wire.request(request));
   }
@@ -105,16 +129,21 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
               /* tookEffect= */ false,
               translation.failure(current.operation(), failed.step(), failed.timedOut()));
       case Busy busy -> {
+labels.error("Aborted");
         Request again = current.request().withAgeIfAbsent(busy.age());
         open = new Open<>(current.operation(), again, current.done());
         retryLoop.askAgain(from, wire.request(again), backOff());
       }
-      case AskElsewhere refusal -> retryLoop.askElsewhere(from, backOff());
+      case AskElsewhere refusal -> {
+ labels.error("NotCoordinator");
+ retryLoop.askElsewhere(from, backOff());
+}
     }
   }
 
   private void complete(Open<O, R> current, NodeId from, boolean tookEffect, R result) {
     retryLoop.answered(from);
+labels.clearError();
     open = null;
     context.report(new Answered(new Session(context.self(), incarnation), number, tookEffect));
     current.done().accept(new Outcome.Ok<>(result));

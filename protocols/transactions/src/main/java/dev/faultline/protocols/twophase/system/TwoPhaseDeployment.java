@@ -48,8 +48,7 @@ import java.util.function.Function;
 record TwoPhaseDeployment(
     DeploymentSpec<TwoPhaseMessage> spec,
     TwoPhaseConfig config,
-    List<NodeId> coordinators,
-    Optional<WorkflowTransactionMapper> workflow)
+    List<NodeId> coordinators, Shards shards, Optional<WorkflowTransactionMapper> workflow)
     implements DeclaredDeployment<TwoPhaseMessage>,
         ConsistencyGuarantees,
         MetricCollector.Provider {
@@ -100,7 +99,7 @@ record TwoPhaseDeployment(
                 replicated.system().format(server, replicated.disk(disk));
               }
             }));
-    return new TwoPhaseDeployment(spec, config, coordinators, workflow);
+    return new TwoPhaseDeployment(spec, config, coordinators, shards, workflow);
   }
 
   /**
@@ -164,8 +163,8 @@ record TwoPhaseDeployment(
         coordinators,
         new TwoPhaseClientCodec(),
         TwoPhaseClientCodec.patience(config),
-        translation(service));
-  }
+        translation(service)).withParticipants(service, shards);
+}
 
   private Translation<?, ?> translation(String service) {
     return workflow.isPresent() && service.equals(OrdersService.NAME)
