@@ -1,6 +1,5 @@
 package dev.faultline.program.system;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
@@ -19,6 +18,7 @@ import dev.faultline.program.wire.TcpSegment;
 import dev.faultline.program.wire.WireDecoder;
 import dev.faultline.program.wire.WireEncoder;
 import dev.faultline.program.wire.WorkerResponse;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.trace.LogMark;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -58,7 +58,7 @@ final class ProgramNode
   private @Nullable GuestProcessProxy process;
   private @Nullable Shutdown shutdown;
   private long operation;
-private OperationLabels labels = new OperationLabels();
+  private OperationLabels labels = new OperationLabels();
   private Consumer<Outcome<Object>> done = outcome -> {};
 
   ProgramNode(
@@ -120,7 +120,8 @@ private OperationLabels labels = new OperationLabels();
   }
 
   @Override
-  public void invoke(Object request, long timeoutNanos, OperationLabels next, Consumer<Outcome<Object>> callback) {
+  public void invoke(
+      Object request, long timeoutNanos, OperationLabels next, Consumer<Outcome<Object>> callback) {
     labels = next;
     invoke(request, timeoutNanos, callback);
   }
@@ -174,7 +175,9 @@ private OperationLabels labels = new OperationLabels();
     if (completion.id() == operation) {
       String exception = completion.exception();
       if (!exception.isEmpty()) {
-        labels.error(exception.substring(Math.max(exception.lastIndexOf('.'), exception.lastIndexOf('$')) + 1));
+        labels.error(
+            exception.substring(
+                Math.max(exception.lastIndexOf('.'), exception.lastIndexOf('$')) + 1));
       }
       done.accept((Outcome<Object>) WireDecoder.fromText(completion.outcome(), loader));
     }

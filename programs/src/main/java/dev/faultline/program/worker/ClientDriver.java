@@ -50,7 +50,7 @@ final class ClientDriver {
     private final Thread thread = lifecycle.spawn("client-" + ++callers, this::serve);
     private ProcessInputEvent.@Nullable Invoke current;
     private @Nullable ClientAdapter<Object, Object> adapter;
-private String exception = "";
+    private String exception = "";
 
     void submit(ProcessInputEvent.Invoke request) {
       current = request;
@@ -68,9 +68,10 @@ private String exception = "";
                     request.timeoutNanos(),
                     () -> lifecycle.spawn("timeout", () -> interrupt(request)));
         exception = "";
-Outcome<Object> outcome = perform(WireDecoder.fromText(request.operation(), loader));
+        Outcome<Object> outcome = perform(WireDecoder.fromText(request.operation(), loader));
         timeout.cancel(false);
-        kernel.emit(new ProcessOutputAction.Complete(request.id(), WireEncoder.toText(outcome), exception));
+        kernel.emit(
+            new ProcessOutputAction.Complete(request.id(), WireEncoder.toText(outcome), exception));
         current = null;
         Thread.interrupted();
         idle.push(this);
@@ -101,7 +102,7 @@ Outcome<Object> outcome = perform(WireDecoder.fromText(request.operation(), load
         return new Outcome.Failed<>(String.valueOf(e.getMessage()));
       } catch (Exception e) {
         log("the outcome of " + operation + " is unknown", e);
-exception = e.getClass().getName();
+        exception = e.getClass().getName();
         return new Outcome.Unknown<>();
       }
     }

@@ -176,6 +176,13 @@ class ProgramCommandsTest {
   }
 
   @Test
+  void anExceptionOfTheAdapterNamesTheLoss() {
+    assertThat(
+            store.run("run", "--no-files", "faults=[{at: 1s, for: 1s, pause: {target: n1}}]").out())
+        .contains("timed out after SocketTimeoutException");
+  }
+
+  @Test
   void filesPropertiesAndVariablesArriveUnchanged() throws IOException {
     Files.write(shell.file("key.bin"), new byte[] {0, -1, -128});
 

@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.raft.RaftMessage.Answer;
 import dev.faultline.protocols.raft.RaftMessage.ClientRequest;
@@ -14,6 +15,7 @@ import dev.faultline.protocols.replicated.Session;
 import dev.faultline.service.KvOperation.Put;
 import dev.faultline.service.KvResult;
 import dev.faultline.service.KvResult.Written;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.testkit.FakeContext;
 import dev.faultline.testkit.FakeContext.FakeTimer;
 import dev.faultline.testkit.FakeContext.Sent;
@@ -85,6 +87,23 @@ class KvClientTest {
     Sent<RaftMessage> second = onlyRequest();
     assertThat(second.message()).isEqualTo(first.message());
     assertThat(second.to()).isEqualTo(after(first.to()));
+  }
+
+  @Test
+  @DisplayName("labels have the declared subjects, and a rejection until the answer arrives")
+  void labels() {
+    OperationLabels labels = new OperationLabels();
+    client
+        .withSubjects(operation -> List.of(MetricSubject.of("key", operation.key())))
+        .invoke(new Put("k", "a"), Long.MAX_VALUE, labels, outcomes::add);
+    NodeId server = id(onlyRequest().to());
+
+    client.receive(server, new NotLeader(session(), 1, Optional.empty()));
+    assertThat(labels.subjects()).containsExactly(MetricSubject.of("key", "k"));
+    assertThat(labels.lastError()).contains("NotLeader");
+
+    client.receive(server, new Answer(session(), 1, new Written()));
+    assertThat(labels.lastError()).isEmpty();
   }
 
   @Test

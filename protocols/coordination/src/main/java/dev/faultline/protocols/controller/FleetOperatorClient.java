@@ -1,6 +1,5 @@
 package dev.faultline.protocols.controller;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.MultiStepClient;
 import dev.faultline.protocols.client.MultiStepOperation;
@@ -14,6 +13,7 @@ import dev.faultline.protocols.coordination.Request;
 import dev.faultline.protocols.coordination.Response.Found;
 import dev.faultline.protocols.coordination.Response.Written;
 import dev.faultline.protocols.coordination.Watch;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 

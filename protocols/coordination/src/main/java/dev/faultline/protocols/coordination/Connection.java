@@ -1,6 +1,5 @@
 package dev.faultline.protocols.coordination;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -23,6 +22,7 @@ import dev.faultline.protocols.coordination.TreeCommand.Open;
 import dev.faultline.protocols.logs.InnerLog;
 import dev.faultline.protocols.logs.LogMessage;
 import dev.faultline.protocols.replicated.LogClient;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayDeque;

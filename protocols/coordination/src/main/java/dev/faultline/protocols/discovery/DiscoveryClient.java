@@ -2,7 +2,6 @@ package dev.faultline.protocols.discovery;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -19,6 +18,7 @@ import dev.faultline.protocols.discovery.EndpointsService.Call;
 import dev.faultline.protocols.discovery.EndpointsService.Endpoints;
 import dev.faultline.protocols.discovery.EndpointsService.Operation;
 import dev.faultline.protocols.discovery.EndpointsService.Resolve;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;

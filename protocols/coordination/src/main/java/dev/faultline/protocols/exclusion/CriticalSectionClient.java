@@ -2,10 +2,7 @@ package dev.faultline.protocols.exclusion;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.HashMap;
-import java.util.Map;
 import dev.faultline.figures.MetricSubject;
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.network.Envelope;
 import dev.faultline.node.Context;
@@ -23,10 +20,13 @@ import dev.faultline.protocols.exclusion.ResourceMessage.ValueIs;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueWritten;
 import dev.faultline.protocols.exclusion.ResourceMessage.WriteValue;
 import dev.faultline.protocols.replicated.Session;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ public final class CriticalSectionClient<M> extends MultiStepClient<M, Hold, Rai
   private final Duration retryTimeout;
   private final Timer retry;
   private final Timer work;
-  
+
   /** The subjects of each lock; never iterated. */
   private final Map<String, List<MetricSubject>> subjects = new HashMap<>();
 

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.exclusion;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.node.Node;
+import dev.faultline.servicelevel.OperationLabels;
 import java.time.Duration;
 import java.util.function.LongConsumer;
 

@@ -2,7 +2,6 @@ package dev.faultline.protocols.lock;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.coordination.Connection;
 import dev.faultline.protocols.coordination.CoordinationMessage;
@@ -13,6 +12,7 @@ import dev.faultline.protocols.coordination.recipes.Contender;
 import dev.faultline.protocols.exclusion.Locker;
 import dev.faultline.protocols.lock.LockMessage.OfResource;
 import dev.faultline.protocols.lock.LockMessage.OfService;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.function.LongConsumer;

@@ -1,7 +1,6 @@
 package dev.faultline.protocols.coap;
 
 import dev.faultline.figures.MetricSubject;
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.coap.CoapMessage.Acknowledgement;
@@ -9,6 +8,7 @@ import dev.faultline.protocols.coap.CoapMessage.Confirmable;
 import dev.faultline.protocols.coap.ReadingsWorkloadService.Created;
 import dev.faultline.protocols.coap.ReadingsWorkloadService.Post;
 import dev.faultline.protocols.kit.UnexpectedMessageException;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -24,14 +24,15 @@ import java.util.function.Function;
  */
 public final class CoapClient implements Client<CoapMessage, Post, Created> {
   private final List<NodeId> servers;
-private final List<MetricSubject> subjects;
+  private final List<MetricSubject> subjects;
   private final Function<NodeId, CoapRequestSender> newSender;
   private final Map<NodeId, CoapRequestSender> senders = new LinkedHashMap<>();
 
   public CoapClient(
       Context<CoapMessage> context, List<NodeId> servers, CoapConfig config, CoapRules rules) {
     this.servers = servers;
-this.subjects = servers.stream().map(server -> MetricSubject.of("server", server.name())).toList();
+    this.subjects =
+        servers.stream().map(server -> MetricSubject.of("server", server.name())).toList();
     this.newSender =
         server -> new CoapRequestSender(context, server, config.messageIdBits(), rules);
   }
@@ -50,7 +51,8 @@ this.subjects = servers.stream().map(server -> MetricSubject.of("server", server
   }
 
   @Override
-  public void invoke(Post post, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Created>> done) {
+  public void invoke(
+      Post post, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Created>> done) {
     int index = Math.floorMod(Hash.of(post.resource()), servers.size());
     if (servers.size() > 1) {
       labels.subject(subjects.get(index));

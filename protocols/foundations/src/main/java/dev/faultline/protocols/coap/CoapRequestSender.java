@@ -1,6 +1,5 @@
 package dev.faultline.protocols.coap;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -12,6 +11,7 @@ import dev.faultline.protocols.coap.CoapFact.Transmitted;
 import dev.faultline.protocols.coap.CoapMessage.Acknowledgement;
 import dev.faultline.protocols.coap.CoapMessage.Confirmable;
 import dev.faultline.protocols.coap.ReadingsWorkloadService.Created;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -38,12 +38,14 @@ final class CoapRequestSender {
 
   private long nextToken;
 
-  private record Queued(long since, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Created>> done) {}
+  private record Queued(
+      long since, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Created>> done) {}
 
   private static final class Exchange {
     final Confirmable request;
     final long started;
-    final Queued caller; int retransmissions;
+    final Queued caller;
+    int retransmissions;
     long timeoutNanos;
 
     Exchange(Confirmable request, long started, Queued caller) {
@@ -129,7 +131,7 @@ final class CoapRequestSender {
       boolean unknown = outcome instanceof Outcome.Unknown;
       context.report(new GaveUp(server, request.messageId(), request.token(), unknown, now));
       exchange.caller.labels().error("MAX_RETRANSMIT");
-finish(exchange, outcome);
+      finish(exchange, outcome);
     }
   }
 

@@ -1,9 +1,9 @@
 package dev.faultline.protocols.client;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.workload.Client;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,8 @@ public abstract class MultiStepClient<M, O, R> implements Client<M, O, R> {
   }
 
   @Override
-  public final void invoke(O operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<R>> done) {
+  public final void invoke(
+      O operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<R>> done) {
     reportErrorsTo(labels);
     Client.super.invoke(operation, timeoutNanos, labels, done);
   }

@@ -1,11 +1,11 @@
 package dev.faultline.protocols.kit;
 
 import dev.faultline.figures.MetricSubject;
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.FailoverRetryLoop;
 import dev.faultline.protocols.replicated.Session;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import dev.faultline.workload.Client;
@@ -123,7 +123,9 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
       Function<A, Optional<NodeId>> leader,
       Duration backoff) {
     handle(
-        redirect, id, (from, message) -> {
+        redirect,
+        id,
+        (from, message) -> {
           retryLoop.redirect(from, leader.apply(message), backoff);
           if (retryLoop.isBackingOff()) {
             labels.error("NotLeader");
@@ -177,7 +179,8 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
   }
 
   @Override
-  public void invoke(O operation, long timeoutNanos, OperationLabels next, Consumer<Outcome<R>> whenDone) {
+  public void invoke(
+      O operation, long timeoutNanos, OperationLabels next, Consumer<Outcome<R>> whenDone) {
     labels = next;
     Client.super.invoke(operation, timeoutNanos, next, whenDone);
   }

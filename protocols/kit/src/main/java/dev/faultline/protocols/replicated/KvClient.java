@@ -1,18 +1,18 @@
 package dev.faultline.protocols.replicated;
 
-import java.util.function.Function;
 import dev.faultline.figures.MetricSubject;
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +105,11 @@ public final class KvClient<M> implements Client<M, KvOperation, KvResult> {
   }
 
   @Override
-  public void invoke(KvOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<KvResult>> whenDone) {
+  public void invoke(
+      KvOperation operation,
+      long timeoutNanos,
+      OperationLabels labels,
+      Consumer<Outcome<KvResult>> whenDone) {
     client.reportErrorsTo(labels);
     Client.super.invoke(operation, timeoutNanos, labels, whenDone);
   }

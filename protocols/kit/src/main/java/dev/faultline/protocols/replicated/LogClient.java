@@ -1,6 +1,5 @@
 package dev.faultline.protocols.replicated;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -9,6 +8,7 @@ import dev.faultline.protocols.replicated.Reply.AskElsewhere;
 import dev.faultline.protocols.replicated.Reply.Done;
 import dev.faultline.protocols.replicated.Reply.Expired;
 import dev.faultline.protocols.replicated.Reply.Opened;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -179,18 +179,18 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   private void receive(Request<M, O> request, NodeId from, Reply reply) {
     switch (reply) {
       case Done answer -> {
-labels.clearError();
+        labels.clearError();
         switchTo(from);
         finish(new Outcome.Ok<>(wire.result(answer.result())));
       }
       case Opened answer -> {
-labels.clearError();
+        labels.clearError();
         opened = answer.opened();
         switchTo(from);
         begin(request.operation());
       }
       case Expired expired -> {
-labels.error("SessionExpired");
+        labels.error("SessionExpired");
         opened = null;
         finish(new Outcome.Unknown<>());
       }
@@ -215,8 +215,8 @@ labels.error("SessionExpired");
       send(request);
     } else if (awaitingResponse && from.equals(server)) {
       awaitingResponse = false;
-labels.error("NotLeader");
-leading.or(servers::nextSilent).ifPresent(one -> probe(one, request.message()));
+      labels.error("NotLeader");
+      leading.or(servers::nextSilent).ifPresent(one -> probe(one, request.message()));
       retry.restart(backoff);
     }
   }

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.replicated;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
@@ -9,6 +8,7 @@ import dev.faultline.service.RegisterOperation.CompareAndSet;
 import dev.faultline.service.RegisterOperation.Read;
 import dev.faultline.service.RegisterOperation.Write;
 import dev.faultline.service.RegisterResult;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.function.Consumer;
@@ -43,8 +43,13 @@ public final class RegisterClient<M> implements Client<M, RegisterOperation, Reg
   }
 
   @Override
-  public void invoke(RegisterOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<RegisterResult>> done) {
-    client.invoke(onKey(operation), timeoutNanos, labels, outcome -> done.accept(ofRegister(outcome)));
+  public void invoke(
+      RegisterOperation operation,
+      long timeoutNanos,
+      OperationLabels labels,
+      Consumer<Outcome<RegisterResult>> done) {
+    client.invoke(
+        onKey(operation), timeoutNanos, labels, outcome -> done.accept(ofRegister(outcome)));
   }
 
   @Override

@@ -3,8 +3,10 @@ package dev.faultline.protocols.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.replicated.Session;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.simulation.Tier;
 import dev.faultline.testkit.FakeContext;
 import dev.faultline.values.NodeId;
@@ -120,6 +122,31 @@ class RpcClientTest {
 
     context.runFor(Duration.ofMillis(1));
     assertThat(receivers()).containsExactly("n2");
+  }
+
+  @Test
+  void labelsOperationsWithTheDeclaredSubjects() {
+    OperationLabels labels = new OperationLabels();
+
+    client
+        .withSubjects(operation -> List.of(MetricSubject.of("shard", operation)))
+        .invoke("a", Long.MAX_VALUE, labels, outcomes::add);
+
+    assertThat(labels.subjects()).containsExactly(MetricSubject.of("shard", "a"));
+    assertThat(receivers()).containsExactly("n1");
+  }
+
+  @Test
+  void namesARedirectAsTheErrorOnlyIfItCannotFollowIt() {
+    OperationLabels labels = new OperationLabels();
+    client.followLeader(NotLeader.class, NotLeader::id, NotLeader::leader, Duration.ofMillis(1));
+    client.invoke("a", Long.MAX_VALUE, labels, outcomes::add);
+
+    client.receive(SERVERS.get(0), new NotLeader(id(1), Optional.of(SERVERS.get(2))));
+    assertThat(labels.lastError()).isEmpty();
+
+    client.receive(SERVERS.get(2), new NotLeader(id(1), Optional.empty()));
+    assertThat(labels.lastError()).contains("NotLeader");
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.counter;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -9,6 +8,7 @@ import dev.faultline.protocols.counter.CounterCommand.Load;
 import dev.faultline.protocols.counter.CounterConfig.Kind;
 import dev.faultline.protocols.counter.CounterFact.ChangeAsked;
 import dev.faultline.protocols.counter.CounterFact.ChangeConfirmed;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.function.Consumer;
@@ -23,7 +23,8 @@ record CounterClient(
     Kind kind,
     CounterRules rules,
     Node<CounterMessage> node,
-    CounterRules.Servers servers, Consumer<OperationLabels> reportErrorsTo)
+    CounterRules.Servers servers,
+    Consumer<OperationLabels> reportErrorsTo)
     implements Client<CounterMessage, CounterOperation, CounterValue> {
   @Override
   public void invoke(CounterOperation operation, Consumer<Outcome<CounterValue>> done) {
@@ -37,7 +38,11 @@ record CounterClient(
   }
 
   @Override
-  public void invoke(CounterOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<CounterValue>> done) {
+  public void invoke(
+      CounterOperation operation,
+      long timeoutNanos,
+      OperationLabels labels,
+      Consumer<Outcome<CounterValue>> done) {
     reportErrorsTo.accept(labels);
     invoke(operation, done);
   }

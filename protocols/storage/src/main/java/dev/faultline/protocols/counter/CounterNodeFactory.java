@@ -69,6 +69,11 @@ public class CounterNodeFactory {
     LogClient<LogMessage, CounterCommand, CounterValue> client =
         log.get().client(context.embed(OfLog::new), CounterValue.class);
     return new CounterClient(
-        context, config.kind(), rules, new InnerNode<>(client, LogMessage.class), client::invoke, client::reportErrorsTo);
+        context,
+        config.kind(),
+        rules,
+        new InnerNode<>(client, LogMessage.class),
+        client::invoke,
+        client::reportErrorsTo);
   }
 }

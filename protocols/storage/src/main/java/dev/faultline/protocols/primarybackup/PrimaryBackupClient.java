@@ -1,7 +1,6 @@
 package dev.faultline.protocols.primarybackup;
 
 import dev.faultline.figures.MetricSubject;
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -10,6 +9,7 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Request;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.HashMap;
@@ -49,12 +49,12 @@ public final class PrimaryBackupClient
 
   private static final class Route {
     private final MetricSubject subject;
-private List<NodeId> targets;
+    private List<NodeId> targets;
     private long writes;
     private OptionalLong unansweredSince = OptionalLong.empty();
 
     Route(int group, NodeId primary) {
-subject = MetricSubject.of("group", Integer.toString(group));
+      subject = MetricSubject.of("group", Integer.toString(group));
       targets = List.of(primary);
     }
   }
@@ -105,7 +105,11 @@ subject = MetricSubject.of("group", Integer.toString(group));
   }
 
   @Override
-  public void invoke(KvOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<KvResult>> done) {
+  public void invoke(
+      KvOperation operation,
+      long timeoutNanos,
+      OperationLabels labels,
+      Consumer<Outcome<KvResult>> done) {
     if (pending != null) {
       fallbacks.remove(pending.standIn);
     }

@@ -2,7 +2,6 @@ package dev.faultline.protocols.coordination.service;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -35,6 +34,7 @@ import dev.faultline.protocols.coordination.service.TreeResult.Answered;
 import dev.faultline.protocols.coordination.service.TreeResult.Done;
 import dev.faultline.protocols.coordination.service.TreeResult.Group;
 import dev.faultline.protocols.replicated.Lease;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.blocks.files;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.flow.FlowHandle;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
@@ -14,6 +13,7 @@ import dev.faultline.protocols.blocks.client.FileSystemClient;
 import dev.faultline.protocols.blocks.client.SequentialAsyncSteps;
 import dev.faultline.protocols.blocks.config.BlockStoreConfig;
 import dev.faultline.protocols.client.TimerQueue;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -71,7 +71,11 @@ public final class FileClient
   }
 
   @Override
-  public void invoke(FileOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<FileResult>> done) {
+  public void invoke(
+      FileOperation operation,
+      long timeoutNanos,
+      OperationLabels labels,
+      Consumer<Outcome<FileResult>> done) {
     Invocation invocation = new Invocation(labels, done);
     timeouts.set(invocation, Duration.ofNanos(timeoutNanos));
     invocation.start(operation);
@@ -89,12 +93,12 @@ public final class FileClient
 
   private final class Invocation extends SequentialAsyncSteps {
     private final OperationLabels labels;
-private final Consumer<Outcome<FileResult>> done;
+    private final Consumer<Outcome<FileResult>> done;
     private long length;
     private long digest;
 
     Invocation(OperationLabels labels, Consumer<Outcome<FileResult>> done) {
-this.labels = labels;
+      this.labels = labels;
       this.done = done;
     }
 
@@ -153,7 +157,7 @@ this.labels = labels;
     private void onBlock(Optional<Block> content, Iterator<LocatedBlock> remaining) {
       if (content.isEmpty()) {
         labels.error("BlockMissingException");
-complete(new Outcome.Failed<>("no data node served a block"));
+        complete(new Outcome.Failed<>("no data node served a block"));
         return;
       }
       length += content.get().length();

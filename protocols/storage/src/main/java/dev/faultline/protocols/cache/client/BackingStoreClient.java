@@ -37,7 +37,11 @@ final class BackingStoreClient {
     open.put(call.id(), then);
     deadlines.set(call.id(), Duration.ofNanos(call.remainingNanos()));
     context.report(new DatabaseCalled(call.id(), call.operation()));
-    client.invoke(call.operation(), call.remainingNanos(), call.labels(), outcome -> complete(call.id(), outcome));
+    client.invoke(
+        call.operation(),
+        call.remainingNanos(),
+        call.labels(),
+        outcome -> complete(call.id(), outcome));
   }
 
   private void complete(RequestId id, Outcome<Object> outcome) {

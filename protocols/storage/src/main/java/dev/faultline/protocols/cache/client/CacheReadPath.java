@@ -1,6 +1,5 @@
 package dev.faultline.protocols.cache.client;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.cache.CacheFact.AnswerSource;
@@ -15,6 +14,7 @@ import dev.faultline.protocols.cache.CacheSetup;
 import dev.faultline.protocols.cache.CachedValue;
 import dev.faultline.protocols.client.SingleFlight;
 import dev.faultline.protocols.client.TimerQueue;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.Optional;
@@ -103,7 +103,9 @@ final class CacheReadPath {
   }
 
   private boolean joinsLoad(PendingCacheOperation call, String key) {
-    return loads.join(key, loaded -> {
+    return loads.join(
+        key,
+        loaded -> {
           loaded.labels().subjects().forEach(call.labels()::subject);
           loaded.labels().lastError().ifPresent(call.labels()::error);
           call.finish(loaded.outcome(), AnswerSource.SHARED_READ);

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.cache.client;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
@@ -11,6 +10,7 @@ import dev.faultline.protocols.cache.CacheSetup;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.random.Distribution;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.Optional;
@@ -58,11 +58,13 @@ public final class CachingClient
 
   /** Only the store labels operations: a hit needs no part of it, and none needs a cache node. */
   @Override
-  public void invoke(Object operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Object>> done) {
+  public void invoke(
+      Object operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Object>> done) {
     latest = new RequestId(latest.session(), latest.number() + 1);
     PendingCacheOperation call =
         new PendingCacheOperation(
-            context, latest, operation, context.nanoTime() + timeoutNanos, labels, done); Optional<String> read = store.keyRead(operation);
+            context, latest, operation, context.nanoTime() + timeoutNanos, labels, done);
+    Optional<String> read = store.keyRead(operation);
     Optional<String> written = store.keyWritten(operation);
     if (read.isPresent()) {
       reads.read(call, read.get());

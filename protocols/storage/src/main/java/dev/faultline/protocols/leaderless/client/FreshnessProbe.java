@@ -1,6 +1,5 @@
 package dev.faultline.protocols.leaderless.client;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.leaderless.Query;
 import dev.faultline.protocols.leaderless.RequestOutcome;
@@ -8,6 +7,7 @@ import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.data.Row;
 import dev.faultline.protocols.leaderless.data.Version;
 import dev.faultline.protocols.leaderless.staleness.Probed;
+import dev.faultline.servicelevel.OperationLabels;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -44,7 +44,9 @@ final class FreshnessProbe {
             query,
             Optional.empty(),
             /* isProbe= */ true,
-            deadline, new OperationLabels(), (status, row) ->
+            deadline,
+            new OperationLabels(),
+            (status, row) ->
                 context.report(new Probed(delay.toNanos(), result(status, row, written)))));
   }
 

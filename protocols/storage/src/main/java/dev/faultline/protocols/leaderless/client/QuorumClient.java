@@ -1,6 +1,5 @@
 package dev.faultline.protocols.leaderless.client;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.leaderless.AuditFact.WriteFailed;
@@ -24,6 +23,7 @@ import dev.faultline.protocols.leaderless.service.QuorumKvOperation.Get;
 import dev.faultline.protocols.leaderless.service.QuorumKvOperation.Put;
 import dev.faultline.protocols.leaderless.staleness.Answered;
 import dev.faultline.service.KvResult;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
@@ -50,7 +50,10 @@ public final class QuorumClient implements Client<QuorumMessage, QuorumKvOperati
   }
 
   private record Call(
-      QuorumKvOperation operation, long deadline, OperationLabels labels, Consumer<Outcome<KvResult>> done) {
+      QuorumKvOperation operation,
+      long deadline,
+      OperationLabels labels,
+      Consumer<Outcome<KvResult>> done) {
     Query query(Optional<ConsistencyLevel> usual) {
       return new Query(
           operation.key(),
@@ -85,7 +88,11 @@ public final class QuorumClient implements Client<QuorumMessage, QuorumKvOperati
   }
 
   @Override
-  public void invoke(QuorumKvOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<KvResult>> done) {
+  public void invoke(
+      QuorumKvOperation operation,
+      long timeoutNanos,
+      OperationLabels labels,
+      Consumer<Outcome<KvResult>> done) {
     Call call = new Call(operation, context.nanoTime() + timeoutNanos, labels, done);
     switch (operation) {
       case Get get ->
@@ -108,7 +115,9 @@ public final class QuorumClient implements Client<QuorumMessage, QuorumKvOperati
             query,
             write,
             /* isProbe= */ false,
-            call.deadline(), call.labels(), (status, row) -> {
+            call.deadline(),
+            call.labels(),
+            (status, row) -> {
               if (status == RequestOutcome.OK) {
                 context.report(new Answered(write.isPresent(), context.nanoTime() - sent));
               }

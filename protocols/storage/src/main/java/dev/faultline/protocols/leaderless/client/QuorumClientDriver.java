@@ -1,10 +1,8 @@
 package dev.faultline.protocols.leaderless.client;
 
-import dev.faultline.protocols.client.NodeSetSubjects;
-import java.util.List;
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.protocols.client.NodeSetSubjects;
 import dev.faultline.protocols.leaderless.Query;
 import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumFact.FailedOver;
@@ -21,10 +19,12 @@ import dev.faultline.protocols.leaderless.config.ServerSettings;
 import dev.faultline.protocols.leaderless.data.Dot;
 import dev.faultline.protocols.leaderless.data.Row;
 import dev.faultline.protocols.leaderless.data.Version;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -49,7 +49,9 @@ final class QuorumClientDriver {
       Query query,
       Optional<Version> write,
       boolean isProbe,
-      long deadline, OperationLabels labels, BiConsumer<RequestOutcome, Row> done) {}
+      long deadline,
+      OperationLabels labels,
+      BiConsumer<RequestOutcome, Row> done) {}
 
   private record Attempt(Request request, NodeId coordinator, long sent, boolean isRetry) {}
 
@@ -93,7 +95,8 @@ final class QuorumClientDriver {
     }
     NodeId coordinator =
         picker
-            .pick(request.query(), replicas, this::isUp).or(() -> picker.pick(request.query(), replicas, any -> true))
+            .pick(request.query(), replicas, this::isUp)
+            .or(() -> picker.pick(request.query(), replicas, any -> true))
             .orElseThrow();
     send(request, coordinator, false);
   }
@@ -138,7 +141,7 @@ final class QuorumClientDriver {
     Attempt attempt = open.remove(reply.id());
     if (attempt != null) {
       nameError(attempt.request(), reply.status());
-boolean mayHaveWritten = attempt.isRetry() && attempt.request().write().isPresent();
+      boolean mayHaveWritten = attempt.isRetry() && attempt.request().write().isPresent();
       attempt
           .request()
           .done()
@@ -155,7 +158,8 @@ boolean mayHaveWritten = attempt.isRetry() && attempt.request().write().isPresen
     switch (status) {
       case OK -> {}
       case UNAVAILABLE -> request.labels().error("Unavailable");
-      case TIMEOUT -> request.labels().error(request.write().isPresent() ? "WriteTimeout" : "ReadTimeout");
+      case TIMEOUT ->
+          request.labels().error(request.write().isPresent() ? "WriteTimeout" : "ReadTimeout");
     }
   }
 
@@ -182,10 +186,11 @@ boolean mayHaveWritten = attempt.isRetry() && attempt.request().write().isPresen
     if (isLost(attempt)) {
       open.remove(id);
       request.labels().error("OperationTimedOut");
-request.done().accept(RequestOutcome.TIMEOUT, Row.EMPTY);
+      request.done().accept(RequestOutcome.TIMEOUT, Row.EMPTY);
     } else if (!isUp(attempt.coordinator()) && mayRetry(request)) {
       picker
-          .pick(request.query(), picker.replicas(request.query()), this::isUp).ifPresent(next -> {
+          .pick(request.query(), picker.replicas(request.query()), this::isUp)
+          .ifPresent(next -> {
             open.remove(id);
             context.report(new FailedOver(request.query().key(), next));
             send(request, next, true);

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.sharded.client;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
@@ -11,6 +10,7 @@ import dev.faultline.protocols.sharded.table.TableResult.CellValue;
 import dev.faultline.protocols.sharded.table.TableResult.Cells;
 import dev.faultline.protocols.sharded.table.TableResult.Missing;
 import dev.faultline.protocols.sharded.table.TableResult.Partial;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NaturalOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +29,7 @@ final class PendingTableOperation {
   final Optional<RequestId> writeId;
 
   final OperationLabels labels;
-final Consumer<Outcome<TableResult>> done;
+  final Consumer<Outcome<TableResult>> done;
   final Set<ShardRequestAttempts> calls = new LinkedHashSet<>();
 
   private final ShardedConfig config;
@@ -38,11 +38,14 @@ final Consumer<Outcome<TableResult>> done;
   private boolean acceptsPartial;
 
   PendingTableOperation(
-      ShardedConfig config, Optional<RequestId> writeId, OperationLabels labels, Consumer<Outcome<TableResult>> done) {
+      ShardedConfig config,
+      Optional<RequestId> writeId,
+      OperationLabels labels,
+      Consumer<Outcome<TableResult>> done) {
     this.config = config;
     this.writeId = writeId;
     this.labels = labels;
-this.done = done;
+    this.done = done;
   }
 
   /** Adds an answer. A shard that has merged also returns cells that belong to other calls. */

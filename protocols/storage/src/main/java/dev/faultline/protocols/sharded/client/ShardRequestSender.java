@@ -44,7 +44,7 @@ final class ShardRequestSender {
   // None of these maps is iterated.
   private final Map<RequestId, ShardRequestAttempts> calls = new HashMap<>();
   private final Map<List<NodeId>, NodeId> leaders = new HashMap<>();
- private final Map<Integer, MetricSubject> subjects = new HashMap<>();
+  private final Map<Integer, MetricSubject> subjects = new HashMap<>();
 
   ShardRequestSender(
       Context<ShardMessage> context,
@@ -104,7 +104,7 @@ final class ShardRequestSender {
       case WrongShard refusal -> {
         learn(refusal.newer());
         if (!reroute(call) && isAwaited) {
-call.parent.labels.error("WrongShard");
+          call.parent.labels.error("WrongShard");
           backOff(call);
         }
       }
@@ -113,7 +113,7 @@ call.parent.labels.error("WrongShard");
 
   private void label(PendingTableOperation operation, Shard shard) {
     operation.labels.subject(
-          subjects.computeIfAbsent(shard.id(), id -> MetricSubject.of("shard", id.toString())));
+        subjects.computeIfAbsent(shard.id(), id -> MetricSubject.of("shard", id.toString())));
   }
 
   private void start(Part part, PendingTableOperation parent) {
@@ -153,7 +153,7 @@ call.parent.labels.error("WrongShard");
       attempt(call);
     } else {
       call.parent.labels.error("NotLeader");
-call.rotate();
+      call.rotate();
       backOff(call);
     }
   }

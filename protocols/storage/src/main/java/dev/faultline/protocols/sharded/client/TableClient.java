@@ -1,6 +1,5 @@
 package dev.faultline.protocols.sharded.client;
 
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
@@ -17,6 +16,7 @@ import dev.faultline.protocols.sharded.table.TableOperation.Write;
 import dev.faultline.protocols.sharded.table.TableResult;
 import dev.faultline.protocols.sharded.table.TableResult.Cells;
 import dev.faultline.protocols.sharded.table.TableResult.Partial;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
@@ -54,7 +54,8 @@ public final class TableClient implements Client<ShardMessage, TableOperation, T
 
   @Override
   public void invoke(TableOperation operation, Consumer<Outcome<TableResult>> done) {
-    open(operation, new OperationLabels(), done); }
+    open(operation, new OperationLabels(), done);
+  }
 
   @Override
   public void invoke(
@@ -63,11 +64,16 @@ public final class TableClient implements Client<ShardMessage, TableOperation, T
   }
 
   @Override
-  public void invoke(TableOperation operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<TableResult>> done) {
+  public void invoke(
+      TableOperation operation,
+      long timeoutNanos,
+      OperationLabels labels,
+      Consumer<Outcome<TableResult>> done) {
     timeouts.set(open(operation, labels, done), Duration.ofNanos(timeoutNanos));
   }
 
-  private PendingTableOperation open(TableOperation operation, OperationLabels labels, Consumer<Outcome<TableResult>> done) {
+  private PendingTableOperation open(
+      TableOperation operation, OperationLabels labels, Consumer<Outcome<TableResult>> done) {
     boolean writes = operation instanceof Write;
     boolean isQuery = !(operation instanceof Point);
     PendingTableOperation open =

@@ -36,7 +36,11 @@ import java.util.function.Function;
  * also coordinate.
  */
 record ThreePhaseDeployment(
-    DeploymentSpec<ThreePhaseMessage> spec, ThreePhaseConfig config, List<NodeId> servers, Shards shards) implements DeclaredDeployment<ThreePhaseMessage>, ConsistencyGuarantees {
+    DeploymentSpec<ThreePhaseMessage> spec,
+    ThreePhaseConfig config,
+    List<NodeId> servers,
+    Shards shards)
+    implements DeclaredDeployment<ThreePhaseMessage>, ConsistencyGuarantees {
   private static final Duration LATENCY = Duration.ofMillis(1);
 
   /**
@@ -72,15 +76,16 @@ record ThreePhaseDeployment(
   public Client<ThreePhaseMessage, ?, ?> client(
       String service, Context<ThreePhaseMessage> context) {
     return new TransactionClient<>(
-        context,
-        servers,
-        new ThreePhaseClientCodec(),
-        ThreePhaseClientCodec.patience(config),
-        Translation.of(service, ThreePhaseProtocol.NAME)).withParticipants(service, shards);
-}
+            context,
+            servers,
+            new ThreePhaseClientCodec(),
+            ThreePhaseClientCodec.patience(config),
+            Translation.of(service, ThreePhaseProtocol.NAME))
+        .withParticipants(service, shards);
+  }
 
-@Override
-public List<ConsistencyModel> guarantees(String service) {
+  @Override
+  public List<ConsistencyModel> guarantees(String service) {
     return List.of(ConsistencyModel.STRICT_SERIALIZABLE);
   }
 

@@ -4,7 +4,6 @@ import dev.faultline.protocols.transactions.Item;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -45,7 +44,7 @@ public record Shards(List<NodeId> participants) {
       }
     }
     holders.sort(null);
-return holders;
+    return holders;
   }
 
   /** Splits a transaction by participant, keeping the order of its items. */

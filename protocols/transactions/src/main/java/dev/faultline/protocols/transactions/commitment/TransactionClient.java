@@ -1,11 +1,10 @@
 package dev.faultline.protocols.transactions.commitment;
 
-import dev.faultline.protocols.orders.OrdersService;
-import dev.faultline.protocols.client.NodeSetSubjects;
-import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.FailoverRetryLoop;
+import dev.faultline.protocols.client.NodeSetSubjects;
+import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.Translation;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Answered;
@@ -13,6 +12,7 @@ import dev.faultline.protocols.transactions.commitment.TransactionReply.AskElsew
 import dev.faultline.protocols.transactions.commitment.TransactionReply.Busy;
 import dev.faultline.protocols.transactions.commitment.TransactionReply.Done;
 import dev.faultline.protocols.transactions.commitment.TransactionWire.Request;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -90,7 +90,8 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
   }
 
   @Override
-  public void invoke(O operation, long timeoutNanos, OperationLabels next, Consumer<Outcome<R>> done) {
+  public void invoke(
+      O operation, long timeoutNanos, OperationLabels next, Consumer<Outcome<R>> done) {
     labels = next;
     number++;
     context.report(new RequestStarted(new Session(context.self(), incarnation), number));
@@ -129,21 +130,21 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
               /* tookEffect= */ false,
               translation.failure(current.operation(), failed.step(), failed.timedOut()));
       case Busy busy -> {
-labels.error("Aborted");
+        labels.error("Aborted");
         Request again = current.request().withAgeIfAbsent(busy.age());
         open = new Open<>(current.operation(), again, current.done());
         retryLoop.askAgain(from, wire.request(again), backOff());
       }
       case AskElsewhere refusal -> {
- labels.error("NotCoordinator");
- retryLoop.askElsewhere(from, backOff());
-}
+        labels.error("NotCoordinator");
+        retryLoop.askElsewhere(from, backOff());
+      }
     }
   }
 
   private void complete(Open<O, R> current, NodeId from, boolean tookEffect, R result) {
     retryLoop.answered(from);
-labels.clearError();
+    labels.clearError();
     open = null;
     context.report(new Answered(new Session(context.self(), incarnation), number, tookEffect));
     current.done().accept(new Outcome.Ok<>(result));

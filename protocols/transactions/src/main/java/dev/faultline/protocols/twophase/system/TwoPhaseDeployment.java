@@ -48,7 +48,9 @@ import java.util.function.Function;
 record TwoPhaseDeployment(
     DeploymentSpec<TwoPhaseMessage> spec,
     TwoPhaseConfig config,
-    List<NodeId> coordinators, Shards shards, Optional<WorkflowTransactionMapper> workflow)
+    List<NodeId> coordinators,
+    Shards shards,
+    Optional<WorkflowTransactionMapper> workflow)
     implements DeclaredDeployment<TwoPhaseMessage>,
         ConsistencyGuarantees,
         MetricCollector.Provider {
@@ -159,12 +161,13 @@ record TwoPhaseDeployment(
   @Override
   public Client<TwoPhaseMessage, ?, ?> client(String service, Context<TwoPhaseMessage> context) {
     return new TransactionClient<>(
-        context,
-        coordinators,
-        new TwoPhaseClientCodec(),
-        TwoPhaseClientCodec.patience(config),
-        translation(service)).withParticipants(service, shards);
-}
+            context,
+            coordinators,
+            new TwoPhaseClientCodec(),
+            TwoPhaseClientCodec.patience(config),
+            translation(service))
+        .withParticipants(service, shards);
+  }
 
   private Translation<?, ?> translation(String service) {
     return workflow.isPresent() && service.equals(OrdersService.NAME)
