@@ -177,8 +177,7 @@ class ProgramCommandsTest {
 
   @Test
   void anExceptionOfTheAdapterNamesTheLoss() {
-    assertThat(
-            store.run("run", "--no-files", "faults=[{at: 1s, for: 1s, pause: {target: n1}}]").out())
+    assertThat(store.run("run", "--no-files", "disk.sync=600ms").out())
         .contains("timed out after SocketTimeoutException");
   }
 
