@@ -1,5 +1,6 @@
 import type { ReportData } from './anomalies/data.ts';
 import type { MeasurementsData } from './measurements/data.ts';
+import type { ImpactData, ServiceLevelData } from './service-levels/data.ts';
 import type { CallGraphData } from './services/data.ts';
 
 /**
@@ -69,6 +70,8 @@ export interface RunData {
   /** Sentences that describe what the page omits. */
   notes: string[];
   figures: FiguresData;
+  /** Null without measured operations, and for a campaign's failure that they do not explain. */
+  serviceLevels?: ServiceLevelData | null;
   nodes: NodeData[];
   faults: FaultData[];
   leaders: LeaderData[];
@@ -100,39 +103,12 @@ export interface RunData {
   details: string;
 }
 
-/** Client-side figures for the fault phase. Latencies are 0 if nothing succeeded. */
+/** Counts of the operations that were scheduled in the fault phase, after the warm-up. */
 export interface FiguresData {
-  /** The number of scheduled operations. */
   due: number;
   succeeded: number;
-  /** Operations that business rules refused; `due` does not include them. */
-  refused?: number;
-  /** Null if operations are too long to show outages. */
-  outages: number | null;
-  longestOutage: number;
-  /** The latency quantiles cover only successful operations. */
-  median: number;
-  p99: number;
-  slowest: number;
-  messages: number;
-  /** The mean latency if the run has workers or a warm-up, and otherwise 0. */
-  mean?: number;
-  /** The length of the warm-up, which all figures except `messages` exclude. */
+  /** The length of the warm-up. */
   warmUp?: number;
-  /** Requests executed twice. */
-  twice?: number;
-  writesLost?: number;
-  staleness?: StaleReadsData | null;
-}
-
-/** Counts of reads, and quantiles of the age of the stale ones. */
-export interface StaleReadsData {
-  reads: number;
-  stale: number;
-  unmeasured: number;
-  p50: number;
-  p99: number;
-  max: number;
 }
 
 /** Measurements per window, from the start until `measured`. */
@@ -172,8 +148,11 @@ export interface SuccessData {
   window: number;
   due: number[];
   succeeded: number[];
+  /** The successes within the latency objective. */
+  good: number[];
   /** -1 for a window without scheduled operations. */
   heights: number[];
+  goodHeights: number[];
   /** Whether the scale is in nines. */
   nines: boolean;
   ticks: Label[];
@@ -188,7 +167,8 @@ export interface AttemptsData {
   height: number;
 }
 
-export type TrafficData = Pick<FiguresData, 'due' | 'succeeded' | 'median' | 'p99' | 'slowest'>;
+/** The latencies cover only successes, and are 0 without any. */
+export type TrafficData = Record<'due' | 'succeeded' | 'p50' | 'p99' | 'max', number>;
 
 export type LoadMeasure = 'queue length' | 'utilisation' | 'requests/s';
 
@@ -309,28 +289,8 @@ export interface FaultData {
   effects: string[];
   /** The reason why it was skipped; usually empty. */
   skipped: string;
-  /** Its impact on clients; empty for a skipped fault. */
-  impact?: ImpactData[];
-}
-
-/** `docs/reference/figures.md` defines each figure. */
-export interface ImpactData {
-  served: number;
-  lost: number;
-  /** The total duration of all outages. */
-  outage: number;
-  detect: TimeData;
-  recover: TimeData;
-  /** Requests executed twice. */
-  twice: number;
-  writesLost: number;
-  overlaps: boolean;
-}
-
-export interface TimeData {
-  kind: 'untold' | 'no dip' | 'measured' | 'cut short' | 'unnoticed' | 'never';
-  /** The time since the fault began; if the event never came, how long it was awaited. */
-  after: number;
+  /** Its impact on clients; null for a skipped fault. */
+  impact?: ImpactData | null;
 }
 
 export interface LeaderData {

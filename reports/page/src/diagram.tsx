@@ -8,6 +8,7 @@ import { StoryPicture } from './diagram/story-picture.tsx';
 import { Legend } from './legend.tsx';
 import { useNarrow } from './narrow.ts';
 import { Overview } from './overview.tsx';
+import { count } from './panels/words.ts';
 import type { Run } from './run.ts';
 import { allEvents, Slider, storyEvents } from './slider.tsx';
 import { States } from './states.tsx';
@@ -82,7 +83,7 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
               </button>
             )}
             <button type="button" aria-pressed={shown === 'whole'} onClick={showAll}>
-              Everything <span class="faint">{data.events.toLocaleString('en')}</span>
+              Everything <span class="faint">{count(data.events)}</span>
             </button>
           </fieldset>
         )}

@@ -61,3 +61,8 @@ export function faultOf(run: Run, row: number): FaultData | undefined {
 export function faultText({ kind, label }: FaultData): string {
   return label.includes('|') && !label.includes(kind) ? `${kind} ${label}` : label;
 }
+
+/** Returns lines that describe a fault's impact on clients and servers. */
+export function consequences({ impact, effects }: FaultData): string[] {
+  return [...(impact?.lines ?? []), ...effects];
+}

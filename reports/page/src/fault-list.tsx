@@ -1,6 +1,5 @@
 import type { FaultData, RunData } from './data.ts';
-import { faultText } from './event-text.ts';
-import { consequences } from './impact.ts';
+import { consequences, faultText } from './event-text.ts';
 import { clock, duration } from './time.ts';
 import type { View } from './view.ts';
 import { Words } from './words.tsx';
@@ -25,7 +24,7 @@ export function FaultList({ data, view }: { data: RunData; view: View }) {
                   ? `skipped: ${fault.skipped}`
                   : `for ${duration(fault.to - fault.from)}`}
               </span>
-              {consequences(fault, data.measurements?.lostOperations).map((effect) => (
+              {consequences(fault).map((effect) => (
                 <span key={effect} class="effect">
                   <Words text={effect} nodes={data.nodes} values={[]} />
                 </span>

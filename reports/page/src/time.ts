@@ -14,5 +14,5 @@ export function duration(micros: number): string {
 
 /** Formats a number with three significant digits. */
 export function short(value: number): string {
-  return value.toLocaleString('en', { maximumSignificantDigits: 3 });
+  return value.toLocaleString('en', { maximumSignificantDigits: 3 }).replaceAll(',', '\u202f');
 }

@@ -5,16 +5,28 @@ export function isUnderLoad({ load, opening }: RunData): boolean {
   return opening === 'load' || (load !== undefined && load.maps.length + load.traffic.length > 0);
 }
 
+/** Returns whether operations were lost, or slow after the start-up, or a subject had an outage. */
+export function isImpaired({ figures, load, serviceLevels }: RunData): boolean {
+  const { good = [], succeeded = [] } = load?.success ?? {};
+  const started = good.findIndex((count, window) => count > 0 && count === succeeded[window]);
+  return (
+    figures.succeeded < figures.due ||
+    good.some((count, window) => window > started && count < succeeded[window]) ||
+    Boolean(serviceLevels?.lanes.length)
+  );
+}
+
 /** Returns whether the client-side charts would show more than uniform success. */
 export function hasOverview(data: RunData): boolean {
-  const { due, succeeded } = data.figures;
   const { success, outcomes = [] } = data.load ?? {};
   const limits = (success?.limits.length ?? 0) + (data.load?.latencyLimits?.length ?? 0);
   return (
     isUnderLoad(data) ||
     Boolean(data.measurements?.until) ||
     Boolean(data.measurements?.series.length) ||
-    (success !== undefined && due > 0 && (succeeded < due || limits > 0 || outcomes.length > 1))
+    (success !== undefined &&
+      data.figures.due > 0 &&
+      (isImpaired(data) || limits > 0 || outcomes.length > 1))
   );
 }
 

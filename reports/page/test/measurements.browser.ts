@@ -9,7 +9,6 @@ const axes = { xLabel: '', xTicks: [], yTicks: [] };
 const measurements: MeasurementsData = {
   rows: [],
   until: 0,
-  lostOperations: 'lost',
   leadership: 'leads term',
   values: [
     { name: 'move time', text: '>= 2 s', caveat: 'unfinished' },

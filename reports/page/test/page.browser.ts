@@ -271,20 +271,3 @@ test('names from outside stay text', async () => {
   assert.deepEqual(errors, []);
   await page.close();
 });
-
-test('a passing run says how its clients fared', () =>
-  on('faults', DESK, async (page) => {
-    const figures = await page.locator('.figures').innerText();
-    assert.match(figures, /1,200, 99.75 % succeeded/);
-    assert.match(figures, /1, the longest 420 ms/);
-    assert.match(figures, /of successes: half within/);
-    assert.doesNotMatch(figures, /Refused/);
-  }));
-
-test('refusals are told beside the operations that count', async () => {
-  const data = SAMPLES.faults();
-  data.runs[0].figures.refused = 237;
-  const { page } = await open(browser, write(data), DESK);
-  assert.match(await page.locator('.figures').innerText(), /Refused\s+237 more/);
-  await page.close();
-});

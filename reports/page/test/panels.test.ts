@@ -124,12 +124,12 @@ test('messages are counted by type, lost ones by why', () => {
   assert.deepEqual([...(messages.get('Answer')?.lost ?? [])], []);
 });
 
-test('windows hold every operation that ended in them, however short they are', () => {
+test('windows hold every operation that was scheduled in them, however short they are', () => {
   const sum = (from: number, to: number) =>
     windowsOf(run, from, to).counts.map((each) => each.reduce((one, other) => one + other, 0));
   const { operations } = run;
   const within = (state: number) => operations.state.filter((each) => each === state).length;
-  assert.deepEqual(sum(0, 2_000_000), [0, 1, 2, 3, 4, 5].map(within));
+  assert.deepEqual(sum(0, 2_000_000), [within(0), 0, ...[1, 2, 3, 4, 5].map(within)]);
   const windows = windowsOf(run, 100_000, 110_000);
   assert.equal(windows.length, 100);
   assert.equal(windows.from, 100_000);

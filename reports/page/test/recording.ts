@@ -15,16 +15,7 @@ import {
 import { pack } from './pack.ts';
 
 /** How the clients of samples fared. */
-export const FIGURES: FiguresData = {
-  due: 1_200,
-  succeeded: 1_197,
-  outages: 1,
-  longestOutage: 420_000,
-  median: 3_100,
-  p99: 12_700,
-  slowest: 423_000,
-  messages: 30_411,
-};
+export const FIGURES: FiguresData = { due: 1_200, succeeded: 1_197 };
 
 /** Something that happened; its number is known once all of the run is. */
 export interface Happening {

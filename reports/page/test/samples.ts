@@ -493,7 +493,7 @@ function underLoad(): RunData {
     operations: { ...run.operations, rows: 0 },
     load: {
       window: SECOND,
-      traffic: windows({ due: 100, succeeded: 90, median: 5_000, p99: 80_000, slowest: SECOND }),
+      traffic: windows({ due: 100, succeeded: 90, p50: 5_000, p99: 80_000, max: SECOND }),
       curves: [
         {
           measure: 'queue length',
@@ -508,7 +508,9 @@ function underLoad(): RunData {
         window: SECOND,
         due: windows(100),
         succeeded: windows(90),
+        good: windows(90),
         heights: windows(28),
+        goodHeights: windows(28),
         nines: true,
         ticks: [
           { at: 0, text: '0 %' },

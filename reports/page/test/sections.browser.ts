@@ -41,7 +41,6 @@ const measurements: MeasurementsData = {
   ],
   plots: [],
   until: END,
-  lostOperations: 'unserved',
   leadership: 'leads the first partition in epoch',
 };
 

@@ -8,6 +8,8 @@ export interface Colours {
   alarm: string;
   alarmSoft: string;
   onAlarm: string;
+  /** Successes that missed the latency objective. */
+  slow: string;
   /** The background of a partition. */
   cut: string;
   /** The fill of the event-density histogram. */
@@ -39,6 +41,7 @@ export function readColours(element: Element): Colours {
     alarm: read('alarm'),
     alarmSoft: read('alarm-soft'),
     onAlarm: read('on-alarm'),
+    slow: read('slow'),
     cut: read('cut'),
     density: read('hill'),
     leader: read('leader'),

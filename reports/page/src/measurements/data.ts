@@ -15,8 +15,6 @@ export interface MeasurementsData {
   plots: PlotData[];
   /** Until when the charts have something to show; 0 if the system does not say. */
   until: number;
-  /** The system's word for the operations that a fault kept from succeeding. */
-  lostOperations: string;
   /** What a leader does, before the number of its term. */
   leadership: string;
 }

@@ -1,7 +1,7 @@
 import type { FaultData } from '../data.ts';
-import { faultText } from '../event-text.ts';
-import { consequences } from '../impact.ts';
+import { consequences, faultText } from '../event-text.ts';
 import type { Run } from '../run.ts';
+import { Phases } from '../service-levels/phases.tsx';
 import { clock } from '../time.ts';
 
 interface Props {
@@ -18,10 +18,18 @@ export function Faults({ run, show }: Props) {
     ...fault,
     to: Math.min(fault.to, run.data.end),
   }));
+  const hasPhases = faults.some(({ impact }) => impact?.phases.length);
+  const omitsPhases = faults.some(({ impact }) => impact?.omitsPhases);
   return (
     <section aria-labelledby="faults">
       <h2 id="faults">Faults</h2>
-      <ul class="fault-list">
+      {hasPhases && (
+        <p class="faint">
+          In each phase, p50 and p99 leave out the operations that waited for an outage to end.
+        </p>
+      )}
+      {omitsPhases && <p class="faint">Phases are shown for the worst faults only.</p>}
+      <ul class={hasPhases ? 'fault-list with-phases' : 'fault-list'}>
         {faults.map((fault, index) => (
           <li key={index} class={fault.skipped === '' ? '' : 'faint'}>
             <span class="time">{`${clock(fault.from)} – ${clock(fault.to)} s`}</span>
@@ -39,12 +47,13 @@ export function Faults({ run, show }: Props) {
                   <bdi>{fault.skipped}</bdi>
                 </p>
               )}
-              {consequences(fault, run.data.measurements?.lostOperations).map((effect) => (
+              {consequences(fault).map((effect) => (
                 <p key={effect}>
                   <bdi>{effect}</bdi>
                 </p>
               ))}
             </div>
+            <Phases tables={fault.impact?.phases ?? []} />
           </li>
         ))}
       </ul>

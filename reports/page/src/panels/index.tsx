@@ -2,6 +2,7 @@ import './panels.css';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { NodeLogs } from '../node-logs/index.tsx';
 import type { Run } from '../run.ts';
+import { Availability } from '../service-levels/rows.tsx';
 import { Services } from '../services/index.tsx';
 import type { View } from '../view.ts';
 import { Charts, chartsOf } from './charts/index.tsx';
@@ -99,6 +100,7 @@ function All({ run, view, program = '' }: Props) {
         };
         return (
           <>
+            {run.data.serviceLevels && <Availability levels={run.data.serviceLevels} />}
             <Faults run={run} show={show} />
             <div class="columns">
               <Checks data={run.data} />

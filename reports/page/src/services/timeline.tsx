@@ -5,6 +5,7 @@ import { faultText } from '../event-text.ts';
 import { counted } from '../panels/words.ts';
 import { clock, short } from '../time.ts';
 import { CallAreas, over, PodAreas } from './areas.tsx';
+import { alertName } from './charts.ts';
 import type { CallGraphData, EdgeData } from './data.ts';
 import type { Cursor } from './map.tsx';
 import { fewestReady, isSteady } from './series.ts';
@@ -37,7 +38,7 @@ export function Timeline({ graph, faults, edge, windows, at, move }: Props) {
   }));
   const alertBands = (graph.alerts ?? []).map((alert) => ({
     ...alert,
-    row: `${alert.pages ? 'page' : 'ticket'}: ${alert.name}`,
+    row: alertName(alert),
     text: alert.name,
   }));
   const bandRows = (bands: Band[], kind: string, active: string) =>

@@ -1,9 +1,6 @@
 import type { Label } from '../../data.ts';
 import type { PlotArea } from './plot-area.ts';
 
-/** The palette index for each of the `STATUSES`. */
-export const STATUS_COLOURS = [0, 1, 3, 2, 5, 4];
-
 /** A chart over time. All charts share the time range and the axis width. */
 export interface Chart {
   title: string;
@@ -11,8 +8,8 @@ export interface Chart {
   height: number;
   /** Whether the height is fixed, because the content does not scale. */
   fixedHeight?: boolean;
-  /** The legend's operation count for each of the `STATUSES`. */
-  statuses?: number[];
+  /** The legend's entries for markers, with CSS colours. */
+  marks?: { colour: string; symbol: string; text: string }[];
   /** Further legend entries, with CSS colours. */
   key?: { colour: string; text: string }[];
   /** Returns custom tick values for an axis of this height; the default is round values. */

@@ -4,6 +4,9 @@ import { useSize } from '../../diagram/size.ts';
 import { measuredCharts, measuredOverview } from '../../measurements/charts.ts';
 import { MeasuredPlot } from '../../measurements/plot.tsx';
 import type { Run } from '../../run.ts';
+import { outageCharts } from '../../service-levels/charts.ts';
+import { serviceCharts } from '../../services/charts.ts';
+import { isImpaired } from '../../under-load.ts';
 import type { View } from '../../view.ts';
 import type { Choose } from '../links.tsx';
 import { moment } from '../words.ts';
@@ -21,6 +24,9 @@ import { goodputChart, quantilesChart } from './traffic.ts';
 
 /** The printable width of A4 or Letter paper. */
 const PAPER = 690;
+/** The most lanes in a chart of outages, alerts or pods, and the most on the first screen. */
+const MAX_LANES = 20;
+const MAX_OVERVIEW_LANES = 3;
 
 /** Returns all charts of a run, from top to bottom; empty if there is nothing to chart. */
 export function chartsOf(run: Run): Chart[] {
@@ -30,12 +36,14 @@ export function chartsOf(run: Run): Chart[] {
     .map((level) => gaugeChart(level, run.data.end));
   return [
     ...success,
+    ...outageCharts(run.data.serviceLevels, MAX_LANES),
     ...business,
     ...clients,
     ...measuredCharts(run.data),
     ...levels,
     ...curves,
     ...maps,
+    ...serviceCharts(run.data, MAX_LANES),
     ...lanes,
   ];
 }
@@ -44,15 +52,16 @@ export function chartsOf(run: Run): Chart[] {
 export function overviewOf(run: Run): Chart[] {
   const { success, business, clients, maps, lanes } = chartsByTopic(run);
   // A constant success rate of 100 % is omitted, unless a check sets a limit on it.
-  const { due, succeeded } = run.data.figures;
-  const share = success.filter((chart) => succeeded < due || chart.limits?.length);
+  const share = success.filter((chart) => isImpaired(run.data) || chart.limits?.length);
   // Business outcomes are more informative than operation rates, and replace them.
   const seen = business.length > 0 ? [...business, ...clients.slice(0, 1)] : clients;
   return [
     ...share,
+    ...outageCharts(run.data.serviceLevels, MAX_OVERVIEW_LANES),
     ...seen,
     ...measuredOverview(run.data),
     ...maps.slice(0, 1).map(limitHeight),
+    ...serviceCharts(run.data, MAX_OVERVIEW_LANES),
     ...lanes,
   ];
 }
@@ -68,11 +77,16 @@ function chartsByTopic(run: Run) {
   const steps = new Steps(window, run.data.measured);
   const counted =
     traffic.length > 0
-      ? [quantilesChart(traffic, steps, latencyLimits), goodputChart(traffic, steps, attempts)]
+      ? [
+          quantilesChart(traffic, steps, latencyLimits),
+          goodputChart(traffic, success?.good ?? [], steps, attempts),
+        ]
       : [];
   const lanes = lanesChart(run);
   return {
-    success: success?.due.some((due) => due > 0) ? [successChart(success, run.data.measured)] : [],
+    success: success?.due.some((due) => due > 0)
+      ? [successChart(success, run.data.measured, run.data.serviceLevels?.objective?.text)]
+      : [],
     business:
       success && outcomes.length > 0
         ? [outcomesChart(outcomes, new Steps(success.window, run.data.measured))]

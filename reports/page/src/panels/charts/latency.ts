@@ -1,9 +1,9 @@
 import type { Label } from '../../data.ts';
-import { colourOf } from '../../diagram/colours.ts';
 import type { Run } from '../../run.ts';
 import { duration } from '../../time.ts';
-import { nodeName, operationText, STATUSES } from '../words.ts';
-import { type Chart, STATUS_COLOURS } from './chart.ts';
+import { count, nodeName, operationText } from '../words.ts';
+import type { Chart } from './chart.ts';
+import { gradeColour, gradeCss, gradeNames, gradesOf } from './grades.ts';
 
 /** Half the size of a marker, in pixels. */
 const HALF = 3;
@@ -14,7 +14,8 @@ const NEAR = 14;
 export function latencyChart(run: Run): Chart {
   const { operations } = run;
   const { rows, state } = operations;
-  const { measured, end } = run.data;
+  const { measured, end, figures } = run.data;
+  const [grades, names] = [gradesOf(run), gradeNames(run)];
   const due = operations.from.map((from, row) => from - operations.waited[row]);
   // A latency of zero is drawn at the bottom of the logarithmic axis.
   const took = operations.took.map((took, row) => Math.max(1, took + operations.waited[row]));
@@ -22,16 +23,20 @@ export function latencyChart(run: Run): Chart {
   const most = took.reduce((one, other) => Math.max(one, other), 1);
   const limits = run.data.load?.latencyLimits ?? [];
   const range = decades(least, most, limits);
+  // The counts exclude the warm-up and the recovery phase, as availability does.
+  const counted = grades.filter(
+    (_, row) => due[row] >= (figures.warmUp ?? 0) && (due[row] < measured || measured === end),
+  );
   return {
     title: 'Latency',
     height: 170,
-    // The counts exclude the recovery phase, as the summary does.
-    statuses: STATUSES.map((_, status) =>
-      state.reduce(
-        (sum, each, row) => sum + +(each === status && (due[row] < measured || measured === end)),
-        0,
-      ),
-    ),
+    marks: names.flatMap((name, grade) => {
+      const times = counted.reduce((sum, each) => sum + Number(each === grade), 0);
+      const text = times > 0 ? `${count(times)} ${name}` : name;
+      return grades.includes(grade)
+        ? [{ colour: gradeCss(grade), symbol: SYMBOLS[grade], text }]
+        : [];
+    }),
     logarithmic: true,
     limits,
     range: () => range,
@@ -39,19 +44,19 @@ export function latencyChart(run: Run): Chart {
     paint(area) {
       // Draw only one of the markers that fall on the same pixel.
       const width = Math.ceil(area.width) + 1;
-      const seen = new Uint8Array(width * (Math.ceil(area.height) + 1) * STATUSES.length);
-      for (const status of STATUSES.keys()) {
+      const seen = new Uint8Array(width * (Math.ceil(area.height) + 1) * names.length);
+      for (const grade of names.keys()) {
         const { pen } = area;
-        pen.fillStyle = colourOf(area.colours, STATUS_COLOURS[status]);
+        pen.fillStyle = gradeColour(area.colours, grade);
         pen.strokeStyle = pen.fillStyle;
         pen.lineWidth = 1.5;
         pen.beginPath();
         for (let row = 0; row < rows; row++) {
-          if (state[row] !== status || due[row] < area.from || due[row] > area.to) continue;
+          if (grades[row] !== grade || due[row] < area.from || due[row] > area.to) continue;
           const x = area.x(due[row]);
           const y = area.y(took[row]);
           const index = Math.round(y - area.top) * width + Math.round(x - area.left);
-          if (seen[index * STATUSES.length + status]++ === 0) MARKS[status](pen, x, y);
+          if (seen[index * names.length + grade]++ === 0) MARKS[grade](pen, x, y);
         }
         pen.stroke();
       }
@@ -60,7 +65,7 @@ export function latencyChart(run: Run): Chart {
       const near = took.filter((_, row) => state[row] === 0 && Math.abs(due[row] - time) < reach);
       if (near.length === 0) return '';
       near.sort();
-      return `median ${duration(near[near.length >> 1])} · slowest ${duration(near[near.length - 1])}`;
+      return `p50 ${duration(near[near.length >> 1])} · max ${duration(near[near.length - 1])}`;
     },
     find(area, x, y) {
       let nearest = NEAR;
@@ -77,7 +82,7 @@ export function latencyChart(run: Run): Chart {
       if (found < 0) return undefined;
       const text = operationText(run, found);
       return {
-        text: `${nodeName(run, operations.client[found])} ${text.slice(0, 80)}: ${STATUSES[state[found]]} after ${duration(took[found])}`,
+        text: `${nodeName(run, operations.client[found])} ${text.slice(0, 80)}: ${names[grades[found]]} after ${duration(took[found])}`,
         event: operations.ends[found] || operations.begins[found],
       };
     },
@@ -117,5 +122,6 @@ const dash: Marker = (pen, x, y) => {
   pen.lineTo(x + HALF, y);
 };
 
-/** A marker for each of the `STATUSES`, so that failures stand out without colour. */
-const MARKS = [dot, cross, triangle, dash, dash, triangle];
+/** A marker for each grade, so that failures stand out without colour. */
+const MARKS = [dot, dot, cross, triangle, dash, dash, triangle];
+const SYMBOLS = '●●✕▲––▲';

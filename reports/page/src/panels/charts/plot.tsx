@@ -7,8 +7,8 @@ import { readColours } from '../../diagram/colours.ts';
 import type { Run } from '../../run.ts';
 import type { View } from '../../view.ts';
 import type { Choose } from '../links.tsx';
-import { count, moment, STATUSES } from '../words.ts';
-import { type Chart, type Found, STATUS_COLOURS } from './chart.ts';
+import { moment } from '../words.ts';
+import type { Chart, Found } from './chart.ts';
 import { PlotArea } from './plot-area.ts';
 
 /** The margins for the value labels and the time labels. */
@@ -63,13 +63,11 @@ export function Plot(props: Props) {
     <figure class="chart">
       <figcaption>
         <b>{chart.title}</b>
-        {chart.statuses?.map((times, status) =>
-          times === 0 ? null : (
-            <span key={status} style={{ color: `var(--value-${STATUS_COLOURS[status]})` }}>
-              {`${'●✕▲––▲'[status]} ${count(times)} ${STATUSES[status]}`}
-            </span>
-          ),
-        )}
+        {chart.marks?.map(({ colour, symbol, text }) => (
+          <span key={text}>
+            <span style={{ color: colour }}>{symbol}</span> {text}
+          </span>
+        ))}
         {chart.limits?.map(({ text }) => (
           <span key={text} class="limit">
             {text}

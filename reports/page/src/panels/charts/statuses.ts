@@ -1,21 +1,22 @@
-import { colourOf } from '../../diagram/colours.ts';
 import type { Run } from '../../run.ts';
 import { duration } from '../../time.ts';
-import { count, STATUSES } from '../words.ts';
-import { type Chart, STATUS_COLOURS } from './chart.ts';
+import { count } from '../words.ts';
+import type { Chart } from './chart.ts';
+import { gradeColour, gradeNames, gradesOf } from './grades.ts';
 import { type Windows, windowsOf } from './windows.ts';
 
-/** Charts the completed operations per window, stacked by status. */
+/** Charts the operations at their scheduled time, stacked by grade. */
 export function statusChart(run: Run): Chart {
+  const grades = gradesOf(run);
   let last: { from: number; to: number; windows: Windows } | undefined;
   const windows = (from: number, to: number) => {
     if (last?.from !== from || last.to !== to) {
-      last = { from, to, windows: windowsOf(run, from, to) };
+      last = { from, to, windows: windowsOf(run, from, to, grades) };
     }
     return last.windows;
   };
   return {
-    title: 'Operations ended',
+    title: 'Outcomes, by scheduled time',
     height: 90,
     range(from, to) {
       const { counts } = windows(from, to);
@@ -28,10 +29,10 @@ export function statusChart(run: Run): Chart {
       for (let window = 0; window < counts[0].length; window++) {
         const start = from + window * length;
         let below = 0;
-        counts.forEach((each, status) => {
+        counts.forEach((each, grade) => {
           if (each[window] === 0) return;
           const top = area.y(below + each[window]);
-          const colour = colourOf(area.colours, STATUS_COLOURS[status]);
+          const colour = gradeColour(area.colours, grade);
           area.box(start, start + length * 0.9, top, area.y(below) - top, colour);
           below += each[window];
         });
@@ -41,9 +42,10 @@ export function statusChart(run: Run): Chart {
       if (!last) return '';
       const { length, from, counts } = last.windows;
       const window = Math.floor((time - from) / length);
-      const parts = STATUSES.map((status, index) => [counts[index][window] ?? 0, status] as const)
+      const parts = gradeNames(run)
+        .map((name, grade) => [counts[grade][window] ?? 0, name] as const)
         .filter(([times]) => times > 0)
-        .map(([times, status]) => `${count(times)} ${status}`);
+        .map(([times, name]) => `${count(times)} ${name}`);
       return `${parts.join(' · ') || 'none'} in ${duration(length)}`;
     },
   };

@@ -27,9 +27,11 @@ export class Steps {
     area.pen.fillRect(left, Math.round(top), right - left, Math.round(bottom) - Math.round(top));
   }
 
-  area(area: PlotArea, values: number[], colour: string): void {
+  /** Fills the area below a series, down to another one or to 0. */
+  area(area: PlotArea, values: number[], colour: string, lower: number[] = []): void {
     area.pen.fillStyle = colour;
-    for (const [index, value] of values.entries()) this.cell(area, index, area.y(value), area.y(0));
+    for (const [index, value] of values.entries())
+      this.cell(area, index, area.y(value), area.y(lower[index] ?? 0));
   }
 
   /** Draws a step line, with a gap where a value is NaN. */

@@ -2,15 +2,16 @@ import type { AttemptsData, Label, TrafficData } from '../../data.ts';
 import { colourOf } from '../../diagram/colours.ts';
 import { duration, short } from '../../time.ts';
 import { count } from '../words.ts';
-import { type Chart, STATUS_COLOURS } from './chart.ts';
+import type { Chart } from './chart.ts';
+import { GOOD, gradeColour, gradeCss, SLOW } from './grades.ts';
 import { decades } from './latency.ts';
 import type { Steps } from './steps.ts';
 
 /** The quantiles with their palette indexes; -1 is grey. */
 const QUANTILES = [
-  ['slowest', -1],
+  ['max', -1],
   ['p99', 5],
-  ['median', 0],
+  ['p50', 0],
 ] as const;
 
 /** Charts latency quantiles per window, for runs without a history. */
@@ -43,22 +44,27 @@ export function quantilesChart(traffic: TrafficData[], steps: Steps, limits: Lab
   };
 }
 
-/** Charts the scheduled and successful operations, and the attempts that reached servers. */
+/** The palette index of lost operations. */
+const LOST = 1;
+
+/** Charts the good, slow and lost operations, and the attempts that reached servers. */
 export function goodputChart(
   traffic: TrafficData[],
+  good: number[],
   steps: Steps,
   attempts: AttemptsData = { values: [], height: 0 },
 ): Chart {
   const due = traffic.map((window, index) => steps.perSecond(window.due, index));
   const succeeded = traffic.map((window, index) => steps.perSecond(window.succeeded, index));
+  const fast = good.map((each, index) => steps.perSecond(each, index));
+  const hasSlow = good.some((each, index) => each < traffic[index].succeeded);
   return {
     title: 'Scheduled operations per second',
     height: attempts.values.length > 0 ? 100 : 70,
     key: [
-      ...['succeeded', 'did not'].map((text, index) => ({
-        text,
-        colour: `var(--value-${STATUS_COLOURS[index]})`,
-      })),
+      { text: hasSlow ? 'good' : 'succeeded', colour: gradeCss(GOOD) },
+      ...(hasSlow ? [{ text: 'slow', colour: gradeCss(SLOW) }] : []),
+      { text: 'lost', colour: `var(--value-${LOST})` },
       ...(attempts.values.length > 0
         ? [{ text: 'attempts at servers', colour: 'var(--faint)' }]
         : []),
@@ -66,8 +72,9 @@ export function goodputChart(
     range: () => [0, Math.max(1, attempts.height, ...due) * 1.08],
     label: short,
     paint(area) {
-      steps.area(area, due, colourOf(area.colours, STATUS_COLOURS[1]));
-      steps.area(area, succeeded, colourOf(area.colours, STATUS_COLOURS[0]));
+      steps.area(area, due, colourOf(area.colours, LOST));
+      steps.area(area, succeeded, gradeColour(area.colours, SLOW));
+      steps.area(area, fast, gradeColour(area.colours, GOOD));
       steps.line(area, attempts.values, colourOf(area.colours, -1));
     },
     describe(time) {

@@ -1,29 +1,29 @@
 import type { Run } from '../../run.ts';
-import { STATUSES } from '../words.ts';
+import { gradeNames, gradesOf } from './grades.ts';
 
 /** The maximum number of windows in the visible range. */
 const MAX_WINDOWS = 100;
 
-/** The completed operations, counted by window and status. */
+/** The operations, counted by window and grade. */
 export interface Windows {
   /** The window length: 1, 2 or 5 times a power of ten. */
   length: number;
   /** The start of the first window, which is a multiple of the length. */
   from: number;
-  /** For each status, the count per window. */
+  /** For each grade, the count per window. */
   counts: Int32Array[];
 }
 
-/** Counts the operations that ended in a time range; a shorter range has shorter windows. */
-export function windowsOf(run: Run, from: number, to: number): Windows {
+/** Counts the operations scheduled in a time range; a shorter range has shorter windows. */
+export function windowsOf(run: Run, from: number, to: number, grades = gradesOf(run)): Windows {
   const length = round((to - from) / MAX_WINDOWS);
   const first = Math.floor(from / length);
   const count = Math.max(1, Math.ceil(to / length) - first);
-  const counts = STATUSES.map(() => new Int32Array(count));
-  const { rows, from: began, took, state } = run.operations;
+  const counts = gradeNames(run).map(() => new Int32Array(count));
+  const { rows, from: began, waited } = run.operations;
   for (let row = 0; row < rows; row++) {
-    const window = Math.floor((began[row] + took[row]) / length) - first;
-    if (window >= 0 && window < count) counts[state[row]][window]++;
+    const window = Math.floor((began[row] - waited[row]) / length) - first;
+    if (window >= 0 && window < count) counts[grades[row]][window]++;
   }
   return { length, from: first * length, counts };
 }

@@ -41,6 +41,7 @@ record AnnotationLaneLayout(
   private static final double LINE_SPACING = 0.72;
 
   private static final int MAX_FAULT_LANES = 5;
+  private static final int MAX_OUTAGE_LANES = 4;
   private static final int MAX_VIOLATION_LANES = 3;
   private static final int MAX_LABELS = 60;
   private static final double MAX_NAME_WIDTH = ChartStyle.LEFT - 12;
@@ -59,6 +60,7 @@ record AnnotationLaneLayout(
     /** A node that leads in a term that already had another leader. */
     SECOND_LEADER,
     OUTAGE,
+    PARTIAL_OUTAGE,
     VIOLATION
   }
 
@@ -139,6 +141,7 @@ record AnnotationLaneLayout(
         names.add("+ " + NumberFormats.count(curves.size() - maxGauges, "gauge"));
       }
       addCrowded("outages", only(spans, SpanType.OUTAGE), 1);
+      addCrowded("partial outages", only(spans, SpanType.PARTIAL_OUTAGE), MAX_OUTAGE_LANES);
       addCrowded("violations", only(spans, SpanType.VIOLATION), MAX_VIOLATION_LANES);
       return new AnnotationLaneLayout(
           List.copyOf(names), List.copyOf(bars), List.copyOf(gauges), List.copyOf(captions));
@@ -306,7 +309,9 @@ record AnnotationLaneLayout(
     }
 
     private boolean place(Span span) {
-      String label = LabelTextFitter.shorten(span.label(), MAX_LABEL_WIDTH, widthOf);
+      // The label of a partial outage ends with its share of the load, which must not be cut off.
+      double most = (span.type() == SpanType.PARTIAL_OUTAGE ? 2 : 1) * MAX_LABEL_WIDTH;
+      String label = LabelTextFitter.shorten(span.label(), most, widthOf);
       for (int lane = 0; lane < maxLanes; lane++) {
         if (inside(span, label, lane) || after(span, label, lane) || before(span, label, lane)) {
           return true;

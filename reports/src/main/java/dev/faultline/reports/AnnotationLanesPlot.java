@@ -98,7 +98,7 @@ final class AnnotationLanesPlot {
       case WARM_UP -> fill(g2, box, ChartStyle.WARM_UP_BAR);
       case RECOVERY -> fill(g2, box, ChartStyle.RECOVERY_BAR);
       case LEADER -> fill(g2, box, ChartStyle.LEADER_BAR);
-      case SECOND_LEADER, OUTAGE -> fill(g2, box, ChartStyle.OUTAGE_BAR);
+      case SECOND_LEADER, OUTAGE, PARTIAL_OUTAGE -> fill(g2, box, ChartStyle.OUTAGE_BAR);
       case VIOLATION -> fill(g2, box, ChartStyle.VERMILION);
       case SKIPPED_FAULT -> {
         g2.setStroke(DASHED);

@@ -1,23 +1,28 @@
 package dev.faultline.reports;
 
 import dev.faultline.metrics.Availability.Counts;
-import dev.faultline.metrics.Availability.Outage;
 import dev.faultline.reports.ChartThresholds.CheckedLimit;
 import dev.faultline.reports.StepRenderer.SeriesStyle;
+import dev.faultline.servicelevel.MeasuredOutages;
+import dev.faultline.servicelevel.OutageGroup;
+import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.awt.Color;
+import java.awt.Graphics2D;
 import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.Stream;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.axis.NumberAxis;
+import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.plot.SeriesRenderingOrder;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.RectangleEdge;
@@ -29,13 +34,15 @@ import org.jfree.chart.ui.RectangleEdge;
 final class AvailabilityChart {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final SeriesStyle SHARE = new SeriesStyle(ChartStyle.BLUE, 1.6f, true);
+  private static final Color SLOW = ChartStyle.translucent(ChartStyle.YELLOW, 190);
   private static final SeriesStyle THROUGHPUT = new SeriesStyle(ChartStyle.GREEN, 1.6f, true);
 
   private final RunResult result;
   private final TimeAxisScale scale;
   private final ChartTimeWindows timeline;
   private final List<Counts> counts;
-  private final List<Outage> outages;
+  private final List<Counts> good;
+  private final MeasuredOutages outages;
   private final List<TransactionOutcomeSeries.Curve> outcomes;
 
   private AvailabilityChart(RunResult result) {
@@ -43,7 +50,9 @@ final class AvailabilityChart {
     this.scale = TimeAxisScale.of(result);
     this.timeline = ChartTimeWindows.of(List.of(result), scale);
     this.counts = timeline.counts(result);
-    this.outages = result.availability().outages();
+    this.good = timeline.withoutSlow(result, counts);
+    this.outages =
+        MeasuredOutages.of(result.traffic().serviceLevels(), result.readings().period().from());
     this.outcomes = TransactionOutcomeSeries.of(result.traffic());
   }
 
@@ -61,17 +70,62 @@ final class AvailabilityChart {
   }
 
   private XYPlot share(List<ChartThresholds.Line> limits) {
-    SuccessRateAxis axis = SuccessRateAxis.of(counts, limits);
+    SuccessRateAxis axis = SuccessRateAxis.of(counts, good, limits);
     XYPlot plot =
         plot(
             axis.axis(),
             new StepSeries(timeline, scale)
                 .add("success share", window -> axis.at(counts.get(window))),
             SHARE);
+    if (hasSlow()) {
+      separateSlow(plot, axis);
+    }
     ThresholdLinePainter.add(plot, limits, axis::at);
     worstMeasurement(limits)
         .ifPresent(figure -> WorstSloIntervalMarker.add(plot, figure, scale, axis::at));
     return plot;
+  }
+
+  private boolean hasSlow() {
+    return !good.equals(counts);
+  }
+
+  /** Recolours the part of the success share that missed the latency objective. */
+  private void separateSlow(XYPlot plot, SuccessRateAxis axis) {
+    plot.addAnnotation(
+        new PlotOverlayAnnotation((g2, area) ->
+            fill(
+                g2,
+                area,
+                plot.getRangeAxis(),
+                timeline,
+                window -> axis.at(good.get(window)),
+                window -> axis.at(counts.get(window)),
+                SLOW)),
+        false);
+  }
+
+  /** Fills the area between two step curves as one shape, so that windows leave no seams. */
+  private void fill(
+      Graphics2D g2,
+      Rectangle2D area,
+      ValueAxis axis,
+      ChartTimeWindows windows,
+      IntToDoubleFunction lower,
+      IntToDoubleFunction upper,
+      Color color) {
+    Path2D shape = new Path2D.Float();
+    for (int i = 0; i < windows.windows().count(); i++) {
+      double left = Math.rint(area.getX() + scale.pixel(windows.windows().start(i)));
+      double right = Math.rint(area.getX() + scale.pixel(windows.end(i)));
+      double top = axis.valueToJava2D(upper.applyAsDouble(i), area, RectangleEdge.LEFT);
+      double bottom = axis.valueToJava2D(lower.applyAsDouble(i), area, RectangleEdge.LEFT);
+      if (top < bottom) {
+        shape.append(new Rectangle2D.Double(left, top, right - left, bottom - top), false);
+      }
+    }
+    g2.setPaint(color);
+    g2.fill(shape);
   }
 
   private Optional<WorstSloGateMeasurement> worstMeasurement(List<ChartThresholds.Line> limits) {
@@ -104,8 +158,7 @@ final class AvailabilityChart {
 
   /** Plots business transactions per second, stacked by outcome; the top is the offered load. */
   private XYPlot business() {
-    ChartTimeWindows scheduled =
-        new ChartTimeWindows(result.availability().windows(), result.measured());
+    ChartTimeWindows scheduled = ChartTimeWindows.ofFaultPhase(result);
     int windows = scheduled.windows().count();
     // tops[c + 1] is the upper edge of curve c, tops[c] its lower one.
     double[][] tops = new double[outcomes.size() + 1][windows];
@@ -124,18 +177,9 @@ final class AvailabilityChart {
     plot.addAnnotation(
         new PlotOverlayAnnotation((g2, area) -> {
           for (int c = 0; c < outcomes.size(); c++) {
-            Path2D shape = new Path2D.Float();
-            for (int i = 0; i < windows; i++) {
-              double left = Math.rint(area.getX() + scale.pixel(scheduled.windows().start(i)));
-              double right = Math.rint(area.getX() + scale.pixel(scheduled.end(i)));
-              double top = axis.valueToJava2D(tops[c + 1][i], area, RectangleEdge.LEFT);
-              double bottom = axis.valueToJava2D(tops[c][i], area, RectangleEdge.LEFT);
-              if (top < bottom) {
-                shape.append(new Rectangle2D.Double(left, top, right - left, bottom - top), false);
-              }
-            }
-            g2.setPaint(color(outcomes.get(c)));
-            g2.fill(shape);
+            double[] lower = tops[c];
+            double[] upper = tops[c + 1];
+            fill(g2, area, axis, scheduled, i -> lower[i], i -> upper[i], color(outcomes.get(c)));
           }
         }),
         false);
@@ -212,13 +256,28 @@ final class AvailabilityChart {
   }
 
   private String outagesInWords() {
-    long longest = outages.stream().mapToLong(o -> o.to() - o.from()).max().orElse(0);
-    return switch (outages.size()) {
-      case 0 ->
-          result.traffic().serviceLevels().measuresOutages() ? "no outage" : "outages not measured";
-      case 1 -> "one outage, " + NumberFormats.scaledDuration(longest);
-      default -> outages.size() + " outages, the longest " + NumberFormats.scaledDuration(longest);
-    };
+    List<String> parts = new ArrayList<>();
+    if (!outages.total().isEmpty()) {
+      parts.add(inWords(outages.total().size(), "outage", outages.total()));
+    }
+    if (!outages.partial().isEmpty()) {
+      int groups = OutageGroup.of(outages.partial()).size();
+      parts.add(inWords(groups, "partial outage", outages.partial()));
+    }
+    if (parts.isEmpty()) {
+      return result.traffic().serviceLevels().measuresOutages()
+          ? "no outage"
+          : "outages not measured";
+    }
+    return String.join("; ", parts);
+  }
+
+  private static String inWords(int count, String noun, List<SubjectOutage> outages) {
+    String longest =
+        NumberFormats.duration(outages.stream().mapToLong(SubjectOutage::length).max().orElse(0));
+    return count == 1
+        ? "one " + noun + ", " + longest
+        : NumberFormats.count(count, noun) + ", the longest " + longest;
   }
 
   private List<LegendItem> legend(List<ChartThresholds.Line> limits) {
@@ -228,6 +287,10 @@ final class AvailabilityChart {
     List<LegendItem> legend = new ArrayList<>();
     String windows = ChartLayout.windowLength(timeline.windows());
     legend.add(ChartLayout.line("success share" + windows, SHARE.color(), 2.5));
+    if (hasSlow()) {
+      long objective = result.traffic().serviceLevels().objective().nanos();
+      legend.add(ChartLayout.area("slow (over " + NumberFormats.duration(objective) + ")", SLOW));
+    }
     if (!outcomes.isEmpty()) {
       outcomes.forEach(outcome -> legend.add(ChartLayout.area(outcome.label(), color(outcome))));
     } else if (isUnderLoad()) {
@@ -238,7 +301,7 @@ final class AvailabilityChart {
       legend.add(ChartLayout.line("throughput" + windows, THROUGHPUT.color(), 2.5));
     }
     worstMeasurement(limits).ifPresent(figure -> legend.add(WorstSloIntervalMarker.legend()));
-    if (!outages.isEmpty()) {
+    if (!outages.all().isEmpty()) {
       legend.add(ChartLayout.area("outage", ChartStyle.OUTAGE_BAR));
     }
     return legend;

@@ -31,6 +31,7 @@ final class ChartStyle {
   static final Color SKY_BLUE = new Color(0x56B4E9);
   static final Color GREEN = new Color(0x009E73);
   static final Color ORANGE = new Color(0xE69F00);
+  static final Color YELLOW = new Color(0xF0E442);
   static final Color VERMILION = new Color(0xD55E00);
   static final Color PURPLE = new Color(0xCC79A7);
   static final Color BLACK = new Color(0x1A1A1A);

@@ -1,12 +1,15 @@
 package dev.faultline.reports;
 
+import dev.faultline.history.Operation;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.Windows;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.work.Period;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +29,13 @@ record ChartTimeWindows(Windows windows, long until) {
     Period period = results.getFirst().readings().period();
     long until = results.stream().mapToLong(RunResult::measured).max().orElse(0);
     return new ChartTimeWindows(new Windows(period.window(), period.windowsBefore(until)), until);
+  }
+
+  /** Returns the windows of a run's {@link Availability}, without finding its outages. */
+  static ChartTimeWindows ofFaultPhase(RunResult result) {
+    return new ChartTimeWindows(
+        result.hasHistory() ? Windows.of(result.measured()) : result.availability().windows(),
+        result.measured());
   }
 
   /** Returns whether the fault phase had operations. Recovery probes alone are not plotted. */
@@ -48,6 +58,44 @@ record ChartTimeWindows(Windows windows, long until) {
     return result.hasHistory()
         ? Availability.perWindow(result.history(), result.readings().ledger(), until, windows)
         : padded(result.availability().perWindow(), new Availability.Counts(0, 0, 0));
+  }
+
+  /** Returns the {@link #counts} without the successes that missed the latency objective. */
+  List<Availability.Counts> withoutSlow(RunResult result, List<Availability.Counts> counts) {
+    ServiceLevels levels = result.traffic().serviceLevels();
+    if (!levels.measuresOutages() && !levels.objective().isStated()) {
+      return counts;
+    }
+    long[] slow = result.hasHistory() ? slowInHistory(result, levels) : slow(levels, counts);
+    return IntStream.range(0, counts.size())
+        .mapToObj(i -> {
+          Availability.Counts all = counts.get(i);
+          return new Availability.Counts(all.due(), all.succeeded() - slow[i], all.completed());
+        })
+        .toList();
+  }
+
+  /** Unlike the service levels, the history also has the recovery phase. */
+  private long[] slowInHistory(RunResult result, ServiceLevels levels) {
+    long[] slow = new long[windows.count()];
+    for (Operation success : result.readings().ledger().successes(result.history())) {
+      if (success.intended() < until
+          && levels.objective().isMissedBy(success.completed() - success.intended())) {
+        slow[windows.indexOf(success.intended())]++;
+      }
+    }
+    return slow;
+  }
+
+  /** Scales to the exact counts, because the service levels may come from a sample. */
+  private long[] slow(ServiceLevels levels, List<Availability.Counts> counts) {
+    return IntStream.range(0, counts.size())
+        .mapToLong(i -> {
+          double slow = (double) levels.slow(windows.start(i), end(i));
+          double share = slow / (double) Math.max(1, levels.succeeded(windows.start(i), end(i)));
+          return Math.round(share * (double) counts.get(i).succeeded());
+        })
+        .toArray();
   }
 
   /** Pads a list to one value per time window, since a run may have stopped before the others. */

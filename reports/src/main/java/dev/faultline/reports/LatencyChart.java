@@ -8,6 +8,7 @@ import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.Windows;
 import dev.faultline.reports.ScatterRenderer.MarkerStyle;
 import dev.faultline.reports.StepRenderer.SeriesStyle;
+import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
@@ -146,7 +147,7 @@ final class LatencyChart {
             plot, figure, scale, nanos -> Math.clamp(nanos, latencies.from(), latencies.to())));
     List<LegendItem> legend = legend(points, result.hasHistory(), timeline.windows());
     checked.ifPresent(figure -> legend.add(WorstSloIntervalMarker.legend()));
-    RunAnnotations annotations = new RunAnnotations(result, scale, List.of(), names);
+    RunAnnotations annotations = new RunAnnotations(result, scale, MeasuredOutages.NONE, names);
     return new ChartLayout(result, scenario, finding(result, limits), annotations)
         .chart(
             numbers(result),

@@ -3,9 +3,11 @@ package dev.faultline.reports;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.LeaderSpan;
-import dev.faultline.metrics.Availability.Outage;
 import dev.faultline.reports.AnnotationLaneLayout.Span;
 import dev.faultline.reports.AnnotationLaneLayout.SpanType;
+import dev.faultline.servicelevel.MeasuredOutages;
+import dev.faultline.servicelevel.OutageGroup;
+import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
@@ -13,6 +15,7 @@ import dev.faultline.values.NumberFormats;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +36,7 @@ record RunAnnotations(
     long end,
     TimeAxisScale scale,
     List<LeaderSpan> leaders,
-    List<Outage> outages,
+    MeasuredOutages outages,
     List<GaugeSparkline> gauges,
     int maxGauges,
     boolean isRecoveryCharted) {
@@ -41,7 +44,7 @@ record RunAnnotations(
   private static final BasicStroke RECOVERY_STROKE =
       new BasicStroke(1f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_MITER, 10f, new float[] {4, 3}, 0);
 
-  RunAnnotations(RunResult result, TimeAxisScale scale, List<Outage> outages, NodeNames names) {
+  RunAnnotations(RunResult result, TimeAxisScale scale, MeasuredOutages outages, NodeNames names) {
     this(
         result,
         names,
@@ -73,7 +76,7 @@ record RunAnnotations(
         scale.end(),
         scale,
         List.of(),
-        List.of(),
+        MeasuredOutages.NONE,
         List.of(),
         0,
         one.hasHistory());
@@ -93,7 +96,7 @@ record RunAnnotations(
         scale.end(),
         scale,
         result.leaders(),
-        List.of(),
+        MeasuredOutages.NONE,
         loads,
         loads.size(),
         result.hasHistory());
@@ -107,7 +110,7 @@ record RunAnnotations(
       List<Violation> violations,
       long end) {
     return new RunAnnotations(
-        result, names, violations, end, scale, List.of(), List.of(), List.of(), 0, true);
+        result, names, violations, end, scale, List.of(), MeasuredOutages.NONE, List.of(), 0, true);
   }
 
   private boolean hasRecovery() {
@@ -150,7 +153,7 @@ record RunAnnotations(
       behind(plot, area(scale.at(result.duration()), scale.max(), ChartStyle.RECOVERY_BAND));
       behind(plot, line(result.duration(), ChartStyle.FAULT_EDGE, RECOVERY_STROKE));
     }
-    for (Outage outage : outages) {
+    for (SubjectOutage outage : outages.total()) {
       behind(plot, area(scale.at(outage.from()), scale.at(outage.to()), ChartStyle.OUTAGE_BAND));
     }
     long previous = -1;
@@ -178,10 +181,20 @@ record RunAnnotations(
       spans.add(span(SpanType.RECOVERY, "", label + note, result.duration(), end));
     }
     spans.addAll(leaderSpans());
-    for (Outage outage : outages) {
-      String length = NumberFormats.scaledDuration(outage.to() - outage.from());
+    for (SubjectOutage outage : outages.total()) {
+      String length = NumberFormats.scaledDuration(outage.length());
       spans.add(span(SpanType.OUTAGE, "", length, outage.from(), outage.to()));
     }
+    OutageGroup.of(outages.partial()).stream()
+        .sorted(Comparator.comparingLong(OutageGroup::from))
+        .map(group ->
+            span(
+                SpanType.PARTIAL_OUTAGE,
+                "",
+                LabelTextFitter.printable(group.label()),
+                group.from(),
+                group.to()))
+        .forEach(spans::add);
     spans.addAll(violationSpans());
     return AnnotationLaneLayout.of(
         spans, gauges, maxGauges, label -> LabelTextFitter.width(label, ChartStyle.LANE_FONT));

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.jfree.chart.axis.NumberAxis;
 
 /** The axis of the success rate: linear in percent, or in nines if that is more informative. */
@@ -25,6 +26,12 @@ record SuccessRateAxis(Optional<NinesScale> nines) {
             NinesScale.around(
                 DoubleStream.concat(
                     DoubleStream.of(shares), limits.stream().mapToDouble(Double::doubleValue)))));
+  }
+
+  /** Returns an axis that covers both the successes and the good ones among them. */
+  static SuccessRateAxis of(
+      List<Counts> successes, List<Counts> good, List<ChartThresholds.Line> lines) {
+    return of(Stream.concat(successes.stream(), good.stream()).toList(), lines);
   }
 
   private static double share(Counts counts) {

@@ -31,11 +31,15 @@ public final class TransactionOutcomeSeries {
 
   /** Returns the outcomes that occurred; empty for a service without business outcomes. */
   public static List<Curve> of(Traffic traffic) {
+    return of(traffic, traffic.availability().perWindow());
+  }
+
+  /** Like {@link #of(Traffic)}, for a caller that has the counts of each availability window. */
+  public static List<Curve> of(Traffic traffic, List<Availability.Counts> counts) {
     List<Map<BusinessOutcome, Long>> windows = traffic.businessPerWindow();
     if (windows.stream().allMatch(Map::isEmpty)) {
       return List.of();
     }
-    List<Availability.Counts> counts = traffic.availability().perWindow();
     List<Curve> curves = new ArrayList<>();
     for (BusinessOutcome outcome : BusinessOutcome.values()) {
       curves.add(

@@ -75,6 +75,23 @@ class AvailabilityChartTest {
   }
 
   @Test
+  void slowSuccessesAreCountedAtTheirScheduledTime() {
+    SampleRun run = new SampleRun(10 * SECONDS, 30 * SECONDS);
+    for (int i = 0; i < 1_000; i++) {
+      // Too few to raise the p99, and they end after the fault phase.
+      boolean isSlow = i >= 900 && i < 905;
+      run.operation(i * 10 * MILLIS, isSlow ? 15 * SECONDS : MILLIS, ok());
+    }
+    SuccessRateSeries series = SuccessRateSeries.of(run.result(), ChartThresholds.NONE, true);
+    int window = series.windows().indexOf(9 * SECONDS);
+
+    assertThat(series.heights()).containsOnly(100.0);
+    assertThat(series.goodHeights().get(window)).isEqualTo(50.0);
+    assertThat(series.goodHeights()).filteredOn(height -> height < 100).hasSize(1);
+    assertThat(legend(Drawn.availability(run.result(), "x"))).contains("slow (over 100 ms)");
+  }
+
+  @Test
   void aWindowWithoutOperationsHasNoShare() {
     SampleRun run = new SampleRun(10 * SECONDS, 10 * SECONDS);
     for (int i = 0; i < 100; i++) {
@@ -130,6 +147,7 @@ class AvailabilityChartTest {
     assertThat(legend(Drawn.availability(SampleRun.typical(), "x")))
         .containsExactly(
             "success share (1 s windows)",
+            "slow (over 840 ms)",
             "throughput (1 s windows)",
             "outage",
             "fault active",

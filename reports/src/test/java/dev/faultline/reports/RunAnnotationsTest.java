@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.faultline.reports.AnnotationLaneLayout.SpanType;
+import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RunAnnotationsTest {
@@ -20,7 +20,8 @@ class RunAnnotationsTest {
             .leader("n3", 4, 55 * SECONDS, 60 * SECONDS)
             .result();
     AnnotationLaneLayout lanes =
-        new RunAnnotations(result, TimeAxisScale.of(result), List.of(), NodeNames.NONE).lanes();
+        new RunAnnotations(result, TimeAxisScale.of(result), MeasuredOutages.NONE, NodeNames.NONE)
+            .lanes();
     assertThat(lanes.bars())
         .extracting(bar -> bar.span().type(), AnnotationLaneLayout.Bar::text)
         .containsExactly(
@@ -49,7 +50,8 @@ class RunAnnotationsTest {
             .violation("no-doubt", 50 * SECONDS)
             .result();
     AnnotationLaneLayout lanes =
-        new RunAnnotations(result, TimeAxisScale.of(result), List.of(), NodeNames.NONE).lanes();
+        new RunAnnotations(result, TimeAxisScale.of(result), MeasuredOutages.NONE, NodeNames.NONE)
+            .lanes();
 
     assertThat(lanes.names())
         .containsExactly("", "leader (term)", "inDoubt", "(max 4)", "violations");
@@ -73,7 +75,10 @@ class RunAnnotationsTest {
     }
     AnnotationLaneLayout lanes =
         new RunAnnotations(
-                run.result(), TimeAxisScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
+                run.result(),
+                TimeAxisScale.until(60 * SECONDS),
+                MeasuredOutages.NONE,
+                NodeNames.NONE)
             .lanes();
 
     assertThat(lanes.gauges()).hasSize(5);
@@ -86,7 +91,10 @@ class RunAnnotationsTest {
     SampleRun run = new SampleRun(60 * SECONDS, 60 * SECONDS).level("a", 0, 1).level("b", 0, 2);
     AnnotationLaneLayout lanes =
         new RunAnnotations(
-                run.result(), TimeAxisScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
+                run.result(),
+                TimeAxisScale.until(60 * SECONDS),
+                MeasuredOutages.NONE,
+                NodeNames.NONE)
             .lanes();
 
     int first = lanes.gauges().getFirst().lane();

@@ -3,6 +3,7 @@ package dev.faultline.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.history.Readings;
+import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.work.Period;
@@ -175,7 +176,8 @@ class ServerLoadChartTest {
         new SampleRun(60 * SECOND, 60 * SECOND).load(100).level("sessionsPerClient", 0, 3).result();
 
     AnnotationLaneLayout lanes =
-        new RunAnnotations(result, TimeAxisScale.of(result), List.of(), NodeNames.NONE).lanes();
+        new RunAnnotations(result, TimeAxisScale.of(result), MeasuredOutages.NONE, NodeNames.NONE)
+            .lanes();
 
     assertThat(lanes.names()).contains("sessions/client");
   }
@@ -186,7 +188,8 @@ class ServerLoadChartTest {
         new SampleRun(60 * SECOND, 60 * SECOND).load(100).level("unreadyReplicas", 0, 3).result();
 
     AnnotationLaneLayout lanes =
-        new RunAnnotations(result, TimeAxisScale.of(result), List.of(), NodeNames.NONE).lanes();
+        new RunAnnotations(result, TimeAxisScale.of(result), MeasuredOutages.NONE, NodeNames.NONE)
+            .lanes();
 
     assertThat(lanes.names()).containsSequence("unready", "replicas");
     assertThat(lanes.captions())

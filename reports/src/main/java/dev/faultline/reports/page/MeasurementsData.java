@@ -23,7 +23,6 @@ record MeasurementsData(
     List<Timeline> timelines,
     List<Plot> plots,
     long until,
-    String lostOperations,
     String leadership) {
   /** The size of the page's palette. */
   private static final int COLORS = 6;
@@ -85,7 +84,6 @@ record MeasurementsData(
                 panels.bars().stream().map(MeasurementsData::bars))
             .toList(),
         micros(charts.stream().mapToLong(MetricReportSection.Chart::until).max().orElse(0)),
-        measured.word(MetricReportSection.Term.LOST_OPERATIONS),
         measured.word(MetricReportSection.Term.LEADERSHIP));
   }
 

@@ -1,5 +1,7 @@
 package dev.faultline.reports.page;
 
+import dev.faultline.reports.story.ExplanationBuilder;
+
 /**
  * A run serialized for the page in a few megabytes, so that its recording can be released.
  *
@@ -9,6 +11,28 @@ package dev.faultline.reports.page;
 public record PackedRun(String program, String json) {
   /** Serializes a run that shares the page's size budget with {@code share - 1} other runs. */
   public static PackedRun of(PageRun run, int share) {
-    return new PackedRun(run.program(), JsonValues.text(RunPageDataBuilder.of(run, share)));
+    boolean hangs =
+        run.account()
+            .violation()
+            .filter(v -> v.check().equals(ExplanationBuilder.HANG))
+            .isPresent();
+    // The run without faults, which service levels may need, could hang too.
+    return of(run, share, !hangs);
+  }
+
+  /**
+   * Serializes a failure that a campaign found. Its page omits the service levels, which may need a
+   * second simulation, if they say nothing about the violation.
+   */
+  public static PackedRun ofFinding(PageRun run, int share) {
+    return switch (run.story().opening()) {
+      case FACTS, OPERATIONS, EXCEPTION -> of(run, share, false);
+      case OUTAGE, LOAD, FAULTS -> of(run, share);
+    };
+  }
+
+  private static PackedRun of(PageRun run, int share, boolean hasServiceLevels) {
+    return new PackedRun(
+        run.program(), JsonValues.text(RunPageDataBuilder.of(run, share, hasServiceLevels)));
   }
 }

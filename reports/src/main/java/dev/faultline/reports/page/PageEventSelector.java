@@ -88,13 +88,13 @@ final class PageEventSelector {
         "Message contents and fact descriptions are kept for the explanation, for "
             + afterFaults
             + ", and for the last "
-            + detailed
+            + NumberFormats.count(detailed)
             + " events.";
     String events =
         "Of "
-            + total
+            + NumberFormats.count(total)
             + " events the last "
-            + steps
+            + NumberFormats.count(steps)
             + " are kept, the explanation, and "
             + afterFaults
             + ".";

@@ -36,6 +36,7 @@ public record ReportPageData(int format, String program, String title) {
       String stack,
       List<String> notes,
       Figures figures,
+      Optional<ServiceLevelData> serviceLevels,
       List<Node> nodes,
       List<Fault> faults,
       List<Leader> leaders,
@@ -57,23 +58,7 @@ public record ReportPageData(int format, String program, String title) {
 
   record Problems(String headline, List<String> details, String instruction, String yaml) {}
 
-  record Figures(
-      long due,
-      long succeeded,
-      Optional<Integer> outages,
-      long longestOutage,
-      long median,
-      long p99,
-      long slowest,
-      long messages,
-      long mean,
-      long warmUp,
-      long twice,
-      long writesLost,
-      long refused,
-      Optional<StaleReads> staleness) {}
-
-  record StaleReads(long reads, long stale, long unmeasured, long p50, long p99, long max) {}
+  record Figures(long due, long succeeded, long warmUp) {}
 
   record Node(String name, String kind, String note) {}
 
@@ -109,19 +94,7 @@ public record ReportPageData(int format, String program, String title) {
       boolean inStory,
       List<String> effects,
       String skipped,
-      List<Impact> impact) {}
-
-  record Impact(
-      long served,
-      long lost,
-      long outage,
-      Time detect,
-      Time recover,
-      long twice,
-      long writesLost,
-      boolean overlaps) {}
-
-  record Time(String kind, long after) {}
+      Optional<FaultImpactData> impact) {}
 
   record Leader(int node, long term, long from, long to) {}
 

@@ -4,18 +4,13 @@ import static dev.faultline.reports.page.ReportPageData.micros;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Violation;
-import dev.faultline.consistency.Staleness;
 import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.ClassCounts;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.OperationClass;
-import dev.faultline.history.Symptoms;
-import dev.faultline.metrics.Availability;
-import dev.faultline.metrics.FaultImpact;
-import dev.faultline.metrics.Latency;
-import dev.faultline.metrics.TimeTo;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.anomaly.HistoryReportView;
 import dev.faultline.reports.problems.UncheckedProblem;
@@ -30,7 +25,6 @@ import dev.faultline.reports.story.Story;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,7 +46,11 @@ final class RunPageDataBuilder {
   /** The end time of the recording; the run may have continued after its first violation. */
   private final long recorded;
 
-  private RunPageDataBuilder(PageRun run) {
+  /** Whether the page has the figures that may need the same seed's run without faults. */
+  private final boolean hasServiceLevels;
+
+  private RunPageDataBuilder(PageRun run, boolean hasServiceLevels) {
+    this.hasServiceLevels = hasServiceLevels;
     this.run = run;
     this.account = run.account();
     this.recording = account.recording();
@@ -62,8 +60,8 @@ final class RunPageDataBuilder {
     this.recorded = outlastsRecording() ? recording.timeOf(recording.events()) : result.end();
   }
 
-  static ReportPageData.Run of(PageRun run, int share) {
-    return new RunPageDataBuilder(run).data(share);
+  static ReportPageData.Run of(PageRun run, int share, boolean hasServiceLevels) {
+    return new RunPageDataBuilder(run, hasServiceLevels).data(share);
   }
 
   private boolean outlastsRecording() {
@@ -98,11 +96,12 @@ final class RunPageDataBuilder {
         story.stack(),
         notes(selection),
         figures(),
+        hasServiceLevels ? ServiceLevelData.ifAny(result) : Optional.empty(),
         nodes.nodes(),
-        faults(),
+        faults(hasServiceLevels ? FaultImpactData.of(result) : Map.of()),
         leaders().stream().map(this::leader).toList(),
         result.levels().stream().map(RunPageDataBuilder::level).toList(),
-        WindowedMetricsData.of(result, run.limits()),
+        WindowedMetricsData.of(result, run.limits(), hasServiceLevels),
         familyData(share),
         MeasurementsData.ifAny(result.measurements()),
         NodeLogsData.deflated(recording.logs(), nodes, NodeLogExcerpt.end(story), share),
@@ -157,6 +156,9 @@ final class RunPageDataBuilder {
     if (!result.hasHistory()) {
       notes.add("Operations were only counted; with history: full the page has each of them.");
     }
+    if (!hasServiceLevels && !result.faults().isEmpty() && !result.history().isEmpty()) {
+      notes.add("This page omits outages and the impact of faults.");
+    }
     return notes;
   }
 
@@ -165,40 +167,11 @@ final class RunPageDataBuilder {
   }
 
   private ReportPageData.Figures figures() {
-    Availability availability = result.availability();
-    Optional<Latency> latency = result.latency();
-    Symptoms symptoms = result.readings().symptoms();
+    ClassCounts counts = result.traffic().measured().counts();
     return new ReportPageData.Figures(
-        availability.due(),
-        availability.succeeded(),
-        result.traffic().serviceLevels().measuresOutages()
-            ? Optional.of(availability.outages().size())
-            : Optional.empty(),
-        availability.outages().stream()
-            .mapToLong(outage -> micros(outage.to() - outage.from()))
-            .max()
-            .orElse(0),
-        latency.map(known -> micros(known.p50())).orElse(0L),
-        latency.map(known -> micros(known.p99())).orElse(0L),
-        latency.map(known -> micros(known.max())).orElse(0L),
-        result.messages(),
-        result.readings().isAboutLoad() ? micros(result.traffic().latencies().mean()) : 0,
-        micros(result.readings().period().from()),
-        symptoms.executedTwice().map(Symptoms.Counts::total).orElse(0L),
-        symptoms.writesLost().map(Symptoms.Counts::total).orElse(0L),
-        result.traffic().measured().counts().of(OperationClass.REFUSED),
-        result.measurements().details(Staleness.class).map(RunPageDataBuilder::staleReads));
-  }
-
-  private static ReportPageData.StaleReads staleReads(Staleness staleness) {
-    Staleness.Quantiles age = staleness.ageNanos();
-    return new ReportPageData.StaleReads(
-        staleness.reads(),
-        staleness.staleReads(),
-        staleness.unmeasuredReads(),
-        micros(age.p50()),
-        micros(age.p99()),
-        micros(age.max()));
+        counts.counted(),
+        counts.of(OperationClass.SUCCEEDED),
+        micros(result.readings().period().from()));
   }
 
   private ReportPageData.StoryData storyData() {
@@ -242,31 +215,13 @@ final class RunPageDataBuilder {
         bar.culprit());
   }
 
-  private List<ReportPageData.Fault> faults() {
-    Map<FaultSpan, List<ReportPageData.Impact>> impacts = new HashMap<>();
-    result.impacts().forEach(impact -> impacts.put(impact.fault(), List.of(impact(impact))));
+  private List<ReportPageData.Fault> faults(Map<FaultSpan, FaultImpactData> impacts) {
     return result.faults().stream()
-        .map(fault -> fault(fault, impacts.getOrDefault(fault, List.of())))
+        .map(fault -> fault(fault, Optional.ofNullable(impacts.get(fault))))
         .toList();
   }
 
-  private static ReportPageData.Impact impact(FaultImpact impact) {
-    return new ReportPageData.Impact(
-        impact.served(),
-        impact.lost(),
-        micros(impact.outageNanos()),
-        time(impact.detect()),
-        time(impact.sharesDip() ? TimeTo.UNTOLD : impact.recover()),
-        impact.executedTwice().orElse(0L),
-        impact.writesLost().orElse(0L),
-        impact.overlaps());
-  }
-
-  private static ReportPageData.Time time(TimeTo time) {
-    return new ReportPageData.Time(time.kind().word(), micros(time.nanos()));
-  }
-
-  private ReportPageData.Fault fault(FaultSpan fault, List<ReportPageData.Impact> impact) {
+  private ReportPageData.Fault fault(FaultSpan fault, Optional<FaultImpactData> impact) {
     return new ReportPageData.Fault(
         fault.kind(),
         run.names().in(fault.label()),

@@ -29,7 +29,7 @@ record WindowedMetricsData(
     List<Outcome> outcomes) {
   private static final int MAX_ROWS = 100;
 
-  record Window(long due, long succeeded, long median, long p99, long slowest) {}
+  record Window(long due, long succeeded, long p50, long p99, long max) {}
 
   record Attempts(List<Double> values, long height) {}
 
@@ -47,12 +47,15 @@ record WindowedMetricsData(
       double window,
       List<Long> due,
       List<Long> succeeded,
+      List<Long> good,
       List<Double> heights,
+      List<Double> goodHeights,
       boolean nines,
       List<Label> ticks,
       List<Label> limits) {}
 
-  static WindowedMetricsData of(RunResult result, ChartThresholds limits) {
+  static WindowedMetricsData of(RunResult result, ChartThresholds limits, boolean separatesSlow) {
+    SuccessRateSeries success = SuccessRateSeries.of(result, limits, separatesSlow);
     return new WindowedMetricsData(
         result.readings().period().window() / 1e3,
         result.hasHistory() ? List.of() : traffic(result.traffic()),
@@ -66,22 +69,23 @@ record WindowedMetricsData(
                 .map(WindowedMetricsData::heat)
                 .toList(),
         attempts(result),
-        success(result.availability(), limits),
+        success(success),
         limits.latency().stream()
             .map(limit -> new Label(limit.value() / 1e3, limit.label()))
             .toList(),
-        TransactionOutcomeSeries.of(result.traffic()).stream()
+        TransactionOutcomeSeries.of(result.traffic(), success.counts()).stream()
             .map(curve -> new Outcome(curve.key(), curve.label(), curve.counts()))
             .toList());
   }
 
-  private static Success success(Availability availability, ChartThresholds limits) {
-    SuccessRateSeries curve = SuccessRateSeries.of(availability, limits);
+  private static Success success(SuccessRateSeries curve) {
     return new Success(
-        availability.windows().length() / 1e3,
-        availability.perWindow().stream().map(Availability.Counts::due).toList(),
-        availability.perWindow().stream().map(Availability.Counts::succeeded).toList(),
+        curve.windows().length() / 1e3,
+        curve.counts().stream().map(Availability.Counts::due).toList(),
+        curve.counts().stream().map(Availability.Counts::succeeded).toList(),
+        curve.good().stream().map(Availability.Counts::succeeded).toList(),
         rounded(curve.heights()),
+        rounded(curve.goodHeights()),
         curve.isNines(),
         labels(curve.ticks()),
         labels(curve.limits()));

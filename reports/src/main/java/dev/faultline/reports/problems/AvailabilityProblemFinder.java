@@ -9,6 +9,10 @@ import dev.faultline.figures.SuggestedThreshold;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
+import dev.faultline.servicelevel.MeasuredOutages;
+import dev.faultline.servicelevel.OutageGroup;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NumberFormats;
@@ -19,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds losses of operations that go beyond a brief failover. */
+/** Finds losses and outages that go beyond a brief failover. */
 record AvailabilityProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
   private static final double MOST = 0.5;
 
@@ -33,10 +37,33 @@ record AvailabilityProblemFinder(RunResult result, ThresholdCheckCoverage gates)
       return Stream.empty();
     }
     Optional<UncheckedProblem> losses = losses();
-    List<FaultImpact> impacts = gates.has(TIME_TO_RECOVER) ? List.of() : result.impacts();
+    if (gates.has(TIME_TO_RECOVER)) {
+      return losses.stream();
+    }
+    List<FaultImpact> impacts = result.impacts();
+    MeasuredOutages outages = MeasuredOutages.of(levels(), warmUp());
+    Optional<OutageGroup> partial =
+        OutageGroup.of(outages.partial()).stream().filter(this::isLong).findFirst();
+    // A partial outage that lasts until the end says more exactly what did not recover.
+    boolean endsInPartialOutage =
+        partial.filter(group -> !isOver(group)).isPresent()
+            && outages.total().stream().allMatch(SubjectOutage::isOver);
     Optional<UncheckedProblem> recovery =
-        neverRecovered(impacts).or(() -> losses.isEmpty() ? longOutage(impacts) : Optional.empty());
-    return Stream.concat(losses.stream(), recovery.stream());
+        neverRecovered(endsInPartialOutage ? List.of() : impacts)
+            .or(() -> losses.isEmpty() ? longOutage(impacts) : Optional.empty());
+    return Stream.of(
+            losses,
+            recovery,
+            partial.map(group -> partialOutage(group, recovery.isEmpty() ? impacts : List.of())))
+        .flatMap(Optional::stream);
+  }
+
+  private ServiceLevels levels() {
+    return result.traffic().serviceLevels();
+  }
+
+  private long warmUp() {
+    return result.readings().period().from();
   }
 
   private boolean isClosedLoop() {
@@ -44,7 +71,7 @@ record AvailabilityProblemFinder(RunResult result, ThresholdCheckCoverage gates)
   }
 
   private long measuredNanos() {
-    return result.measured() - result.readings().period().from();
+    return result.measured() - warmUp();
   }
 
   private Optional<UncheckedProblem> losses() {
@@ -84,16 +111,49 @@ record AvailabilityProblemFinder(RunResult result, ThresholdCheckCoverage gates)
                     + fault(impact)));
   }
 
-  /** Finds an outage that the availability hides, because clients waited or sent little. */
+  /** Finds a total outage that the availability hides, because clients waited or sent little. */
   private Optional<UncheckedProblem> longOutage(List<FaultImpact> impacts) {
     return impacts.stream()
-        .filter(impact -> isLong(Math.min(impact.outageNanos(), impact.recover().nanos())))
-        .max(Comparator.comparingLong(FaultImpact::outageNanos))
+        .filter(impact -> isLong(Math.min(totalOutage(impact), impact.recover().nanos())))
+        .max(Comparator.comparingLong(this::totalOutage))
         .map(impact ->
             slowRecovery(
                 impact,
-                "service was down for " + Durations.words(Duration.ofNanos(impact.outageNanos())),
+                "service was down for " + Durations.words(Duration.ofNanos(totalOutage(impact))),
                 "the outage followed " + fault(impact)));
+  }
+
+  private long totalOutage(FaultImpact impact) {
+    return impact.outages().stream()
+        .flatMap(span -> levels().outages(span.from(), span.to()).stream())
+        .filter(outage -> outage.subject().isAll())
+        .mapToLong(SubjectOutage::length)
+        .sum();
+  }
+
+  /** Suggests a gate if one of these faults was slow to recover from during the outage. */
+  private static UncheckedProblem partialOutage(OutageGroup outage, List<FaultImpact> impacts) {
+    return impacts.stream()
+        .filter(impact -> impact.fault().from() < outage.to() && impact.until() > outage.from())
+        .filter(impact -> !impact.outages().isEmpty() && impact.recover().nanos() > 0)
+        .max(Comparator.comparingLong(impact -> impact.recover().nanos()))
+        .map(impact ->
+            slowRecovery(impact, outage.inWords(), "the outage followed " + fault(impact)))
+        .orElseGet(() ->
+            new UncheckedProblem(
+                TIME_TO_RECOVER, outage.inWords(), Optional.empty(), Optional.empty()));
+  }
+
+  private boolean isLong(OutageGroup partial) {
+    SubjectOutage longest = partial.outages().getFirst();
+    long nanos = longest.to() - Math.max(warmUp(), longest.from());
+    return isOver(partial)
+        ? ProblemThresholds.isNotable(nanos, measuredNanos())
+        : nanos > BRIEF_NANOS;
+  }
+
+  private static boolean isOver(OutageGroup group) {
+    return group.outages().stream().allMatch(SubjectOutage::isOver);
   }
 
   private boolean isLong(long nanos) {

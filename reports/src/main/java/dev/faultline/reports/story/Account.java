@@ -12,6 +12,8 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.recording.Recording;
 import dev.faultline.service.Service;
+import dev.faultline.servicelevel.MeasuredOutages;
+import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NodeId;
@@ -61,6 +63,15 @@ public record Account(
   /** Returns the run's first violation, which is the one to explain. */
   public Optional<Violation> violation() {
     return result.violations().stream().findFirst();
+  }
+
+  MeasuredOutages outages() {
+    return MeasuredOutages.of(result.traffic().serviceLevels(), result.readings().period().from());
+  }
+
+  /** Returns the outage that held up the most load for the longest. */
+  Optional<OutageGroup> worstOutage() {
+    return OutageGroup.of(outages().all()).stream().findFirst();
   }
 
   /** Returns the clients, including idle ones, sorted by name. */

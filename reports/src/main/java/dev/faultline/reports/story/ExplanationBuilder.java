@@ -5,11 +5,14 @@ import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessageTimeEditor;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.metrics.Availability;
+import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -57,10 +60,14 @@ public class ExplanationBuilder {
     if (StallExplainer.appliesTo(account, broken)) {
       return new StallExplainer(account, broken).story();
     }
+    String outage =
+        broken.check().equals(StallExplainer.AVAILABILITY)
+            ? account.worstOutage().map(worst -> "; " + worst.inWords()).orElse("")
+            : "";
     // Without evidence, as from a user's own check, the cause is unknown.
     return listingFaults(
         account,
-        ViolationMessageTimeEditor.abbreviated(broken.message()),
+        ViolationMessageTimeEditor.abbreviated(broken.message()) + outage,
         account.reason(broken.check()));
   }
 
@@ -92,7 +99,17 @@ public class ExplanationBuilder {
       return "No rule was broken";
     }
     return "No rule was broken; availability was "
-        + NumberFormats.percent(availability.share(), Rounding.DOWN);
+        + NumberFormats.percent(availability.share(), Rounding.DOWN)
+        + partialOutage(account).orElse("");
+  }
+
+  /** Mentions a partial outage that is longer than a failover, since availability may hide it. */
+  private static Optional<String> partialOutage(Account account) {
+    return account.outages().partial().stream()
+        .map(SubjectOutage::length)
+        .max(Comparator.naturalOrder())
+        .filter(nanos -> nanos > ProblemThresholds.BRIEF_NANOS)
+        .map(nanos -> ", with a partial outage of " + NumberFormats.duration(nanos));
   }
 
   private static String whyUndecided(RunResult result) {

@@ -88,6 +88,7 @@ final class OverloadExplainer {
                 .orElse(OVERLOAD_REASON));
       }
       case String check when isAboutFailures(check) -> {
+        describePartialOutage();
         describeFailures();
         describeTotals();
         yield story(FAILURE_REASON);
@@ -134,6 +135,16 @@ final class OverloadExplainer {
     Recording recording = account.recording();
     String text = new FaultDescriber(account, fault, result.end()).text();
     builder.add(fault.from(), FaultStartEventFinder.of(recording, fault), text, Priority.FAULT);
+  }
+
+  /** The success rate alone would not show that the failures belong to one subject. */
+  private void describePartialOutage() {
+    account
+        .worstOutage()
+        .filter(worst -> !worst.isTotal())
+        .ifPresent(worst ->
+            builder.add(
+                worst.from(), 0, "In a partial outage, " + worst.inWords(), Priority.CAUSE));
   }
 
   private void describeQueue(ServerLoad server) {

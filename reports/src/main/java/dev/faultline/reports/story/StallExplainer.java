@@ -11,6 +11,8 @@ import dev.faultline.reports.story.RepeatedEventFinder.Repetition;
 import dev.faultline.reports.story.Story.Bar;
 import dev.faultline.reports.story.Story.Gap;
 import dev.faultline.reports.story.Story.Picture;
+import dev.faultline.servicelevel.OutageGroup;
+import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Leadership;
@@ -59,7 +61,8 @@ final class StallExplainer {
 
   /**
    * Returns whether a violation is about a stall: a failed liveness or latency check, or a failed
-   * availability check with an outage. It is meant for violations that cite no facts or operations.
+   * availability check with a total outage. It is meant for violations that cite no facts or
+   * operations.
    */
   static boolean appliesTo(Account account, Violation violation) {
     return violation.check().equals(LIVENESS)
@@ -67,6 +70,7 @@ final class StallExplainer {
         || (violation.check().equals(AVAILABILITY) && longestOutage(account).isPresent());
   }
 
+  /** Returns the longest total outage, unless a partial one is worse. */
   private static Optional<Outage> longestOutage(Account account) {
     RunResult result = account.result();
     Availability availability = result.availability();
@@ -76,8 +80,10 @@ final class StallExplainer {
         && availability.succeeded() == 0) {
       return Optional.of(new Outage(result.readings().period().from(), result.measured()));
     }
-    return availability.outages().stream()
-        .max(Comparator.comparingLong(outage -> outage.to() - outage.from()));
+    return account
+        .worstOutage()
+        .filter(OutageGroup::isTotal)
+        .map(worst -> new Outage(worst.from(), worst.to()));
   }
 
   /** Returns the slowest success, ignoring the warm-up and the recovery phase. */
@@ -106,15 +112,15 @@ final class StallExplainer {
 
   /**
    * Returns when the stall began: the completion of the last successful operation or, if the run
-   * kept no operation history, the start of the fault phase's final outage.
+   * kept no operation history, the start of the fault phase's final total outage.
    */
   private long stalledSince(long end) {
     RunResult result = account.result();
     return result.hasHistory()
         ? lastSuccess(end).map(Operation::completed).orElse(0L)
-        : result.availability().outages().stream()
+        : account.outages().total().stream()
             .filter(outage -> outage.to() >= result.measured())
-            .map(Outage::from)
+            .map(SubjectOutage::from)
             .findFirst()
             .orElse(result.measured());
   }

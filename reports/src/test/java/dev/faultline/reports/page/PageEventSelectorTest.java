@@ -90,8 +90,8 @@ class PageEventSelectorTest {
     assertThat(selection.details(240_001)).isTrue();
     assertThat(selection.notes())
         .satisfiesExactly(
-            note -> assertThat(note).contains("260000", "250000", "faults"),
-            note -> assertThat(note).contains("20000", "explanation"));
+            note -> assertThat(note).contains("260 000", "250 000", "faults"),
+            note -> assertThat(note).contains("20 000", "explanation"));
   }
 
   @Test
@@ -124,6 +124,6 @@ class PageEventSelectorTest {
 
     assertThat(kept(recording, alone)).hasSize(60_000);
     assertThat(kept(recording, oneOfFive)).hasSize(50_000);
-    assertThat(oneOfFive.notes()).anyMatch(note -> note.contains("50000"));
+    assertThat(oneOfFive.notes()).anyMatch(note -> note.contains("50 000"));
   }
 }

@@ -45,13 +45,13 @@ class ImpactsTest {
     JsonNode fault = JsonMapper.shared().readTree(files.resolve("result.json")).at("/faults/0");
     assertThat(fault.get("recoverMillis").asInt()).isEqualTo(1990);
     assertThat(fault.get("detectMillis").isNull()).isTrue();
+    assertThat(fault.get("lost").asInt()).isEqualTo(100);
     assertThat(
             WrittenPage.read(files.resolve("report.html"))
                 .run()
-                .at("/faults/0/impact/0/lost")
-                .asInt())
-        .isEqualTo(fault.get("lost").asInt())
-        .isEqualTo(100);
+                .at("/faults/0/impact/lines/0")
+                .asString())
+        .contains(", 100 lost");
     assertThat(files.resolve("availability.svg"))
         .content()
         .contains("offered", "attempts at servers", "goodput");

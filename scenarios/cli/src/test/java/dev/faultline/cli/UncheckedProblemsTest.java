@@ -92,6 +92,15 @@ class UncheckedProblemsTest {
       faults: [{ at: %s, crash: { target: subscribers } }]
       """;
 
+  private static final String CUT_OFF =
+      """
+      duration: 20s
+      system: { protocol: raft, nodes: 3 }
+      network: { regions: { east: [n1, n2, n3, c1, c2], west: [c3] } }
+      workload: { service: kv, clients: 3, rate: 30/s, open: unlimited, timeout: 20s }
+      faults: [{ at: 5s, %s partition: [[c3], [n1, n2, n3, c1, c2]] }]
+      """;
+
   @TempDir Path folder;
 
   static Stream<Arguments> problems() {
@@ -105,6 +114,9 @@ class UncheckedProblemsTest {
             workload: { clients: 1, think: 20ms }
             faults: [{ at: 4s, for: 12s, crash: { target: [n1, n2] } }]
             """),
+        arguments(
+            "no operation succeeded for clients in west from 5", CUT_OFF.formatted("for: 12s,")),
+        arguments(" s on (3", CUT_OFF.formatted("")),
         arguments(
             "the rollout of web did not complete",
             ROLLOUT.formatted(ONE_PER_HOST, "rollout: { target: web }")),
@@ -215,6 +227,7 @@ class UncheckedProblemsTest {
         SLOW_CONSUMER.formatted("1ms") + "faults: [{ at: 5s, for: 10s, pause: { target: r1 } }]",
         STREAM.formatted("15s", EXACTLY_ONCE),
         ABSENT_SUBSCRIBER.formatted("15s"),
+        CUT_OFF.formatted("for: 3s,"),
         SLOW_CONSUMER.formatted("30ms"));
   }
 
@@ -229,6 +242,12 @@ class UncheckedProblemsTest {
   void aGateCoversAProblemWhateverItsLimit(String gate) {
     assertThat(run(NO_MAJORITY + "checks: [raft, " + gate + "]").out())
         .startsWith("PASS  case  seed 1");
+  }
+
+  @Test
+  void aPartialOutageIsNotCalledAnOutageOfTheService() {
+    assertThat(run(CUT_OFF.formatted("")).out()).doesNotContain("service never recovered");
+    assertThat(run(CUT_OFF.formatted("for: 12s,")).out()).doesNotContain("service was down");
   }
 
   @Test

@@ -81,7 +81,7 @@ class UnderLoadTest {
     JsonNode page = WrittenPage.read(files.resolve("report.html")).run();
     assertThat(page.get("events").asInt()).isGreaterThan(80_000);
     assertThat(page.at("/steps/rows").asInt()).isEqualTo(50_000);
-    assertThat(page.at("/load/traffic/50/slowest").asInt()).isEqualTo(14_000);
+    assertThat(page.at("/load/traffic/50/max").asInt()).isEqualTo(14_000);
     assertThat(page.at("/load/maps/0/rows/2/values/50").asDouble()).isEqualTo(0.5);
     assertThat(Shell.in(folder).run("replay", files.toString()).out()).contains("the same run");
   }

@@ -92,6 +92,21 @@ public record OutageGroup(List<SubjectOutage> outages) {
         + (isTotal() ? "" : " (" + percent(share()) + " of the load)");
   }
 
+  /** Returns a short name for charts: {@code shard 2, write (33 % of the load)}. */
+  public String label() {
+    OperationSubject subject = outages.getFirst().subject();
+    if (isTotal()) {
+      return subject.name();
+    }
+    String name =
+        subject
+            .part()
+            .map(part ->
+                parts(part) + subject.name().substring(OperationSubject.name(part).length()))
+            .orElseGet(subject::name);
+    return name + " (" + percent(share()) + " of the load)";
+  }
+
   private String parts(MetricSubject longest) {
     if (outages.size() == 1) {
       return OperationSubject.name(longest);

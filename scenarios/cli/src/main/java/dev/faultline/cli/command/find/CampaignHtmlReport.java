@@ -57,7 +57,7 @@ final class CampaignHtmlReport {
         String mark =
             FaultBudgetExcess.of(failure, protocols).isPresent() ? FaultBudgetExcess.MARK : "";
         PageRun page = ReportPageDataAssembler.of(recorded, version, replay);
-        runs.add(PackedRun.of(page.labelled(name + mark), shown));
+        runs.add(PackedRun.ofFinding(page.labelled(name + mark), shown));
       } else {
         diverged.add(name);
       }

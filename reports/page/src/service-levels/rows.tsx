@@ -1,0 +1,37 @@
+import './service-levels.css';
+import { Fragment } from 'preact';
+import type { RowData, ServiceLevelData } from './data.ts';
+
+/** Named rows of figures or sentences. */
+export function Rows({ of: rows }: { of: RowData[] }) {
+  return (
+    <dl class="figures levels">
+      {rows.map(({ name, items, isList }) => (
+        <Fragment key={name}>
+          <dt>{name}</dt>
+          <dd>
+            {items.map((item, index) =>
+              isList ? (
+                <div key={index}>{item}</div>
+              ) : (
+                <Fragment key={index}>
+                  <span>{index < items.length - 1 ? `${item} ·` : item}</span>{' '}
+                </Fragment>
+              ),
+            )}
+          </dd>
+        </Fragment>
+      ))}
+    </dl>
+  );
+}
+
+/** The section with the latency objective, the outages and the reasons for losses. */
+export function Availability({ levels }: { levels: ServiceLevelData }) {
+  return (
+    <section aria-labelledby="availability">
+      <h2 id="availability">Availability</h2>
+      <Rows of={levels.details} />
+    </section>
+  );
+}

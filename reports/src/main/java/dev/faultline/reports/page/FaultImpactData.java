@@ -1,0 +1,180 @@
+package dev.faultline.reports.page;
+
+import static dev.faultline.reports.page.ServiceLevelData.percent;
+
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.figures.MetricReportSection;
+import dev.faultline.metrics.ErrorBudget;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.FaultPhases;
+import dev.faultline.metrics.FaultPhases.Phase;
+import dev.faultline.metrics.OutageExtent;
+import dev.faultline.metrics.TimeTo;
+import dev.faultline.servicelevel.PhaseFigures;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The impact of one fault, in the words and number format of the terminal; {@code
+ * reports/page/src/service-levels/data.ts} documents each field.
+ */
+record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omitsPhases) {
+  /** Only this many faults get phases, because each takes several passes over its operations. */
+  private static final int MAX_WITH_PHASES = 20;
+
+  record PhaseTable(String clients, List<PhaseRow> rows) {}
+
+  record PhaseRow(
+      String phase,
+      String span,
+      String availability,
+      String slow,
+      String throughput,
+      String p50,
+      String p99) {}
+
+  /** Returns the impact of each fault that had an effect. */
+  static Map<FaultSpan, FaultImpactData> of(RunResult result) {
+    String lost = result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS);
+    ServiceLevels levels = result.traffic().serviceLevels();
+    Optional<ErrorBudget> budget = ErrorBudget.of(result.ending());
+    List<String> regions = levels.clientRegions();
+    List<FaultImpact> worstFirst =
+        result.impacts().stream()
+            .sorted(
+                Comparator.comparingLong(FaultImpact::lost)
+                    .thenComparingLong(impact -> impact.recover().nanos())
+                    .reversed())
+            .toList();
+    Map<FaultSpan, FaultImpactData> data = new HashMap<>();
+    for (FaultImpact impact : worstFirst) {
+      List<String> lines = new ArrayList<>(figures(impact, levels, lost).stream().toList());
+      budget.flatMap(all -> budgetUse(all, impact)).ifPresent(lines::add);
+      List<PhaseTable> tables = List.of();
+      boolean omitsPhases = data.size() >= MAX_WITH_PHASES;
+      if (!omitsPhases) {
+        FaultPhases phases = new FaultPhases(impact, result.ending());
+        phases.lastingRise().map(FaultImpactData::inWords).ifPresent(lines::add);
+        tables = tables(phases, regions);
+      }
+      data.put(impact.fault(), new FaultImpactData(lines, tables, omitsPhases));
+    }
+    return data;
+  }
+
+  private static Optional<String> figures(FaultImpact impact, ServiceLevels levels, String lost) {
+    return impact
+        .share()
+        .map(share ->
+            String.join(
+                ", ",
+                Stream.of(
+                        percent(share) + " served",
+                        outage(impact, levels),
+                        time("detected", impact.detect()),
+                        impact.sharesDip() ? "" : time("recovered", impact.recover()),
+                        count(impact.lost(), lost),
+                        count(impact.executedTwice().orElse(0L), "executed twice"),
+                        impact
+                            .writesLost()
+                            .filter(writes -> writes > 0)
+                            .map(writes ->
+                                NumberFormats.count(writes, "acknowledged write") + " lost")
+                            .orElse(""),
+                        impact.overlaps() ? "overlaps another fault" : "")
+                    .filter(part -> !part.isEmpty())
+                    .toList()));
+  }
+
+  private static String outage(FaultImpact impact, ServiceLevels levels) {
+    if (impact.outages().isEmpty()) {
+      return "";
+    }
+    OutageExtent extent = OutageExtent.of(impact.outages(), levels);
+    return NumberFormats.duration(extent.nanos())
+        + " of outage"
+        + (extent.isPartial() ? " for " + extent.shareInWords() + " of the load" : "");
+  }
+
+  private static Optional<String> budgetUse(ErrorBudget budget, FaultImpact impact) {
+    return budget
+        .usedBy(impact)
+        .map(used ->
+            "used "
+                + used.inWords()
+                + " of the error budget"
+                + budget
+                    .eventsThatFit(used)
+                    .map(events -> ", and " + fits(used, events))
+                    .orElse(""));
+  }
+
+  private static String fits(ErrorBudget.Usage used, long events) {
+    return events == 0
+        ? "does not fit"
+        : "fits "
+            + (used.isLowerBound() ? "at most " : "")
+            + (events == 1 ? "once" : NumberFormats.count(events) + " times");
+  }
+
+  private static String count(long count, String words) {
+    return count == 0 ? "" : NumberFormats.count(count) + " " + words;
+  }
+
+  private static String time(String done, TimeTo time) {
+    return switch (time.kind()) {
+      case UNTOLD -> "";
+      case MEASURED -> done + " after " + NumberFormats.duration(time.nanos());
+      case CUT_SHORT -> "not " + done + " within " + NumberFormats.duration(time.nanos());
+      case NEVER -> "never " + done;
+      case NO_DIP, UNNOTICED -> time.kind().word();
+    };
+  }
+
+  private static String inWords(FaultPhases.LatencyRise rise) {
+    return "latency did not return: p"
+        + rise.percent()
+        + " stayed at "
+        + NumberFormats.duration(rise.nanos())
+        + ", against "
+        + NumberFormats.duration(rise.withoutFaults())
+        + " without faults";
+  }
+
+  private static List<PhaseTable> tables(FaultPhases phases, List<String> regions) {
+    return Stream.concat(
+            Stream.of(table(regions.isEmpty() ? "" : "all clients", phases::of)),
+            regions.stream()
+                .map(region -> table("clients in " + region, phase -> phases.of(phase, region))))
+        .filter(table -> !table.rows().isEmpty())
+        .toList();
+  }
+
+  private static PhaseTable table(String clients, Function<Phase, Optional<PhaseFigures>> figures) {
+    return new PhaseTable(
+        clients,
+        Stream.of(Phase.values())
+            .flatMap(phase -> figures.apply(phase).map(known -> row(phase, known)).stream())
+            .toList());
+  }
+
+  private static PhaseRow row(Phase phase, PhaseFigures figures) {
+    return new PhaseRow(
+        phase.key(),
+        NumberFormats.stretch(figures.from(), figures.to()),
+        percent(figures.availability().orElseThrow()),
+        NumberFormats.count(figures.slow()),
+        NumberFormats.significant(figures.throughput()) + "/s",
+        figures.percentile(50).map(NumberFormats::duration).orElse("-"),
+        figures.percentile(99).map(NumberFormats::duration).orElse("-"));
+  }
+}

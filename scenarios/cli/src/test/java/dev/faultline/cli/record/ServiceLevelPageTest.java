@@ -1,0 +1,115 @@
+package dev.faultline.cli.record;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.reports.page.PackedRun;
+import dev.faultline.reports.story.Story;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+class ServiceLevelPageTest {
+  /** One of three clients is cut off from 4 s to 12 s. */
+  private static final String CUT_OFF =
+      """
+      duration: 16s
+      system: { protocol: raft, nodes: 3 }
+      network: { regions: { east: [n1, n2, n3, c1, c2], west: [c3] } }
+      workload: { service: kv, clients: 3, rate: 30/s, open: unlimited, timeout: %s }
+      faults: [{ at: 4s, for: 8s, partition: [[c3], [n1, n2, n3, c1, c2]] }]
+      """;
+
+  private static final String WAITING = CUT_OFF.formatted("20s");
+  private static final String TIMING_OUT = CUT_OFF.formatted("500ms");
+
+  @ParameterizedTest
+  @ValueSource(strings = {"full", "summary"})
+  void aPartialOutageWithoutLossesHasALaneAndSlowSuccesses(String history) {
+    JsonNode run = page(WAITING + "history: " + history);
+
+    assertThat(run.get("headline").asString()).contains("100 %, with a partial outage of ");
+    assertThat(run.at("/serviceLevels/lanes")).hasSize(1);
+    JsonNode lane = run.at("/serviceLevels/lanes/0");
+    assertThat(lane.get("name").asString()).matches("clients in west \\(3\\d % of the load\\)");
+    assertThat(lane.at("/outages/0/from").asLong()).isBetween(3_900_000L, 4_500_000L);
+    assertThat(lane.at("/outages/0/to").asLong()).isBetween(12_000_000L, 12_500_000L);
+    assertThat(details(run, "Latency objective").getFirst()).startsWith("100 ms, the default");
+    assertThat(slow(run, 1, 3)).isZero();
+    assertThat(slow(run, 4, 12)).isBetween(55L, 105L);
+    assertThat(slow(run, 13, 16)).isZero();
+  }
+
+  @Test
+  void aFaultHasItsPhasesByRegionAndItsUseOfTheErrorBudget() {
+    JsonNode run = page(TIMING_OUT + "slo: { availability: 99.9%, latency: 400ms }");
+    JsonNode impact = run.at("/faults/0/impact");
+
+    assertThat(impact.get("phases"))
+        .extracting(table -> table.get("clients").asString())
+        .containsExactly("all clients", "clients in east", "clients in west");
+    assertThat(impact.at("/phases/1/rows"))
+        .extracting(row -> row.get("phase").asString() + " " + row.get("availability").asString())
+        .containsExactly("before 100 %", "during 100 %", "after 100 %");
+    assertThat(impact.at("/phases/2/rows/1/throughput").asString()).isEqualTo("0/s");
+    assertThat(impact.at("/lines/0").asString())
+        .containsPattern("s of outage for 3\\d % of the load");
+    assertThat(impact.at("/lines/1").asString())
+        .matches("used 0\\.\\d+ % of the error budget, and fits [\\d ]+ times");
+    assertThat(details(run, "Latency objective")).containsExactly("400 ms, from slo.latency");
+    assertThat(details(run, "Losses")).singleElement().asString().matches("\\d+ timed out");
+    assertThat(details(run, "Error budget").getFirst()).endsWith("in 30 days at 99.9 %");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"full", "summary"})
+  void aMissedAvailabilityGateIsExplainedByThePartialOutage(String history) {
+    Story story =
+        Told.text(TIMING_OUT + "checks: [{ availability: { atLeast: 99% } }]\nhistory: " + history)
+            .story();
+
+    assertThat(story.headline() + story.steps())
+        .contains("no operation succeeded for clients in west from")
+        .doesNotContain("no client");
+  }
+
+  @Test
+  void aCampaignsSafetyViolationHasNoServiceLevels() {
+    Told told = Told.library("raft/flaw-r04-forgotten-vote");
+    JsonNode run = JsonMapper.shared().readTree(PackedRun.ofFinding(told.page(), 1).json());
+
+    assertThat(run.get("serviceLevels").isNull()).isTrue();
+    assertThat(run.get("faults")).isNotEmpty().allMatch(fault -> fault.get("impact").isNull());
+    assertThat(run.at("/load/success/good")).isEqualTo(run.at("/load/success/succeeded"));
+  }
+
+  private static JsonNode page(String scenario) {
+    return JsonMapper.shared().readTree(PackedRun.of(Told.text(scenario).page(), 1).json());
+  }
+
+  private static List<String> details(JsonNode run, String name) {
+    return run.at("/serviceLevels/details")
+        .valueStream()
+        .filter(row -> row.get("name").asString().equals(name))
+        .flatMap(row -> row.get("items").valueStream())
+        .map(JsonNode::asString)
+        .toList();
+  }
+
+  /** Counts the slow successes of the windows that start between two seconds. */
+  private static long slow(JsonNode run, int from, int to) {
+    JsonNode success = run.at("/load/success");
+    long slow = 0;
+    for (int window = 0; window < success.get("good").size(); window++) {
+      double start = window * success.get("window").asDouble() / 1e6;
+      if (start >= from && start < to) {
+        slow +=
+            success.get("succeeded").get(window).asLong()
+                - success.get("good").get(window).asLong();
+      }
+    }
+    return slow;
+  }
+}

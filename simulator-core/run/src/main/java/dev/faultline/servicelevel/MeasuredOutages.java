@@ -1,0 +1,34 @@
+package dev.faultline.servicelevel;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The outages that last beyond the warm-up, in order of their start.
+ *
+ * @param total those of all operations, without their part in the warm-up
+ * @param partial those of other subjects, from their true start
+ */
+public record MeasuredOutages(List<SubjectOutage> total, List<SubjectOutage> partial) {
+  public static final MeasuredOutages NONE = new MeasuredOutages(List.of(), List.of());
+
+  public MeasuredOutages {
+    total = List.copyOf(total);
+    partial = List.copyOf(partial);
+  }
+
+  public static MeasuredOutages of(ServiceLevels levels, long warmUp) {
+    return new MeasuredOutages(
+        levels.outages(warmUp, Long.MAX_VALUE).stream()
+            .filter(outage -> outage.subject().isAll())
+            .toList(),
+        levels.outages().stream()
+            .filter(outage -> outage.to() > warmUp && !outage.subject().isAll())
+            .toList());
+  }
+
+  /** Returns the total outages, and then the partial ones. */
+  public List<SubjectOutage> all() {
+    return Stream.concat(total.stream(), partial.stream()).toList();
+  }
+}
