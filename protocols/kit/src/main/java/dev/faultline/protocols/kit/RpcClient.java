@@ -78,6 +78,7 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
         id,
         (from, message) -> {
           retryLoop.answered(from);
+          labels.clearError();
           R value = result.apply(message);
           listener.accept(latest, value);
           finish(new Outcome.Ok<>(value));

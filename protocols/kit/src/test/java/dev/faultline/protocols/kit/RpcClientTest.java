@@ -147,6 +147,9 @@ class RpcClientTest {
 
     client.receive(SERVERS.get(2), new NotLeader(id(1), Optional.empty()));
     assertThat(labels.lastError()).contains("NotLeader");
+
+    client.receive(SERVERS.get(1), new Reply(id(1), "done"));
+    assertThat(labels.lastError()).isEmpty();
   }
 
   @Test

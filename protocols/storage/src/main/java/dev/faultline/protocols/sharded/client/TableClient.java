@@ -124,6 +124,7 @@ public final class TableClient implements Client<ShardMessage, TableOperation, T
 
   private void finish(PendingTableOperation open, TableResult result) {
     close(open);
+    open.labels.clearError();
     open.done.accept(new Outcome.Ok<>(result));
   }
 
