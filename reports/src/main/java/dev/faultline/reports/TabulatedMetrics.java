@@ -36,15 +36,18 @@ public final class TabulatedMetrics {
   }
 
   /**
-   * Returns the highest value of these runs as a cell; it is a lower bound unless all are exact.
+   * Returns the worst value of these runs as a cell: the lowest throughput, and the highest of any
+   * other metric. It is a lower bound unless all are exact.
    */
-  public static String highest(Metric metric, List<Measurements> runs) {
+  public static String worst(Metric metric, List<Measurements> runs) {
     MetricSpreadOverSeeds spread = MetricSpreadOverSeeds.of(metric, runs);
-    Optional<Double> highest =
+    boolean isThroughput =
+        metric.unit() == MetricUnit.PER_SECOND || metric.unit() == MetricUnit.BYTES_PER_SECOND;
+    Optional<Double> worst =
         spread.seeds().stream()
             .flatMap(value -> value.knownAmount().stream())
-            .max(Comparator.naturalOrder());
-    return highest
+            .max(isThroughput ? Comparator.reverseOrder() : Comparator.naturalOrder());
+    return worst
         .map(amount -> (spread.isExact() ? "" : ">= ") + format(amount, metric.unit()))
         .orElse(FormattedMetricTable.NONE);
   }

@@ -2,10 +2,13 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.figures.MetricUnit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +77,7 @@ class KafkaMetricOutputTest {
           checks=[{ log: { group: biling, lag: "< 9" } }]    | billing
           checks=[{ log: { group: billing, lost: "<= 0" } }] | is measured for each topic
           checks=[{ log: { stall: "< 5" } }]                 | a duration
+          checks=[{ log: { produced: "> 5MB/s" } }]          | a rate
           system.protocol=raft                              | raft has no partitioned log
           """)
   void aGateThatCannotApplyIsRefused(String setting, String message) {
@@ -131,5 +135,26 @@ class KafkaMetricOutputTest {
     assertThat(run("sweep", Arrays.copyOf(options, 3)).out())
         .containsPattern("topics, worst seed +lost +duplicated +leaderless\n.* 0 +0 .*\n.* 2 +0 ")
         .containsPattern("groups, worst seed +stall +lag +reprocessed");
+  }
+
+  @Test
+  @Tag("system")
+  void theWorstSeedOfASweepHasTheLowestThroughput() {
+    String[] options = {
+      "--vary=system.config.loss=2", "--seeds=3", "--out=" + folder.resolve("out"), "--json"
+    };
+    List<Double> rates =
+        Pattern.compile("\"log_produced_per_s\": ([0-9.]+)")
+            .matcher(run("sweep", options).out())
+            .results()
+            .map(match -> Double.valueOf(match.group(1)))
+            .sorted()
+            .toList();
+
+    assertThat(rates).hasSize(3).doesNotHaveDuplicates();
+    assertThat(run("sweep", Arrays.copyOf(options, 3)).out())
+        .containsPattern(
+            "throughput, worst seed +produced .*\n.* "
+                + MetricUnit.PER_SECOND.format(rates.getFirst()));
   }
 }

@@ -8,6 +8,7 @@ import dev.faultline.protocols.kafka.results.KafkaMeasurements;
 import dev.faultline.protocols.kafka.results.KafkaMetric;
 import dev.faultline.protocols.kafka.results.KafkaMetricCalculator;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.EndToEndLatency;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.LagSample;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionTimeline;
@@ -113,7 +114,7 @@ public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
       LagSample lag = new LagSample(end / 2, 7);
       return new KafkaRunMetrics(
           List.of("a crash loses records"),
-          List.of(new TopicFigures("orders", written, lost, 0, 0, 0)),
+          List.of(new TopicFigures("orders", written, lost, 0, 0, 0, written)),
           List.of(new PartitionTimeline("orders-0", false, 1, 1, states, 0)),
           List.of(
               new GroupFigures(
@@ -129,7 +130,11 @@ public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
                   List.of(),
                   List.of(),
                   0,
-                  Optional.empty())));
+                  Optional.empty(),
+                  0,
+                  EndToEndLatency.NONE)),
+          100,
+          false);
     }
   }
 }

@@ -1,11 +1,9 @@
 package dev.faultline.scenario;
 
-import dev.faultline.figures.MetricUnit;
 import dev.faultline.metrics.MetricLimit;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.MetricThresholdAlias;
 import dev.faultline.metrics.MetricThresholdAlias.SubjectKey;
-import dev.faultline.metrics.Threshold;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
@@ -24,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * keys.
  */
 record MetricThresholdAliasCodec(MetricThresholdAlias alias) implements Codec<MetricThreshold> {
-  private record Written(MetricThresholdAlias.Limit figure, Threshold threshold) {}
+  private record Written(MetricThresholdAlias.Limit figure, MetricLimit limit) {}
 
   @Override
   public String what() {
@@ -58,7 +56,7 @@ record MetricThresholdAliasCodec(MetricThresholdAlias alias) implements Codec<Me
         Optional.of(alias),
         own.stream().flatMap(key -> keys.read(key, Codecs.TEXT).stream()).toList(),
         limit.figure().key(),
-        List.of(MetricLimit.of(limit.threshold())));
+        List.of(limit.limit()));
   }
 
   private OneOfCodec<Written> limits() {
@@ -69,17 +67,10 @@ record MetricThresholdAliasCodec(MetricThresholdAlias alias) implements Codec<Me
               figure.key(),
               figure.about(),
               written -> written.figure().equals(figure),
-              ThresholdCodecs.of(unitOf(figure.unit()))
-                  .as(threshold -> new Written(figure, threshold), Written::threshold));
+              ThresholdCodecs.limit(figure.unit())
+                  .as(limit -> new Written(figure, limit), Written::limit));
     }
     return limits;
-  }
-
-  private static Threshold.Unit unitOf(MetricUnit unit) {
-    if (unit == MetricUnit.NANOSECONDS) {
-      return Threshold.Unit.DURATION;
-    }
-    return unit == MetricUnit.SHARE ? Threshold.Unit.SHARE : Threshold.Unit.NUMBER;
   }
 
   private Stream<SubjectKey> subjectKeys() {
@@ -100,8 +91,7 @@ record MetricThresholdAliasCodec(MetricThresholdAlias alias) implements Codec<Me
     for (int i = 0; i < gate.subject().size(); i++) {
       entries.add(Tree.entry(figure.subject().get(i).key(), Tree.text(gate.subject().get(i))));
     }
-    Threshold threshold = Threshold.parse(gate.limits().getFirst().toString());
-    entries.add(limits().entry(new Written(figure, threshold)));
+    entries.add(limits().entry(new Written(figure, gate.limits().getFirst())));
     return Tree.mapping(entries);
   }
 

@@ -79,15 +79,20 @@ record MetricThresholdCodec() implements Codec<MetricThreshold> {
     return limits;
   }
 
-  /** Reads the notation of the other gates: {@code "<= 1GB"}. */
   private static List<MetricLimit> fromSymbol(Value value) {
-    String text = value.tree() instanceof Tree.Scalar scalar ? scalar.text().strip() : "";
+    return value.tree() instanceof Tree.Scalar scalar
+        ? parse(scalar.text()).stream().toList()
+        : List.of();
+  }
+
+  /** Reads the notation of the other gates: {@code "<= 1GB"}. */
+  static Optional<MetricLimit> parse(String written) {
+    String text = written.strip();
     return COMPARISONS.stream()
         .filter(comparison -> text.startsWith(comparison.symbol()))
-        .limit(1)
+        .findFirst()
         .map(comparison ->
-            new MetricLimit(comparison, text.substring(comparison.symbol().length()).strip()))
-        .toList();
+            new MetricLimit(comparison, text.substring(comparison.symbol().length()).strip()));
   }
 
   @Override

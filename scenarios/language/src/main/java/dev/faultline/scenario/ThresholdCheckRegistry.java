@@ -14,7 +14,6 @@ import dev.faultline.metrics.MessagesPerOperation;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.MetricThresholdAlias;
 import dev.faultline.metrics.OperationOutcomeThreshold;
-import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.WindowedThreshold;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
@@ -63,8 +62,8 @@ final class ThresholdCheckRegistry {
             .or(
                 ErrorBudgetThreshold.KEY,
                 ErrorBudgetThreshold.class,
-                ThresholdCodecs.of(Threshold.Unit.SHARE)
-                    .as(ErrorBudgetThreshold::new, ErrorBudgetThreshold::threshold))
+                ThresholdCodecs.SHARE.as(
+                    ErrorBudgetThreshold::new, ErrorBudgetThreshold::threshold))
             .or(
                 "executedTwice",
                 ExecutedTwice.class,

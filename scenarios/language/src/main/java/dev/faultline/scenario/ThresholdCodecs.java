@@ -1,5 +1,7 @@
 package dev.faultline.scenario;
 
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.metrics.MetricLimit;
 import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.Threshold.Unit;
 import dev.faultline.scenario.form.Codec;
@@ -23,18 +25,38 @@ public final class ThresholdCodecs {
           ThresholdCodecs::numberOrShare,
           Threshold::toString);
 
-  private static final Codec<Threshold> SHARE =
+  static final Codec<Threshold> SHARE =
       threshold(
           Unit.SHARE, "a share with a comparison such as \">= 99.9%\"", "[0-9]*\\.?[0-9]+ *%");
 
   private ThresholdCodecs() {}
 
-  static Codec<Threshold> of(Unit unit) {
-    return switch (unit) {
-      case DURATION -> DURATION;
-      case NUMBER -> NUMBER;
-      case SHARE -> SHARE;
-    };
+  /** Returns the codec for a limit on a duration, a share, a rate or a number. */
+  static Codec<MetricLimit> limit(MetricUnit unit) {
+    if (unit == MetricUnit.PER_SECOND) {
+      return rate(unit, "a rate with a comparison such as \">= 100/s\"");
+    }
+    if (unit == MetricUnit.BYTES_PER_SECOND) {
+      return rate(unit, "a bandwidth with a comparison such as \">= 5MB/s\"");
+    }
+    Codec<Threshold> plain = unit == MetricUnit.SHARE ? SHARE : NUMBER;
+    return (unit == MetricUnit.NANOSECONDS ? DURATION : plain)
+        .as(MetricLimit::of, limit -> Threshold.parse(limit.toString()));
+  }
+
+  private static Codec<MetricLimit> rate(MetricUnit unit, String what) {
+    return Codecs.text(
+        what,
+        "^ *(<=|>=|<|>) *[0-9.].*$",
+        text -> {
+          MetricLimit limit =
+              MetricThresholdCodec.parse(text)
+                  .orElseThrow(() ->
+                      new IllegalArgumentException("expected " + what + ", got '" + text + "'"));
+          limit.in(unit); // Throws if the amount has another unit.
+          return limit;
+        },
+        MetricLimit::toString);
   }
 
   /**

@@ -18,7 +18,7 @@ public interface MetricThresholdAlias {
   /**
    * A figure that the gate can limit.
    *
-   * @param unit a duration, a share, or a count or ratio
+   * @param unit a duration, a share, a rate, or a count or ratio
    * @param about its description in the schema
    * @param subject the keys that give the {@linkplain dev.faultline.figures.MetricSubject#names
    *     names of the subject}, in their order

@@ -2,6 +2,7 @@ package dev.faultline.protocols.kafka;
 
 import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogPosition;
+import dev.faultline.protocols.kafka.log.LogRecord.Data;
 import dev.faultline.protocols.kafka.log.LogRecord.Marker;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.log.RecordBatch;
@@ -140,6 +141,9 @@ public sealed interface KafkaFact extends Fact {
       return "deleted the segments of " + partition + " below offset " + logStartOffset;
     }
   }
+
+  /** The application passed a record to its producer. Reported only if a group reads the topic. */
+  record SendInvoked(TopicPartition partition, Data record) implements SilentFact {}
 
   /** A send succeeded. With {@code acks=0} its position is unknown, and given as the start. */
   record Acknowledged(TopicPartition partition, LogPosition end, RecordBatch batch)

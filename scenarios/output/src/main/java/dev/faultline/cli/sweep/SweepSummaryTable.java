@@ -213,11 +213,11 @@ record SweepSummaryTable(List<List<String>> rows) {
           .add(metric);
     }
     return tables.entrySet().stream()
-        .map(each -> highest(each.getKey(), each.getValue(), seeds))
+        .map(each -> worst(each.getKey(), each.getValue(), seeds))
         .toList();
   }
 
-  private static SweepSummaryTable highest(
+  private static SweepSummaryTable worst(
       String heading, List<Metric> metrics, SequencedMap<String, List<Measurements>> seeds) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(row(heading + ", worst seed", metrics.stream().map(Metric::key).toList(), ""));
@@ -225,7 +225,7 @@ record SweepSummaryTable(List<List<String>> rows) {
         rows.add(
             row(
                 name,
-                metrics.stream().map(each -> TabulatedMetrics.highest(each, runs)).toList(),
+                metrics.stream().map(each -> TabulatedMetrics.worst(each, runs)).toList(),
                 "")));
     return new SweepSummaryTable(rows);
   }

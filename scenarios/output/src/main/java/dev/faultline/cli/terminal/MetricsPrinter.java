@@ -161,7 +161,7 @@ final class MetricsPrinter {
     List<String> bounds = new ArrayList<>();
     for (int i = 0; i < runs.size(); i++) {
       Measurements run = runs.get(i);
-      table.column(headings.get(i), figure -> TabulatedMetrics.highest(figure, List.of(run)));
+      table.column(headings.get(i), figure -> TabulatedMetrics.worst(figure, List.of(run)));
       for (String reason : reasons(run.aliasedValues(), shown, MetricValue::isLowerBound)) {
         bounds.add(sides.get(i).name() + ": " + reason);
       }

@@ -7,6 +7,7 @@ import dev.faultline.node.Shutdown;
 import dev.faultline.protocols.kafka.producer.ProducerNode;
 import dev.faultline.protocols.kafka.producer.RecordsWorkloadService;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.function.Consumer;
@@ -71,6 +72,15 @@ class EmbeddedKafkaNode<M> implements Node<M>, ConnectionListener<M> {
     public void invoke(
         RecordsWorkloadService.Send send, Consumer<Outcome<RecordsWorkloadService.Sent>> done) {
       producer.invoke(send, done);
+    }
+
+    @Override
+    public void invoke(
+        RecordsWorkloadService.Send send,
+        long timeoutNanos,
+        OperationLabels labels,
+        Consumer<Outcome<RecordsWorkloadService.Sent>> done) {
+      producer.invoke(send, timeoutNanos, labels, done);
     }
   }
 }

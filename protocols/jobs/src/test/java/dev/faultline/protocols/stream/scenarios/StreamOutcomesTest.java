@@ -21,7 +21,10 @@ import dev.faultline.protocols.stream.connector.SinkFact.ResultWritten;
 import dev.faultline.protocols.stream.history.KeyedWindow;
 import dev.faultline.protocols.stream.metrics.StreamJobMetricCollector;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.simulation.RunResult;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -229,5 +232,23 @@ class StreamOutcomesTest {
   void theSummarySaysThatTheImpactIsThatOfTheInput() {
     assertThat(run(CRASH).result().measurements().notes())
         .anyMatch(note -> note.contains("impact are those of the writes to the input topic"));
+  }
+
+  @Test
+  void theClientsNameThePartitionsAndErrorsOfTheirSends() {
+    RunResult result =
+        JobRun.run(
+                "calm",
+                "duration=30s",
+                "workload.timeout=2s",
+                "faults=[{ at: 2s, for: 26s, partition: [[b1], [clients]] }]",
+                CONFIG + "producer.request.timeout.ms=1s")
+            .result();
+    ServiceLevels levels = result.traffic().serviceLevels();
+
+    assertThat(levels.failures(0, result.duration()))
+        .anyMatch(count -> count.reason().error().equals(Optional.of("NetworkException")));
+    assertThat(levels.outages())
+        .anyMatch(outage -> outage.subject().name().startsWith("partition "));
   }
 }

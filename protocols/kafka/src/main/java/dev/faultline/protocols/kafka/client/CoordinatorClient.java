@@ -4,6 +4,7 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.config.ClientConfig;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.protocols.kafka.rpc.Backoff;
+import dev.faultline.protocols.kafka.rpc.ClientConnection;
 import dev.faultline.protocols.kafka.rpc.NetworkClient;
 import dev.faultline.protocols.kafka.rpc.OneShotTimeoutPool;
 import dev.faultline.protocols.kafka.rpc.Request.CoordinatorRequest;
@@ -11,6 +12,7 @@ import dev.faultline.protocols.kafka.rpc.Request.ToCoordinator;
 import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -23,6 +25,7 @@ public final class CoordinatorClient {
   private final Duration requestTimeout;
   private final Backoff backoff;
   private final OneShotTimeoutPool retries;
+  private Consumer<String> onRetriableError = name -> {};
 
   public CoordinatorClient(
       Context<?> context,
@@ -43,6 +46,11 @@ public final class CoordinatorClient {
     return partition;
   }
 
+  /** Sets who is told Kafka's name for each error after which a request may be retried. */
+  public void onRetriableError(Consumer<String> listener) {
+    onRetriableError = listener;
+  }
+
   /** Like the other overload, with {@code request.timeout.ms}. */
   public void call(CoordinatorRequest request, BooleanSupplier retry, Consumer<Response> done) {
     call(request, requestTimeout, retry, done);
@@ -58,12 +66,15 @@ public final class CoordinatorClient {
       Duration timeout,
       BooleanSupplier retry,
       Consumer<Response> done) {
+    Optional<ClientConnection> coordinator = metadata.leader(partition).flatMap(network::reachable);
     Consumer<Response> received =
         response -> {
           if (!response.error().isRetriable()) {
             done.accept(response);
             return;
           }
+          onRetriableError.accept(
+              coordinator.isPresent() ? response.error().label() : "CoordinatorNotAvailable");
           if (response.error().invalidatesMetadata()) {
             metadata.requestUpdate();
           }
@@ -77,15 +88,12 @@ public final class CoordinatorClient {
                 }
               });
         };
-    metadata
-        .leader(partition)
-        .flatMap(network::reachable)
-        .ifPresentOrElse(
-            connection ->
-                connection.send(
-                    new ToCoordinator(request, partition, metadata.state(partition).leaderEpoch()),
-                    timeout,
-                    received),
-            () -> received.accept(StatusResponse.NOT_COORDINATOR));
+    coordinator.ifPresentOrElse(
+        connection ->
+            connection.send(
+                new ToCoordinator(request, partition, metadata.state(partition).leaderEpoch()),
+                timeout,
+                received),
+        () -> received.accept(StatusResponse.NOT_COORDINATOR));
   }
 }

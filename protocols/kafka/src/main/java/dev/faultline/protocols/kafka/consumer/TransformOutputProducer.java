@@ -2,10 +2,12 @@ package dev.faultline.protocols.kafka.consumer;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
+import dev.faultline.protocols.kafka.KafkaFact.SendInvoked;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
 import dev.faultline.protocols.kafka.client.CoordinatorClient;
 import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.log.LogRecord.Data;
+import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.protocols.kafka.producer.SendOutcome;
 import dev.faultline.protocols.kafka.producer.Sender;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The producing half of a consume-transform-produce loop: one output for each input record. */
 final class TransformOutputProducer implements TransactionManager.Listener {
+  private final Context<?> context;
+  private final ClusterLayout layout;
   private final Sender sender;
   private final @Nullable TransactionManager transactions;
   private final List<TopicPartition> partitions;
@@ -35,6 +39,8 @@ final class TransformOutputProducer implements TransactionManager.Listener {
       KafkaClusterSetup setup,
       ResolvedConsumerGroup group,
       Consumer<Boolean> onFinished) {
+    this.context = context;
+    this.layout = setup.layout();
     this.onFinished = onFinished;
     this.sender = new Sender(context, setup, group.producer());
     this.partitions = setup.layout().partitions(group.output().orElseThrow().name());
@@ -62,6 +68,9 @@ final class TransformOutputProducer implements TransactionManager.Listener {
     TopicPartition target = partitions.get(input.partition().id() % partitions.size());
     for (long offset = input.from(); offset < input.end().offset() && !failed; offset++) {
       Data output = new Data(input.partition().id(), Math.toIntExact(offset));
+      if (layout.isConsumed(target)) {
+        context.report(new SendInvoked(target, output));
+      }
       if (transactions == null) {
         sender.send(target, output, delivery -> failed |= delivery != SendOutcome.ACKNOWLEDGED);
       } else {

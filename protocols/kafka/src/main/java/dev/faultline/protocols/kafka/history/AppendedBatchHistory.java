@@ -5,6 +5,7 @@ import dev.faultline.protocols.kafka.log.LogPosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Every batch that any leader of a partition appended. Each epoch branches off an earlier one. */
 public final class AppendedBatchHistory {
@@ -50,6 +51,15 @@ public final class AppendedBatchHistory {
   public LogEntry entryBefore(LogPosition position) {
     List<LogEntry> branch = epochs.get(position.epoch());
     return branch.get(LogEntry.indexOf(branch, position.offset() - 1));
+  }
+
+  /** Returns the batch with the records from an offset up to a position; null unless added. */
+  public @Nullable LogEntry entryWith(long from, LogPosition end) {
+    List<LogEntry> branch = end.epoch() < epochs.size() ? epochs.get(end.epoch()) : List.of();
+    int index = LogEntry.indexOf(branch, end.offset() - 1);
+    return index < branch.size() && branch.get(index).baseOffset() <= from
+        ? branch.get(index)
+        : null;
   }
 
   /** Visits the batches of a log from an offset on, in order. */

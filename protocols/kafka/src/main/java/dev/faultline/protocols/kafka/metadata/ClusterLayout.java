@@ -1,10 +1,12 @@
 package dev.faultline.protocols.kafka.metadata;
 
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,7 +20,9 @@ public final class ClusterLayout {
   private final List<TopicPartition> partitions = new ArrayList<>();
   private final List<ResolvedTopicConfig> topics = new ArrayList<>();
   private final List<List<NodeId>> replicas = new ArrayList<>();
+  private final List<List<MetricSubject>> subjects = new ArrayList<>();
   private final Map<String, List<TopicPartition>> byTopic = new HashMap<>();
+  private final BitSet consumed = new BitSet();
   private final MetadataImage initialImage;
 
   public ClusterLayout(ResolvedClusterConfig plan) {
@@ -36,12 +40,18 @@ public final class ClusterLayout {
 
   private void add(ResolvedTopicConfig topic) {
     int first = partitions.size();
+    MetricSubject whole = MetricSubject.of("topic", topic.name());
     for (int i = 0; i < topic.partitions(); i++) {
       partitions.add(new TopicPartition(topic.name() + "-" + i, first + i));
       topics.add(topic);
+      MetricSubject part = MetricSubject.of("partition", partitions.getLast().name());
+      subjects.add(plan.inputs().size() == 1 ? List.of(part) : List.of(whole, part));
       replicas.add(place(first + i, topic.replicationFactor()));
     }
     byTopic.put(topic.name(), List.copyOf(partitions.subList(first, partitions.size())));
+    if (plan.groups().stream().anyMatch(group -> group.topic().name().equals(topic.name()))) {
+      consumed.set(first, partitions.size());
+    }
   }
 
   /**
@@ -79,6 +89,16 @@ public final class ClusterLayout {
 
   public ResolvedTopicConfig topic(TopicPartition partition) {
     return topics.get(partition.id());
+  }
+
+  /** Returns whether a consumer group reads a partition. */
+  public boolean isConsumed(TopicPartition partition) {
+    return consumed.get(partition.id());
+  }
+
+  /** Returns the subjects of a send. A topic that gets all sends is not a subject of its own. */
+  public List<MetricSubject> subjects(TopicPartition partition) {
+    return subjects.get(partition.id());
   }
 
   /** Returns the brokers that store a partition, the preferred leader first. */

@@ -102,7 +102,8 @@ final class ConsumerBacklog {
     extendStall(end);
   }
 
-  void processed(long from, LogPosition end, long time) {
+  /** Returns how many of the records were processed for the first time. */
+  int processed(long from, LogPosition end, long time) {
     BitSet offsets = doneIn(end.epoch());
     int first = Math.toIntExact(from);
     int last = Math.toIntExact(end.offset());
@@ -114,6 +115,7 @@ final class ConsumerBacklog {
     if (!waiting.isEmpty() && waiting.getFirst().leaderEpoch() <= end.epoch()) {
       advanceTo(end.offset(), time);
     }
+    return last - first - again;
   }
 
   /** Records that the group has reached an offset, by processing or by moving its position. */

@@ -12,6 +12,7 @@ import dev.faultline.protocols.kafka.KafkaFact.Resumed;
 import dev.faultline.protocols.kafka.config.BrokerConfig;
 import dev.faultline.protocols.kafka.config.RebalanceProtocol;
 import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
+import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.protocols.kafka.results.KafkaMetricCalculator;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
@@ -38,6 +39,9 @@ final class ConsumerGroupMetricCollector {
   private record Owner(NodeId node, int generation) {}
 
   private final ResolvedConsumerGroup group;
+  private final List<PartitionMetricCollector> partitions;
+  private final TopicMetricCollector topic;
+  private final EndToEndLatencyCollector latency = new EndToEndLatencyCollector();
   private final ConsumerLagSeries lag;
   private final long formedBy;
   private final Map<TopicPartition, ConsumerBacklog> backlogs = new LinkedHashMap<>();
@@ -48,7 +52,9 @@ final class ConsumerGroupMetricCollector {
   private final Map<TopicPartition, Long> unassignedSince = new TreeMap<>();
   private final List<PartitionSpan> unassigned = new ArrayList<>();
   private final List<Rebalance> rebalances = new ArrayList<>();
+  private final long warmUp;
   private final long duration;
+  private long consumed;
   private @Nullable Rebalance ongoing;
   private long evictions;
 
@@ -58,11 +64,16 @@ final class ConsumerGroupMetricCollector {
   ConsumerGroupMetricCollector(
       ResolvedConsumerGroup group,
       BrokerConfig broker,
+      TopicMetricCollector topic,
       List<PartitionMetricCollector> partitions,
       long warmUp,
       long duration) {
     this.group = group;
+    this.topic = topic;
+    this.partitions = partitions;
+    this.warmUp = warmUp;
     this.duration = duration;
+    topic.readers.add(latency);
     this.lag = new ConsumerLagSeries(warmUp, duration);
     // Without faults, a group forms in two initial delays or, under KIP-848, two heartbeats.
     Duration step =
@@ -81,8 +92,7 @@ final class ConsumerGroupMetricCollector {
 
   void on(GroupFact fact, NodeId node, long time) {
     switch (fact) {
-      case Processed records ->
-          backlog(records.partition()).processed(records.from(), records.end(), time);
+      case Processed records -> processed(records, time);
       case Resumed resumed -> backlog(resumed.partition()).advanceTo(resumed.offset(), time);
       case PositionReset reset -> backlog(reset.partition()).advanceTo(reset.to(), time);
       case Assigned assigned ->
@@ -94,6 +104,19 @@ final class ConsumerGroupMetricCollector {
         evicted = ongoing == null ? node : null;
       }
       case MemberSessionExpired expired -> {}
+    }
+  }
+
+  private void processed(Processed records, long time) {
+    int fresh = backlog(records.partition()).processed(records.from(), records.end(), time);
+    if (time >= warmUp && time < duration) {
+      consumed += fresh;
+    }
+    // The partitions of a topic have consecutive ids.
+    int index = records.partition().id() - partitions.getFirst().partition.id();
+    LogEntry entry = partitions.get(index).tree.entryWith(records.from(), records.end());
+    if (entry != null) {
+      latency.processed(entry, records.from(), records.end().offset(), time);
     }
   }
 
@@ -189,7 +212,9 @@ final class ConsumerGroupMetricCollector {
         new ConsumerLagDiagnosis(group, backlogs.size())
             .explain(
                 evictions,
-                1e9 * (double) sum(backlog -> backlog.arrived) / (double) Math.min(end, duration)));
+                1e9 * (double) sum(backlog -> backlog.arrived) / (double) Math.min(end, duration)),
+        consumed,
+        latency.finish(topic::isAcknowledged, end));
   }
 
   private long sum(ToLongFunction<ConsumerBacklog> figure) {

@@ -6,6 +6,7 @@ import dev.faultline.figures.Metric;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.GroupFact;
 import dev.faultline.protocols.kafka.KafkaFact.ReplicationFact;
+import dev.faultline.protocols.kafka.KafkaFact.SendInvoked;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
 import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
@@ -30,6 +31,8 @@ import java.util.stream.Stream;
 
 /** Passes the facts of a run to the meters of its partitions, topics and groups. */
 public final class KafkaMetricCollector implements LostWritesMetricCollector {
+  private static final long SLOW_SEND_NANOS = 1_000_000_000;
+
   private final ClusterLayout layout;
   private final long warmUpNanos;
   private final long durationNanos;
@@ -40,6 +43,8 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
   /** The batches of each producer's open transaction. */
   private final Map<NodeId, List<Acknowledged>> transactions = new HashMap<>();
 
+  private boolean hasDisruptedSends;
+
   public KafkaMetricCollector(ClusterLayout layout, long warmUpNanos, long durationNanos) {
     this.layout = layout;
     this.warmUpNanos = warmUpNanos;
@@ -48,12 +53,16 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
         layout.partitions().stream()
             .map(each -> new PartitionMetricCollector(each, layout.initialImage().partition(each)))
             .toList();
+    userTopics()
+        .forEach(topic ->
+            topics.put(topic.name(), new TopicMetricCollector(warmUpNanos, durationNanos)));
     for (ResolvedConsumerGroup group : layout.plan().groups()) {
       groups.put(
           group.name(),
           new ConsumerGroupMetricCollector(
               group,
               layout.plan().config().broker(),
+              topic(group.topic()),
               partitionsOf(group.topic()),
               warmUpNanos,
               durationNanos));
@@ -64,26 +73,36 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
   public void on(Fact fact, NodeId node, long time) {
     if (fact instanceof ReplicationFact replication) {
       partitions.get(replication.partition().id()).on(replication, node, time);
+    } else if (fact instanceof SendInvoked send) {
+      topic(layout.topic(send.partition())).sent(send.record(), time);
     } else if (fact instanceof Acknowledged ack && ack.batch().transactional()) {
       transactions.computeIfAbsent(node, first -> new ArrayList<>()).add(ack);
     } else if (fact instanceof Acknowledged ack) {
-      topic(layout.topic(ack.partition())).acknowledged(ack.batch());
+      topic(layout.topic(ack.partition())).acknowledged(ack.batch(), time);
     } else if (fact instanceof GroupFact ofGroup) {
       Objects.requireNonNull(groups.get(ofGroup.group())).on(ofGroup, node, time);
     } else if (fact instanceof TransactionEnded end) {
-      endTransaction(node, end.outcome());
+      endTransaction(node, end.outcome(), time);
     } else if (fact instanceof Crashed) {
-      endTransaction(node, TransactionOutcome.UNKNOWN);
+      endTransaction(node, TransactionOutcome.UNKNOWN, time);
       partitions.forEach(partition -> partition.stopped(node, time));
       groups.values().forEach(group -> group.stopped(node, time));
     }
   }
 
-  private void endTransaction(NodeId producer, TransactionOutcome outcome) {
+  @Override
+  public void onOperation(long scheduled, long ended, boolean succeeded) {
+    // The end of a run cuts off the sends that are in progress, which is no failure.
+    boolean failed = !succeeded && ended < durationNanos;
+    hasDisruptedSends |=
+        scheduled >= warmUpNanos && (failed || ended - scheduled > SLOW_SEND_NANOS);
+  }
+
+  private void endTransaction(NodeId producer, TransactionOutcome outcome, long time) {
     for (Acknowledged ack : transactions.getOrDefault(producer, List.of())) {
       TopicMetricCollector topic = topic(layout.topic(ack.partition()));
       switch (outcome) {
-        case COMMITTED -> topic.acknowledged(ack.batch());
+        case COMMITTED -> topic.acknowledged(ack.batch(), time);
         case ABORTED -> topic.aborted(ack.batch());
         case UNKNOWN -> {}
       }
@@ -130,7 +149,9 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
         ConfiguredGuarantees.of(layout.plan()),
         userTopics().map(topic -> topic(topic).figures(topic.name(), partitionsOf(topic))).toList(),
         partitions.stream().map(each -> each.timeline(layout.topic(each.partition))).toList(),
-        groups.values().stream().map(group -> group.figures(end)).toList());
+        groups.values().stream().map(group -> group.figures(end)).toList(),
+        layout.plan().config().recordBytes(),
+        hasDisruptedSends);
   }
 
   private Stream<ResolvedTopicConfig> userTopics() {
@@ -138,7 +159,7 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
   }
 
   private TopicMetricCollector topic(ResolvedTopicConfig topic) {
-    return topics.computeIfAbsent(topic.name(), first -> new TopicMetricCollector());
+    return Objects.requireNonNull(topics.get(topic.name()));
   }
 
   private List<PartitionMetricCollector> partitionsOf(ResolvedTopicConfig topic) {

@@ -38,7 +38,8 @@ final class PartitionMetricCollector {
   /** The records that wait for each group that consumes the partition. */
   final List<ConsumerBacklog> backlogs = new ArrayList<>();
 
-  private final AppendedBatchHistory tree = new AppendedBatchHistory();
+  final AppendedBatchHistory tree = new AppendedBatchHistory();
+
   private final NodeIdMap<LogPosition> ends = new NodeIdMap<>();
   private final List<ReplicationState> states = new ArrayList<>();
   private final OpenTransactions open = new OpenTransactions();

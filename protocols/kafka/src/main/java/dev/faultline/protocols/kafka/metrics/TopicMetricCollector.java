@@ -8,19 +8,51 @@ import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.LogRecord.Data;
 import dev.faultline.protocols.kafka.log.RecordBatch;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.TopicFigures;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /** Compares what the producers of a topic were told with what its logs finally hold. */
 final class TopicMetricCollector {
+  /** The latency of each group that reads the topic. */
+  final List<EndToEndLatencyCollector> readers = new ArrayList<>();
+
+  private final long warmUp;
+  private final long duration;
+  private final RecordBitSet sent = new RecordBitSet();
   private final RecordBitSet acknowledged = new RecordBitSet();
   private final Set<RecordBatch> aborted = new HashSet<>();
+  private long produced;
 
-  void acknowledged(RecordBatch batch) {
-    for (LogRecord record : batch.records()) {
-      acknowledged.add((Data) record);
+  TopicMetricCollector(long warmUp, long duration) {
+    this.warmUp = warmUp;
+    this.duration = duration;
+  }
+
+  /** A group that processes an input again sends its output again; the first send counts. */
+  void sent(Data record, long time) {
+    if (sent.add(record) && isMeasured(time)) {
+      for (EndToEndLatencyCollector reader : readers) {
+        reader.sent(record, time);
+      }
     }
+  }
+
+  void acknowledged(RecordBatch batch, long time) {
+    for (LogRecord record : batch.records()) {
+      if (acknowledged.add((Data) record) && isMeasured(time)) {
+        produced++;
+      }
+    }
+  }
+
+  boolean isAcknowledged(Data record) {
+    return acknowledged.contains(record);
+  }
+
+  private boolean isMeasured(long time) {
+    return time >= warmUp && time < duration;
   }
 
   void aborted(RecordBatch batch) {
@@ -36,7 +68,8 @@ final class TopicMetricCollector {
         acknowledged.size() - scan.found,
         scan.duplicated,
         scan.reordered,
-        scan.abortedVisible);
+        scan.abortedVisible,
+        produced);
   }
 
   private final class Scan {

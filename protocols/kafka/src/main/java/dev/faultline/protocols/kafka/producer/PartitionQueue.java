@@ -8,7 +8,7 @@ import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A producer's incomplete batches for one partition, and their sequence numbers (KIP-98). */
@@ -23,6 +23,7 @@ final class PartitionQueue {
   private long batches;
   private int nextSequence;
   private boolean hasSequenceGap;
+  private @Nullable String lastError;
 
   PartitionQueue(TopicPartition partition, ProducerConfig config, int batchRecords) {
     this.partition = partition;
@@ -38,14 +39,37 @@ final class PartitionQueue {
     return batch.records.size() >= batchRecords;
   }
 
-  ProducerBatch append(LogRecord record, Consumer<SendOutcome> callback, long now) {
+  ProducerBatch append(LogRecord record, SendCallback callback, long now) {
     if (unsent.isEmpty() || isFull(unsent.getLast())) {
       unsent.addLast(new ProducerBatch(this, batches++, now));
     }
     ProducerBatch batch = unsent.getLast();
     batch.records.add(record);
     batch.callbacks.add(callback);
+    if (lastError != null) {
+      callback.error(lastError);
+    }
     return batch;
+  }
+
+  /**
+   * Reports an error to all sends, because those behind a failed batch wait for the same reason.
+   */
+  void reportError(String name) {
+    if (!isEmpty() && !name.equals(lastError)) {
+      lastError = name;
+      sent.forEach(batch -> batch.reportError(name));
+      unsent.forEach(batch -> batch.reportError(name));
+    }
+  }
+
+  /** Returns the latest error since a batch was last acknowledged or the queue was empty. */
+  Optional<String> lastError() {
+    return Optional.ofNullable(lastError);
+  }
+
+  void clearError() {
+    lastError = null;
   }
 
   /** Returns the batch to send next, or null if the queue must wait for a response. */
@@ -110,5 +134,8 @@ final class PartitionQueue {
 
   void remove(ProducerBatch batch) {
     (batch.closed == null ? unsent : sent).remove(batch);
+    if (isEmpty()) {
+      clearError();
+    }
   }
 }

@@ -4,7 +4,6 @@ import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The records for one partition that a producer sends, retries and completes together. */
@@ -13,7 +12,7 @@ final class ProducerBatch {
   final long number;
   final long createdAt;
   final List<LogRecord> records = new ArrayList<>();
-  final List<Consumer<SendOutcome>> callbacks = new ArrayList<>();
+  final List<SendCallback> callbacks = new ArrayList<>();
 
   /** The batch as it is sent; null while it still takes records. */
   @Nullable RecordBatch closed;
@@ -34,5 +33,9 @@ final class ProducerBatch {
     this.queue = queue;
     this.number = number;
     this.createdAt = createdAt;
+  }
+
+  void reportError(String name) {
+    callbacks.forEach(callback -> callback.error(name));
   }
 }

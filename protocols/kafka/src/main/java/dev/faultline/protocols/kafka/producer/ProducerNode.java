@@ -6,11 +6,13 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Shutdown;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
+import dev.faultline.protocols.kafka.KafkaFact.SendInvoked;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.LogRecord.Data;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.ArrayList;
@@ -33,7 +35,19 @@ public final class ProducerNode
   private record Write(
       TopicPartition partition,
       LogRecord record,
-      Consumer<Outcome<RecordsWorkloadService.Sent>> done) {
+      OperationLabels labels,
+      Consumer<Outcome<RecordsWorkloadService.Sent>> done)
+      implements SendCallback {
+    @Override
+    public void completed(SendOutcome outcome) {
+      complete(outcome, "not delivered");
+    }
+
+    @Override
+    public void error(String name) {
+      labels.error(name);
+    }
+
     void complete(SendOutcome delivery, String failure) {
       done.accept(
           switch (delivery) {
@@ -55,6 +69,11 @@ public final class ProducerNode
   private final List<Write> inTransaction = new ArrayList<>();
   private final List<Write> queued = new ArrayList<>();
   private boolean acceptsWrites;
+  private boolean abortsOnPurpose;
+
+  /** The latest error since the current transaction began. All open sends wait for its end. */
+  private @Nullable String transactionError;
+
   private long source;
   private int records;
   private @Nullable Shutdown shutdown;
@@ -92,17 +111,31 @@ public final class ProducerNode
   @Override
   public void invoke(
       RecordsWorkloadService.Send send, Consumer<Outcome<RecordsWorkloadService.Sent>> done) {
+    invoke(send, Long.MAX_VALUE, new OperationLabels(), done);
+  }
+
+  @Override
+  public void invoke(
+      RecordsWorkloadService.Send send,
+      long timeoutNanos,
+      OperationLabels labels,
+      Consumer<Outcome<RecordsWorkloadService.Sent>> done) {
     List<TopicPartition> topic = topics.get(records % topics.size());
-    Write write =
-        new Write(
-            topic.get(Partitioner.partition(send.key(), topic.size())),
-            factory.create(send.key(), new Data(source, records++)),
-            done);
+    TopicPartition partition = topic.get(Partitioner.partition(send.key(), topic.size()));
+    Data identity = new Data(source, records++);
+    Write write = new Write(partition, factory.create(send.key(), identity), labels, done);
+    setup.layout().subjects(partition).forEach(labels::subject);
+    if (setup.layout().isConsumed(partition)) {
+      context.report(new SendInvoked(partition, identity));
+    }
+    if (transactionError != null) {
+      write.error(transactionError);
+    }
     if (shutdown != null) {
+      write.error("IllegalStateException (producer closed)");
       write.complete(SendOutcome.FAILED, "closed");
     } else if (transactions == null) {
-      sender.send(
-          write.partition(), write.record(), delivery -> write.complete(delivery, "not delivered"));
+      sender.send(partition, write.record(), write);
     } else if (acceptsWrites) {
       addToTransaction(write);
     } else {
@@ -120,13 +153,24 @@ public final class ProducerNode
 
   private void endTransaction() {
     acceptsWrites = false;
-    Objects.requireNonNull(transactions)
-        .end(context.random().nextDouble() >= setup.config().aborts().value());
+    abortsOnPurpose = context.random().nextDouble() < setup.config().aborts().value();
+    Objects.requireNonNull(transactions).end(!abortsOnPurpose);
+  }
+
+  @Override
+  public void error(String name) {
+    if (!name.equals(transactionError)) {
+      transactionError = name;
+      inTransaction.forEach(write -> write.error(name));
+      queued.forEach(write -> write.error(name));
+    }
   }
 
   @Override
   public void ready() {
     acceptsWrites = true;
+    abortsOnPurpose = false;
+    transactionError = null;
     queued.forEach(this::addToTransaction);
     queued.clear();
     exitIfIdle();
@@ -142,6 +186,9 @@ public final class ProducerNode
           case ABORTED -> SendOutcome.FAILED;
           case UNKNOWN -> SendOutcome.UNKNOWN;
         };
+    if (abortsOnPurpose) {
+      inTransaction.forEach(write -> write.error("TransactionAborted"));
+    }
     inTransaction.forEach(write -> write.complete(delivery, "aborted"));
     inTransaction.clear();
   }

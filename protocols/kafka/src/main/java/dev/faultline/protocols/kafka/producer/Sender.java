@@ -34,13 +34,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Collects records into batches, sends them to the leaders, and retries until they expire. */
 public final class Sender {
   /** The bytes of {@code batch.size} that the header of a batch takes. */
   private static final int BATCH_OVERHEAD = 61;
+
+  private static final String EXPIRED = "TimeoutException";
+  private static final String NO_LEADER = "LeaderNotAvailable";
 
   private final Context<?> context;
   private final ProducerConfig config;
@@ -105,7 +107,7 @@ public final class Sender {
     producer = next;
   }
 
-  public void send(TopicPartition partition, LogRecord record, Consumer<SendOutcome> callback) {
+  public void send(TopicPartition partition, LogRecord record, SendCallback callback) {
     PartitionQueue queue = queues.computeIfAbsent(partition, this::newQueue);
     ProducerBatch batch = queue.append(record, callback, context.nanoTime());
     if (batch.records.size() == 1) {
@@ -147,10 +149,14 @@ public final class Sender {
   }
 
   private void route(PartitionQueue queue) {
-    if (!queue.isEmpty()) {
-      metadata
-          .leader(queue.partition)
-          .ifPresent(leader -> destinations.computeIfAbsent(leader, Destination::new).add(queue));
+    if (queue.isEmpty()) {
+      return;
+    }
+    Optional<NodeId> leader = metadata.leader(queue.partition);
+    if (leader.isPresent()) {
+      destinations.computeIfAbsent(leader.get(), Destination::new).add(queue);
+    } else if (metadata.state(queue.partition).leader().isEmpty()) {
+      queue.reportError(NO_LEADER);
     }
   }
 
@@ -163,7 +169,11 @@ public final class Sender {
     if (!isReady) {
       metadata.requestUpdate();
     }
-    destinations.computeIfAbsent(broker, Destination::new).wake();
+    Destination destination = destinations.computeIfAbsent(broker, Destination::new);
+    if (!isReady) {
+      destination.waiting.forEach(queue -> queue.reportError(ErrorCode.NETWORK_EXCEPTION.label()));
+    }
+    destination.wake();
   }
 
   /** A broker, with the non-empty queues of the partitions that it leads. */
@@ -179,6 +189,9 @@ public final class Sender {
 
     void add(PartitionQueue queue) {
       waiting.add(queue);
+      if (connection.failures() > 0) {
+        queue.reportError(ErrorCode.NETWORK_EXCEPTION.label());
+      }
       wake();
     }
 
@@ -282,11 +295,18 @@ public final class Sender {
     batch.mayBeWritten |= error != ErrorCode.NOT_ENOUGH_REPLICAS;
     if (result != null && error == ErrorCode.NONE) {
       acknowledge(batch, result.end());
-    } else if (batch.attempts <= config.retries()
+      return;
+    }
+    // A batch that is out of order behind a failed one does not say why that one failed.
+    if (error != ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER || batch.wasOldest) {
+      batch.queue.reportError(error.label());
+    }
+    if (batch.attempts <= config.retries()
         && (error.isRetriable() || (result != null && resolvesSequence(batch, result)))) {
       batch.retryAt = context.nanoTime() + backoff.nanos(batch.attempts - 1, context.random());
       route(batch.queue);
     } else {
+      batch.reportError(error.label());
       fail(batch);
     }
   }
@@ -313,13 +333,27 @@ public final class Sender {
         expiry.restart(left);
         return;
       }
-      fail(batches.getFirst());
+      ProducerBatch expired = batches.getFirst();
+      expired.reportError(expiryError(expired));
+      fail(expired);
     }
+  }
+
+  /**
+   * Keeps the cause of an expiry. The figures already say of an unknown outcome that it timed out.
+   */
+  private static String expiryError(ProducerBatch batch) {
+    return batch
+        .queue
+        .lastError()
+        .map(cause -> failure(batch) == SendOutcome.UNKNOWN ? cause : EXPIRED + " after " + cause)
+        .orElse(EXPIRED);
   }
 
   private void acknowledge(ProducerBatch batch, LogPosition end) {
     context.report(
         new Acknowledged(batch.queue.partition, end, Objects.requireNonNull(batch.closed)));
+    batch.queue.clearError();
     complete(batch, SendOutcome.ACKNOWLEDGED);
   }
 
@@ -328,9 +362,12 @@ public final class Sender {
       if (batch.closed != null) {
         context.report(new SendFailed(batch.queue.partition, batch.closed.producer()));
       }
-      complete(
-          batch, batch.inFlight || batch.mayBeWritten ? SendOutcome.UNKNOWN : SendOutcome.FAILED);
+      complete(batch, failure(batch));
     }
+  }
+
+  private static SendOutcome failure(ProducerBatch batch) {
+    return batch.inFlight || batch.mayBeWritten ? SendOutcome.UNKNOWN : SendOutcome.FAILED;
   }
 
   private void complete(ProducerBatch batch, SendOutcome outcome) {
@@ -343,8 +380,8 @@ public final class Sender {
       context.report(new WorkPending(false));
     }
     route(batch.queue);
-    for (Consumer<SendOutcome> callback : batch.callbacks) {
-      callback.accept(outcome);
+    for (SendCallback callback : batch.callbacks) {
+      callback.completed(outcome);
     }
     notifyIfFlushed();
   }

@@ -37,6 +37,9 @@ public final class TransactionManager {
     void ready();
 
     void ended(TransactionOutcome outcome);
+
+    /** Receives Kafka's name for an error that delays the transaction, or is about to end it. */
+    default void error(String name) {}
   }
 
   private final Context<?> context;
@@ -67,6 +70,7 @@ public final class TransactionManager {
     this.timeout = setup.config().producer().transactionTimeout();
     this.addsPartitionsImplicitly = setup.broker().bumpsEpochPerTransaction();
     this.coordinator = sender.coordinator(setup.layout().transactionsPartition(id));
+    coordinator.onRetriableError(listener::error);
   }
 
   public void initialize() {
@@ -79,18 +83,27 @@ public final class TransactionManager {
   }
 
   public void send(TopicPartition partition, LogRecord record) {
-    long transaction = number;
-    whenAdded(
-        partition,
-        () ->
-            sender.send(
-                partition,
-                record,
-                delivery -> {
-                  if (delivery != SendOutcome.ACKNOWLEDGED && transaction == number) {
-                    fail();
-                  }
-                }));
+    SendCallback callback = new TransactionalSend();
+    whenAdded(partition, () -> sender.send(partition, record, callback));
+  }
+
+  /** Passes what happens to a send on to its transaction, unless that has ended. */
+  private final class TransactionalSend implements SendCallback {
+    private final long transaction = number;
+
+    @Override
+    public void completed(SendOutcome outcome) {
+      if (outcome != SendOutcome.ACKNOWLEDGED && transaction == number) {
+        fail();
+      }
+    }
+
+    @Override
+    public void error(String name) {
+      if (transaction == number) {
+        listener.error(name);
+      }
+    }
   }
 
   /** Commits or aborts, once all records are acknowledged. */
@@ -164,6 +177,7 @@ public final class TransactionManager {
           if (transaction == number && response.error() == ErrorCode.NONE) {
             succeeded.accept(response);
           } else if (transaction == number) {
+            listener.error(response.error().label());
             fail();
           }
         });

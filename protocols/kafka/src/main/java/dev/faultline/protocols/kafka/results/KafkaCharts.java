@@ -87,7 +87,9 @@ record KafkaCharts(KafkaMetricCalculator log) {
     }
     panels.add(
         Panel.Timeline.ofStates(
-            "Leader and in-sync replicas (ISR) of " + selection.aboutLanes(),
+            (log.hidesDisruptedSends() ? "Leader, reachable or not," : "Leader")
+                + " and in-sync replicas (ISR) of "
+                + selection.aboutLanes(),
             selection.lanes().stream().flatMap(lane -> lane.intervals().stream()).toList(),
             PartitionLeaderTimeline.STATES));
     return Chart.ofRun("partitions", replication(), panels, visibleEnd());
@@ -96,12 +98,16 @@ record KafkaCharts(KafkaMetricCalculator log) {
   /** A loss comes first: an isolated leader loses records without any time being leaderless. */
   private String replication() {
     long lost = log.amount(KafkaMetric.LOST);
-    return lost > 0
-        ? KafkaSummaryFormatter.words(log, KafkaMetric.LOST)
-            + NumberFormats.plural(lost, " acknowledged record lost", " acknowledged records lost")
-        : KafkaMetric.LEADERLESS.metric().description()
-            + " is "
-            + KafkaSummaryFormatter.words(log, KafkaMetric.LEADERLESS);
+    if (lost > 0) {
+      return KafkaSummaryFormatter.words(log, KafkaMetric.LOST)
+          + NumberFormats.plural(lost, " acknowledged record lost", " acknowledged records lost");
+    }
+    if (log.hidesDisruptedSends()) {
+      return "sends failed or were slow, although every partition had a leader";
+    }
+    return KafkaMetric.LEADERLESS.metric().description()
+        + " is "
+        + KafkaSummaryFormatter.words(log, KafkaMetric.LEADERLESS);
   }
 
   private Chart comparison() {

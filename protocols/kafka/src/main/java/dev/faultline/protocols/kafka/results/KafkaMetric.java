@@ -1,5 +1,10 @@
 package dev.faultline.protocols.kafka.results;
 
+import static dev.faultline.figures.MetricUnit.BYTES_PER_SECOND;
+import static dev.faultline.figures.MetricUnit.COUNT;
+import static dev.faultline.figures.MetricUnit.NANOSECONDS;
+import static dev.faultline.figures.MetricUnit.PER_SECOND;
+
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricAlias;
 import dev.faultline.figures.MetricAlias.Listing;
@@ -8,32 +13,52 @@ import dev.faultline.figures.MetricUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The figures of a partitioned log that results list, compare and gate. */
 public enum KafkaMetric {
-  LOST("lost", "acknowledged records lost"),
-  DUPLICATED("duplicated", "duplicates in the log"),
-  REORDERED("reordered", "records out of order"),
-  ABORTED_VISIBLE("abortedVisible", "aborted records visible"),
-  LEADERLESS("leaderless", "longest time without a leader"),
-  STALL("stall", "longest consumer stall"),
-  LAG("lag", "peak lag"),
-  REPROCESSED("reprocessed", "records processed again"),
-  SKIPPED("skipped", "records skipped"),
-  REBALANCES("rebalances", "rebalances"),
-  PAUSED("paused", "most partitions paused by a rebalance"),
-  UNASSIGNED("unassigned", "total unassigned partition time"),
-  EVICTIONS("evictions", "evictions for a late poll");
+  LOST("lost", "acknowledged records lost", COUNT),
+  DUPLICATED("duplicated", "duplicates in the log", COUNT),
+  REORDERED("reordered", "records out of order", COUNT),
+  ABORTED_VISIBLE("abortedVisible", "aborted records visible", COUNT),
+  LEADERLESS("leaderless", "longest time without a leader", NANOSECONDS),
+  STALL("stall", "longest consumer stall", NANOSECONDS),
+  LAG("lag", "peak lag", COUNT),
+  REPROCESSED("reprocessed", "records processed again", COUNT),
+  SKIPPED("skipped", "records skipped", COUNT),
+  REBALANCES("rebalances", "rebalances", COUNT),
+  PAUSED("paused", "most partitions paused by a rebalance", COUNT),
+  UNASSIGNED("unassigned", "total unassigned partition time", NANOSECONDS),
+  EVICTIONS("evictions", "evictions for a late poll", COUNT),
+  PRODUCED("produced", "records produced", PER_SECOND),
+  PRODUCED_BYTES("producedBytes", "bytes produced", BYTES_PER_SECOND),
+  CONSUMED("consumed", "records consumed", PER_SECOND),
+  CONSUMED_BYTES("consumedBytes", "bytes consumed", BYTES_PER_SECOND),
+  END_TO_END_P50("endToEndP50", "end-to-end p50", NANOSECONDS),
+  END_TO_END_P99("endToEndP99", "end-to-end p99", NANOSECONDS),
+  END_TO_END_MAX("endToEndMax", "end-to-end max", NANOSECONDS);
 
   private static final String TOPIC = "topic";
   private static final String GROUP = "group";
 
+  /** Every run of a campaign reads them. */
+  private static final Map<KafkaMetric, Metric> OF_SYSTEM =
+      Stream.of(values())
+          .collect(Collectors.toUnmodifiableMap(each -> each, KafkaMetric::ofSystem));
+
   private final String key;
   private final String description;
 
-  KafkaMetric(String key, String description) {
+  @SuppressWarnings("ImmutableEnumChecker") // A unit is immutable.
+  private final MetricUnit unit;
+
+  KafkaMetric(String key, String description, MetricUnit unit) {
     this.key = key;
     this.description = description;
+    this.unit = unit;
   }
 
   /** Returns all metrics of a system: those of the whole, and of each topic and group. */
@@ -48,12 +73,17 @@ public enum KafkaMetric {
 
   /** Returns the metric of the whole system, which comparisons and sweeps list. */
   public Metric metric() {
-    String column = "log_" + name().toLowerCase(Locale.ROOT) + (isDuration() ? "_ms" : "");
+    return Objects.requireNonNull(OF_SYSTEM.get(this));
+  }
+
+  private Metric ofSystem() {
+    String suffix = isRate() ? "_per_s" : unit.columnSuffix();
+    String column = "log_" + name().toLowerCase(Locale.ROOT) + suffix;
     return named(
         MetricAlias.of(KafkaThresholdAlias.KEY)
             .inColumn(column)
             .withLowerBoundsIn("log_lower_bounds")
-            .listed(listing(), subjectKind() + "s"));
+            .listed(listing(), table()));
   }
 
   /** Returns the metric of one topic or group. */
@@ -63,20 +93,37 @@ public enum KafkaMetric {
   }
 
   private Metric named(MetricAlias alias) {
-    MetricUnit unit = isDuration() ? MetricUnit.NANOSECONDS : MetricUnit.COUNT;
     return new Metric(key, description, unit).aliased(alias);
   }
 
-  /** Returns whether the values are nanoseconds rather than counts. */
+  /** Returns whether the values are nanoseconds. */
   boolean isDuration() {
-    return this == LEADERLESS || this == STALL || this == UNASSIGNED;
+    return unit == NANOSECONDS;
+  }
+
+  boolean isRate() {
+    return unit == PER_SECOND || unit == BYTES_PER_SECOND;
   }
 
   /** Returns whether this is a figure of consumer groups rather than of topics. */
   boolean isOfGroups() {
     return switch (this) {
-      case LOST, DUPLICATED, REORDERED, ABORTED_VISIBLE, LEADERLESS -> false;
-      case STALL, LAG, REPROCESSED, SKIPPED, REBALANCES, PAUSED, UNASSIGNED, EVICTIONS -> true;
+      case LOST, DUPLICATED, REORDERED, ABORTED_VISIBLE, LEADERLESS, PRODUCED, PRODUCED_BYTES ->
+          false;
+      case STALL,
+          LAG,
+          REPROCESSED,
+          SKIPPED,
+          REBALANCES,
+          PAUSED,
+          UNASSIGNED,
+          EVICTIONS,
+          CONSUMED,
+          CONSUMED_BYTES,
+          END_TO_END_P50,
+          END_TO_END_P99,
+          END_TO_END_MAX ->
+          true;
     };
   }
 
@@ -84,9 +131,31 @@ public enum KafkaMetric {
     return isOfGroups() ? GROUP : TOPIC;
   }
 
+  private String table() {
+    return switch (this) {
+      case PRODUCED, PRODUCED_BYTES, CONSUMED, CONSUMED_BYTES -> "throughput";
+      case END_TO_END_P50, END_TO_END_P99, END_TO_END_MAX -> "end-to-end latency";
+      default -> subjectKind() + "s";
+    };
+  }
+
   private Listing listing() {
     return switch (this) {
-      case LOST, DUPLICATED, LEADERLESS, STALL, LAG, REPROCESSED -> Listing.ALWAYS;
+      case LOST,
+          DUPLICATED,
+          LEADERLESS,
+          STALL,
+          LAG,
+          REPROCESSED,
+          PRODUCED,
+          PRODUCED_BYTES,
+          CONSUMED,
+          CONSUMED_BYTES,
+          END_TO_END_P50,
+          END_TO_END_P99,
+          END_TO_END_MAX ->
+          Listing.ALWAYS;
+
       case REORDERED, ABORTED_VISIBLE, SKIPPED, REBALANCES, PAUSED, UNASSIGNED, EVICTIONS ->
           Listing.UNLESS_ZERO;
     };

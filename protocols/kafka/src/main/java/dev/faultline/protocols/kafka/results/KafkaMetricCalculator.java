@@ -2,12 +2,14 @@ package dev.faultline.protocols.kafka.results;
 
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricValue;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.EndToEndLatency;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionSpan;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionTimeline;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.Rebalance;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.TopicFigures;
 import dev.faultline.values.Durations;
+import dev.faultline.values.NumberFormats;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -57,13 +59,71 @@ public record KafkaMetricCalculator(
       List<TopicFigures> topics,
       List<PartitionTimeline> partitions,
       List<GroupFigures> groups) {
-    KafkaRunMetrics part = new KafkaRunMetrics(figures.promises(), topics, partitions, groups);
+    KafkaRunMetrics part =
+        new KafkaRunMetrics(
+            figures.promises(),
+            topics,
+            partitions,
+            groups,
+            figures.recordBytes(),
+            figures.hasDisruptedSends());
     return new KafkaMetricCalculator(part, warmUp, faultsEnd, end, Optional.of(name));
   }
 
   /** Returns the value of a figure; unmeasured if it is 0 only for want of anything to measure. */
   public MetricValue value(KafkaMetric measure) {
     Metric metric = subject.map(measure::metric).orElseGet(measure::metric);
+    return switch (measure) {
+      case PRODUCED, PRODUCED_BYTES, CONSUMED, CONSUMED_BYTES -> throughput(measure, metric);
+      case END_TO_END_P50 -> latency(measure, metric, 50);
+      case END_TO_END_P99 -> latency(measure, metric, 99);
+      case END_TO_END_MAX -> latency(measure, metric, 100);
+      default -> cumulative(measure, metric);
+    };
+  }
+
+  private MetricValue throughput(KafkaMetric measure, Metric metric) {
+    return lacksSubject(measure)
+        .or(this::stoppedEarly)
+        .map(metric::unmeasured)
+        .orElseGet(
+            () -> metric.exactly(1e9 * (double) amount(measure) / (double) (faultsEnd - warmUp)));
+  }
+
+  private MetricValue latency(KafkaMetric measure, Metric metric, int percent) {
+    Optional<String> unmeasured = lacksSubject(measure).or(this::stoppedEarly);
+    List<GroupFigures> measured = groups().filter(group -> group.latency().records() > 0).toList();
+    if (unmeasured.isPresent() || measured.isEmpty()) {
+      return metric.unmeasured(
+          unmeasured.orElse("no record that was sent after the warm-up was processed"));
+    }
+    long amount = amount(measure);
+    long samples = Long.MAX_VALUE;
+    for (GroupFigures group : measured) {
+      EndToEndLatency latency = group.latency();
+      if (percentile(measure, latency) >= latency.exactBelow()) {
+        return metric.atLeast(
+            amount,
+            "group "
+                + group.name()
+                + " never processed "
+                + NumberFormats.count(latency.unprocessed(), "acknowledged record"));
+      }
+      samples = Math.min(samples, latency.records());
+    }
+    return metric.percentile(percent, amount, samples);
+  }
+
+  private static long percentile(KafkaMetric measure, EndToEndLatency latency) {
+    return switch (measure) {
+      case END_TO_END_P50 -> latency.p50();
+      case END_TO_END_P99 -> latency.p99();
+      default -> latency.max();
+    };
+  }
+
+  /** Returns a figure that a longer run could only have raised. */
+  private MetricValue cumulative(KafkaMetric measure, Metric metric) {
     long amount = amount(measure);
     Optional<String> unmeasured = whyUnmeasured(measure);
     if (amount == 0 && unmeasured.isPresent()) {
@@ -95,7 +155,7 @@ public record KafkaMetricCalculator(
     return value.knownAmount().orElseThrow() == 0 ? phrase + " so far" : "at least " + phrase;
   }
 
-  /** Returns the amount of a figure, which is 0 if there was nothing to measure. */
+  /** Returns the amount of a figure, or the total behind a rate; 0 if nothing was measured. */
   public long amount(KafkaMetric measure) {
     return switch (measure) {
       case LOST -> sum(TopicFigures::lost);
@@ -115,13 +175,25 @@ public record KafkaMetricCalculator(
               .max()
               .orElse(0);
       case UNASSIGNED -> unassigned().stream().mapToLong(PartitionSpan::length).sum();
+      case PRODUCED -> sum(TopicFigures::produced);
+      case PRODUCED_BYTES -> amount(KafkaMetric.PRODUCED) * figures.recordBytes();
+      case CONSUMED -> groups().mapToLong(GroupFigures::consumed).sum();
+      case CONSUMED_BYTES -> amount(KafkaMetric.CONSUMED) * figures.recordBytes();
+      case END_TO_END_P50, END_TO_END_P99, END_TO_END_MAX ->
+          groups().mapToLong(group -> percentile(measure, group.latency())).max().orElse(0);
     };
+  }
+
+  private Optional<String> lacksSubject(KafkaMetric measure) {
+    return (measure.isOfGroups() ? figures.groups().isEmpty() : figures.topics().isEmpty())
+        ? Optional.of(measure.isOfGroups() ? "no consumer group" : "no topic")
+        : Optional.empty();
   }
 
   /** Returns why the run did not test a figure; empty if it did. */
   private Optional<String> whyUnmeasured(KafkaMetric measure) {
-    if (measure.isOfGroups() ? figures.groups().isEmpty() : figures.topics().isEmpty()) {
-      return Optional.of(measure.isOfGroups() ? "no consumer group" : "no topic");
+    if (lacksSubject(measure).isPresent()) {
+      return lacksSubject(measure);
     }
     if (end <= warmUp) {
       return Optional.of("the run stopped in the warm-up");
@@ -154,6 +226,7 @@ public record KafkaMetricCalculator(
                   open(
                       unassigned().stream().filter(span -> span.to() >= end).toList(),
                       "had no owner"));
+      default -> throw new IllegalArgumentException(measure + " is not cumulative");
     };
   }
 
@@ -207,6 +280,13 @@ public record KafkaMetricCalculator(
   /** Returns the spans after the warm-up in which a partition of a user's topic had no leader. */
   public List<PartitionSpan> leaderless() {
     return afterWarmUp(partitions(false).flatMap(each -> each.leaderless(end).stream()));
+  }
+
+  /** Returns whether sends failed or were slow although leaders and in-sync sets look healthy. */
+  boolean hidesDisruptedSends() {
+    return figures.hasDisruptedSends()
+        && amount(KafkaMetric.LEADERLESS) == 0
+        && belowMinInSync().isEmpty();
   }
 
   /** Like {@link #leaderless}, for the partitions of coordinators. */

@@ -52,6 +52,7 @@ record KafkaMetricsJson(KafkaMetricCalculator log) {
     json.put("partitions", group.partitions());
     json.put("processed", group.processed());
     json.putAll(values(own, KafkaMetric::isOfGroups));
+    json.put("neverProcessed", group.latency().unprocessed());
     json.put(
         "peakLagAtMillis",
         Optional.of(group.peakLag())
@@ -77,19 +78,23 @@ record KafkaMetricsJson(KafkaMetricCalculator log) {
     Map<String, Object> json = new LinkedHashMap<>();
     Map<String, String> lowerBounds = new LinkedHashMap<>();
     for (KafkaMetric figure : Stream.of(KafkaMetric.values()).filter(isWanted).toList()) {
-      String name = figure.metric().key() + (figure.isDuration() ? "Millis" : "");
+      String unit = figure.isDuration() ? "Millis" : figure.isRate() ? "PerSecond" : "";
+      String name = figure.metric().key() + unit;
       MetricValue value = part.value(figure);
-      long amount = part.amount(figure);
-      json.put(
-          name,
-          Optional.<Object>of(figure.isDuration() ? Duration.ofNanos(amount) : amount)
-              .filter(any -> value.isMeasured()));
+      json.put(name, value.knownAmount().map(amount -> typed(figure, amount)));
       if (value.isLowerBound()) {
         lowerBounds.put(name, value.caveat().orElseThrow());
       }
     }
     json.put("lowerBounds", lowerBounds);
     return json;
+  }
+
+  private static Object typed(KafkaMetric figure, double amount) {
+    if (figure.isRate()) {
+      return amount;
+    }
+    return figure.isDuration() ? Duration.ofNanos((long) amount) : (Object) (long) amount;
   }
 
   private Optional<Map<String, Object>> longest(List<PartitionSpan> spans) {

@@ -12,12 +12,15 @@ import java.util.function.Predicate;
  *
  * @param promises what the settings guarantee and what they do not, one sentence each
  * @param partitions those of the users' topics first, then the internal ones
+ * @param hasDisruptedSends whether a send after the warm-up failed or took over a second
  */
 public record KafkaRunMetrics(
     List<String> promises,
     List<TopicFigures> topics,
     List<PartitionTimeline> partitions,
-    List<GroupFigures> groups) {
+    List<GroupFigures> groups,
+    int recordBytes,
+    boolean hasDisruptedSends) {
 
   public KafkaRunMetrics {
     promises = List.copyOf(promises);
@@ -34,6 +37,7 @@ public record KafkaRunMetrics(
    * @param duplicated copies of a record after the first
    * @param reordered records that follow a later record of their producer in their partition
    * @param abortedVisible records that are committed although their producer aborted them
+   * @param produced records that were acknowledged between the warm-up and the end of the load
    */
   public record TopicFigures(
       String name,
@@ -41,7 +45,8 @@ public record KafkaRunMetrics(
       long lost,
       long duplicated,
       long reordered,
-      long abortedVisible) {}
+      long abortedVisible,
+      long produced) {}
 
   /**
    * The leaders and in-sync replicas of a partition.
@@ -119,6 +124,7 @@ public record KafkaRunMetrics(
    * @param rebalances from each change of membership until the assignment was complete again
    * @param evictions how often a consumer left the group because it did not poll in time
    * @param bottleneck why the group cannot keep up, if its settings explain that
+   * @param consumed records that were first processed between the warm-up and the end of the load
    */
   public record GroupFigures(
       String name,
@@ -133,7 +139,9 @@ public record KafkaRunMetrics(
       List<PartitionSpan> unassigned,
       List<Rebalance> rebalances,
       long evictions,
-      Optional<String> bottleneck) {
+      Optional<String> bottleneck,
+      long consumed,
+      EndToEndLatency latency) {
     public GroupFigures {
       lag = List.copyOf(lag);
       unassigned = List.copyOf(unassigned);
@@ -148,6 +156,20 @@ public record KafkaRunMetrics(
           .distinct()
           .count();
     }
+  }
+
+  /**
+   * The times from the sends between the warm-up and the end of the load until a group had first
+   * processed their records.
+   *
+   * @param records how many were measured
+   * @param unprocessed those of them that were acknowledged but never processed, and count with
+   *     their age at the end of the run
+   * @param exactBelow the lowest such age; a percentile that reaches it is only a lower bound
+   */
+  public record EndToEndLatency(
+      long records, long p50, long p99, long max, long unprocessed, long exactBelow) {
+    public static final EndToEndLatency NONE = new EndToEndLatency(0, 0, 0, 0, 0, Long.MAX_VALUE);
   }
 
   /** The lag of a group, which holds until the next sample. */

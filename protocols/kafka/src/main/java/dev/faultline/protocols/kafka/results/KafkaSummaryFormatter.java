@@ -27,6 +27,7 @@ final class KafkaSummaryFormatter {
   static List<Row> rows(KafkaMetricCalculator log) {
     KafkaSummaryFormatter text = new KafkaSummaryFormatter(log);
     text.rows.add(Row.sentences("promises", log.figures().promises()));
+    text.rows.addAll(new DeliverySummaryFormatter(log).rows());
     text.records();
     text.partitions();
     text.consumers();
@@ -113,7 +114,13 @@ final class KafkaSummaryFormatter {
 
   private void partitions() {
     List<PartitionSpan> leaderless = log.leaderless();
-    answer("no leader", KafkaMetric.LEADERLESS, place(leaderless), extent(leaderless));
+    answer(
+        "no leader",
+        KafkaMetric.LEADERLESS,
+        place(leaderless),
+        log.hidesDisruptedSends()
+            ? List.of("a leader counts even if producers cannot reach it")
+            : extent(leaderless));
     longest("below min ISR", "", log.belowMinInSync());
     longest("coordinator", "no leader for ", log.coordinatorLeaderless());
     longest("coordinator", "below min ISR for ", log.coordinatorBelowMinInSync());

@@ -15,7 +15,7 @@ public record KafkaThresholdAlias() implements MetricThresholdAlias {
 
   @Override
   public String about() {
-    return "A limit on a figure of a partitioned log, such as lost records or consumer lag.";
+    return "A limit on a figure of a partitioned log, such as lost records, consumer lag or end-to-end latency.";
   }
 
   @Override

@@ -1,5 +1,9 @@
 package dev.faultline.protocols.kafka.rpc;
 
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The errors of Kafka's protocol that the model uses, under their own names. */
 public enum ErrorCode {
   NONE,
@@ -26,6 +30,16 @@ public enum ErrorCode {
   UNRELEASED_INSTANCE_ID,
   REBALANCE_IN_PROGRESS,
   UNSTABLE_OFFSET_COMMIT;
+
+  private final String label =
+      Stream.of(name().split("_"))
+          .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+          .collect(Collectors.joining());
+
+  /** Returns the name that figures show: {@code NotEnoughReplicas}. */
+  public String label() {
+    return label;
+  }
 
   /** Returns whether the request may have gone to the wrong broker. */
   public boolean invalidatesMetadata() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.figures.Panel;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.EndToEndLatency;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.LagSample;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionSpan;
@@ -29,9 +30,11 @@ class KafkaMeasurementsTest {
     KafkaRunMetrics figures =
         new KafkaRunMetrics(
             List.of("nothing is promised"),
-            List.of(new TopicFigures("orders", 12_000, 0, 0, 0, 0)),
+            List.of(new TopicFigures("orders", 12_000, 0, 0, 0, 0, 11_000)),
             IntStream.range(0, partitions).mapToObj(i -> partition(i, electedAt + i)).toList(),
-            IntStream.rangeClosed(1, groups).mapToObj(i -> group(i, partitions)).toList());
+            IntStream.rangeClosed(1, groups).mapToObj(i -> group(i, partitions)).toList(),
+            100,
+            false);
     return run(figures);
   }
 
@@ -72,7 +75,10 @@ class KafkaMeasurementsTest {
             new Rebalance(0, SECONDS, "r1 joined"),
             new Rebalance(stall.from(), stall.to(), "r2 left")),
         0,
-        Optional.empty());
+        Optional.empty(),
+        5_500,
+        new EndToEndLatency(
+            5_500, SECONDS, (1 + number) * SECONDS, 4 * number * SECONDS, 3, 3 * number * SECONDS));
   }
 
   private static List<String> text(KafkaMetricCalculator result) {
@@ -86,6 +92,8 @@ class KafkaMeasurementsTest {
   void answersAreGivenEvenIfTheyAreZero() {
     assertThat(text(run(3, 1, 29 * SECONDS)))
         .containsExactly(
+            "throughput: 200 records/s (20 kB/s) produced; 100 records/s (10 kB/s) consumed",
+            "end-to-end: p50 1 s; p99 2 s; max at least 4 s; group g1 never processed 3 acknowledged records",
             "records lost: 0 of 12 000 acknowledged",
             "duplicates: 0 in the log; 1 processed again",
             "no leader: 9 s on orders-0 from 20 s",
@@ -107,7 +115,7 @@ class KafkaMeasurementsTest {
     ChartedPartitionSelection selection = new ChartedPartitionSelection(result);
 
     assertThat(text(result))
-        .hasSize(6)
+        .hasSize(7)
         .contains(
             "no leader: 9 s on orders-999 from 20 s; the worst of 334 affected partitions",
             "peak lag: 3 000 records at 20 s; group g30, the worst of 30");
@@ -119,6 +127,34 @@ class KafkaMeasurementsTest {
     assertThat(selection.groups())
         .extracting(GroupFigures::name)
         .containsExactly("g30", "g29", "g28", "g27");
+  }
+
+  @Test
+  void theSlowestGroupsHaveALineEach() {
+    assertThat(new DeliverySummaryFormatter(run(3, 30, 29 * SECONDS)).rows().getLast().items())
+        .hasSize(4)
+        .endsWith("the slowest 3 of 30 groups; --json has all")
+        .first()
+        .asString()
+        .startsWith("g30 (100/s): p50 1 s · p99 31 s");
+  }
+
+  @Test
+  void healthyLeadersDoNotContradictDisruptedSends() {
+    KafkaMetricCalculator result =
+        run(
+            new KafkaRunMetrics(
+                List.of(),
+                List.of(new TopicFigures("orders", 100, 0, 0, 0, 0, 0)),
+                List.of(partition(1, SECONDS)),
+                List.of(),
+                100,
+                true));
+
+    assertThat(text(result))
+        .contains("no leader: 0 s; a leader counts even if producers cannot reach it");
+    assertThat(new KafkaCharts(result).all().getFirst().finding())
+        .startsWith("sends failed or were slow");
   }
 
   @Test
@@ -136,13 +172,15 @@ class KafkaMeasurementsTest {
         run(
             new KafkaRunMetrics(
                 List.of(),
-                List.of(new TopicFigures("orders", 100, 7, 0, 0, 0)),
+                List.of(new TopicFigures("orders", 100, 7, 0, 0, 0, 0)),
                 List.of(
                     new PartitionTimeline("orders-0", false, 3, 2, states, 7),
                     new PartitionTimeline("__consumer_offsets-0", true, 3, 2, states, 2),
                     new PartitionTimeline("__consumer_offsets-1", true, 3, 2, states, 3),
                     new PartitionTimeline("__transaction_state-0", true, 3, 2, states, 0)),
-                List.of()));
+                List.of(),
+                100,
+                false));
 
     assertThat(text(result)).contains("internal loss: 5 committed records of __consumer_offsets");
     assertThat(intervals(new KafkaCharts(result).all().getFirst()))

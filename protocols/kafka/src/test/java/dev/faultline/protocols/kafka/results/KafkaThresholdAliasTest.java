@@ -17,6 +17,7 @@ import dev.faultline.metrics.ImpactThreshold;
 import dev.faultline.metrics.MetricLimit;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.Threshold;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.EndToEndLatency;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.LagSample;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionSpan;
@@ -44,10 +45,10 @@ class KafkaThresholdAliasTest {
       new KafkaRunMetrics(
           List.of(),
           List.of(
-              new TopicFigures("orders", 100, 3, 2, 0, 0),
-              new TopicFigures("orders-eu", 100, 1, 0, 0, 0),
-              new TopicFigures("dead", 5, 0, 0, 0, 0),
-              new TopicFigures("unused", 0, 0, 0, 0, 0)),
+              new TopicFigures("orders", 100, 3, 2, 0, 0, 0),
+              new TopicFigures("orders-eu", 100, 1, 0, 0, 0, 0),
+              new TopicFigures("dead", 5, 0, 0, 0, 0, 0),
+              new TopicFigures("unused", 0, 0, 0, 0, 0, 0)),
           List.of(
               leaderless("orders-0", 0, 12),
               leaderless("orders-1", 20, 29),
@@ -57,7 +58,9 @@ class KafkaThresholdAliasTest {
           List.of(
               group("billing", 90, span(0, 20, 24), span(1, 22, 23), span(1, 23, 24)),
               group("late", 90, span(0, 30, 36), span(1, 59, 61)),
-              group("idle", 0)));
+              group("idle", 0)),
+          100,
+          false);
 
   /** The in-sync replicas change during the span, which must not split it. */
   private static PartitionTimeline leaderless(String name, long from, long to) {
@@ -96,7 +99,9 @@ class KafkaThresholdAliasTest {
             new Rebalance(2 * SECOND, 3 * SECOND, "r2 joined"),
             new Rebalance(22 * SECOND, 24 * SECOND, "r2 left")),
         0,
-        Optional.empty());
+        Optional.empty(),
+        0,
+        EndToEndLatency.NONE);
   }
 
   /** A meter that has found these figures. */
@@ -216,8 +221,11 @@ class KafkaThresholdAliasTest {
             List.of(),
             List.of(),
             0,
-            Optional.empty());
-    KafkaRunMetrics figures = new KafkaRunMetrics(List.of(), List.of(), List.of(), List.of(group));
+            Optional.empty(),
+            0,
+            EndToEndLatency.NONE);
+    KafkaRunMetrics figures =
+        new KafkaRunMetrics(List.of(), List.of(), List.of(), List.of(group), 100, false);
     MetricThreshold gate = gate(KafkaMetric.STALL, null, "< 5s");
 
     assertThat(gate.judge(ending(Optional.of(figures), 70)).verdict()).isEqualTo(verdict);

@@ -1,0 +1,160 @@
+package dev.faultline.protocols.kafka.scenarios;
+
+import static dev.faultline.protocols.kafka.results.KafkaMetric.END_TO_END_MAX;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.END_TO_END_P50;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.END_TO_END_P99;
+import static dev.faultline.protocols.kafka.results.KafkaMetric.REPROCESSED;
+import static dev.faultline.protocols.kafka.scenarios.LibraryRun.CONSUMER;
+import static dev.faultline.protocols.kafka.scenarios.LibraryRun.PRODUCER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import dev.faultline.figures.MetricValue;
+import dev.faultline.testkit.scenario.Scenarios;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Throughput and end-to-end latency, against values that follow from the scenario. */
+class DeliveryFiguresTest {
+  private static final String SCENARIO =
+      """
+      duration: 60s
+      system:
+        protocol: kafka
+        nodes: { brokers: 1, controllers: 1, consumers: 1 }
+        config:
+          recordBytes: 500
+          broker:
+            offsets.topic.replication.factor: 1
+            transaction.state.log.replication.factor: 1
+            transaction.state.log.min.isr: 1
+          producer: { linger.ms: 20 }
+      network: { latency: 2ms, tcp: true }
+      workload: { clients: 1, rate: 10/s, arrivals: constant, timeout: 2m }
+      measure: { from: 10s }
+      """;
+
+  /** The linger time, one message to the broker and one to the consumer, and processing. */
+  private static final double DELIVERY = 0.020 + 0.002 + 0.002 + 0.001;
+
+  private static LibraryRun run(String... overrides) {
+    return new LibraryRun(Scenarios.run(Scenarios.parse(SCENARIO, overrides)));
+  }
+
+  private static MetricValue value(LibraryRun run, String name) {
+    return run.result().measurements().value("log." + name).orElseThrow();
+  }
+
+  @Test
+  void withoutFaultsEveryRecordTakesTheSameTime() {
+    LibraryRun run = run("recovery=false");
+
+    assertThat(value(run, "produced").amount()).isEqualTo(10);
+    assertThat(value(run, "producedBytes").amount()).isEqualTo(5000);
+    assertThat(value(run, "consumed").amount()).isEqualTo(10);
+    assertThat(value(run, "consumedBytes").amount()).isEqualTo(5000);
+    assertThat(value(run, "endToEndP50").amount() / 1e9).isCloseTo(DELIVERY, withinPercentage(1));
+    assertThat(value(run, "endToEndMax").amount() / 1e9).isCloseTo(DELIVERY, withinPercentage(1));
+  }
+
+  /** A fifth of the records wait for up to 10 s, so a hundredth waits for over 9.5 s. */
+  @ParameterizedTest
+  @CsvSource({"pause: { target: r1 }", "'partition: [[b1], [clients]]'"})
+  void aDelayCountsOnEitherSideOfTheBroker(String fault) {
+    LibraryRun run = run("faults=[{ at: 20s, for: 10s, " + fault + " }]");
+
+    double max = run.seconds(END_TO_END_MAX);
+    assertThat(max).isBetween(9.9, fault.startsWith("pause") ? 10.1 : 13.5);
+    assertThat(run.seconds(END_TO_END_P99)).isCloseTo(max - 0.5, within(0.2));
+    assertThat(run.seconds(END_TO_END_P50)).isCloseTo(DELIVERY, withinPercentage(1));
+  }
+
+  /** A transaction commits a second after its first record, so its records wait half that. */
+  @ParameterizedTest
+  @CsvSource({"read_committed, 0.45, 0.65", "read_uncommitted, 0.02, 0.03"})
+  void readCommittedWaitsForTheCommit(String isolation, double least, double most) {
+    LibraryRun run =
+        run(
+            PRODUCER + "transactional.id=t",
+            "system.config.commitInterval=1s",
+            CONSUMER + "isolation.level=" + isolation);
+
+    assertThat(run.seconds(END_TO_END_P50)).isBetween(least, most);
+  }
+
+  @Test
+  void abortedRecordsAreNeitherProducedNorMissing() {
+    LibraryRun run =
+        run(
+            PRODUCER + "transactional.id=t",
+            "system.config.aborts=50%",
+            CONSUMER + "isolation.level=read_committed");
+
+    assertThat(value(run, "produced").amount()).isCloseTo(5, within(1.0));
+    assertThat(value(run, "endToEndMax").amount() / 1e9).isLessThan(0.2);
+  }
+
+  /** The consumer never commits, so it reads the whole topic again after its restart. */
+  @Test
+  void aRecordThatIsProcessedAgainCountsOnce() {
+    LibraryRun run =
+        run(
+            CONSUMER + "auto.commit.interval.ms=1h",
+            CONSUMER + "group.instance.id=r",
+            "faults=[{ at: 50s, for: 1s, kill: { target: r1 } }]");
+
+    assertThat(run.count(REPROCESSED)).isGreaterThan(400);
+    assertThat(value(run, "consumed").amount()).isEqualTo(10);
+    assertThat(run.seconds(END_TO_END_MAX)).isBetween(1.0, 2.0);
+  }
+
+  @Test
+  void recordsThatAreNeverProcessedMakeThePercentilesLowerBounds() {
+    LibraryRun run = run("recovery=false", "faults=[{ at: 50s, kill: { target: r1 } }]");
+
+    assertThat(value(run, "consumed").amount()).isCloseTo(8, within(0.02));
+    assertThat(value(run, "endToEndP50").amount() / 1e9).isCloseTo(DELIVERY, withinPercentage(1));
+    assertThat(value(run, "endToEndP99").isLowerBound()).isTrue();
+    assertThat(run.seconds(END_TO_END_P99)).isCloseTo(9.5, within(0.2));
+    assertThat(run.group().latency().unprocessed()).isCloseTo(90, within(1L));
+  }
+
+  @Test
+  void eachGroupOfAPipelineIsMeasuredFromTheSendToItsOwnTopic() {
+    LibraryRun run =
+        run(
+            "system.nodes.consumers=2",
+            "system.config.topics={ orders: {}, invoices: {} }",
+            "system.config.groups={ billing: { topic: orders, output: invoices, processing: 50ms },"
+                + " mail: { topic: invoices } }");
+
+    assertThat(value(run, "billing.endToEndP99").amount() / 1e9)
+        .isCloseTo(DELIVERY + 0.049, withinPercentage(1));
+    // The producer of a pipeline flushes after each poll, and so does not linger.
+    assertThat(value(run, "mail.endToEndP99").amount() / 1e9)
+        .isCloseTo(DELIVERY - 0.020, withinPercentage(1));
+    assertThat(value(run, "endToEndP99").amount())
+        .isEqualTo(value(run, "billing.endToEndP99").amount());
+    assertThat(value(run, "invoices.produced").amount()).isEqualTo(10);
+    assertThat(value(run, "consumed").amount()).isEqualTo(20);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          produced: ">= 10/s"                 | PASS
+          group: app, consumed: "> 600/m"     | VIOLATION
+          consumedBytes: ">= 5kB/s"           | PASS
+          producedBytes: ">= 6kB/s"           | VIOLATION
+          endToEndP99: "< 26ms"               | PASS
+          group: app, endToEndMax: "< 24ms"   | VIOLATION
+          """)
+  void theFiguresCanBeGated(String limit, String verdict) {
+    assertThat(run("checks=[{ log: { " + limit + " } }]").result().verdict().name())
+        .isEqualTo(verdict);
+  }
+}

@@ -1,0 +1,113 @@
+package dev.faultline.protocols.kafka.scenarios;
+
+import static dev.faultline.protocols.kafka.scenarios.LibraryRun.BROKER;
+import static dev.faultline.protocols.kafka.scenarios.LibraryRun.PRODUCER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.faultline.figures.MetricSubject;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.SubjectOutage;
+import dev.faultline.testkit.scenario.Scenarios;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The subjects of outages, and the names of errors. */
+class SendLabelsTest {
+  private static final String SCENARIO =
+      """
+      duration: 40s
+      system:
+        protocol: kafka
+        nodes: { brokers: 3, controllers: 1, consumers: 0 }
+        config:
+          broker: { num.partitions: 3, default.replication.factor: 3, min.insync.replicas: 2 }
+          producer: { request.timeout.ms: 2s }
+      network: { latency: 1ms, tcp: true }
+      workload: { clients: 1, rate: 30/s, keys: { count: 1000 }, timeout: 10s }
+      """;
+  private static final String UNREACHABLE =
+      "faults=[{ at: 5s, for: 30s, partition: [[b1], [clients]] }]";
+  private static final String TRANSACTIONAL = PRODUCER + "transactional.id=t";
+
+  private static LibraryRun run(String... overrides) {
+    return new LibraryRun(Scenarios.runPassing(Scenarios.parse(SCENARIO, overrides)));
+  }
+
+  private static ServiceLevels levels(LibraryRun run) {
+    return run.result().traffic().serviceLevels();
+  }
+
+  private static List<String> failures(LibraryRun run) {
+    return levels(run).failures(0, run.result().duration()).stream()
+        .map(count -> count.reason().inWords())
+        .toList();
+  }
+
+  @Test
+  void anUnreachableLeaderIsAnOutageOfItsPartition() {
+    LibraryRun run = run(UNREACHABLE, PRODUCER + "delivery.timeout.ms=5s");
+
+    assertThat(levels(run).outages()).hasSize(1);
+    SubjectOutage outage = levels(run).outages().getFirst();
+    assertThat(outage.subject().part()).contains(MetricSubject.of("partition", "events-0"));
+    assertThat(outage.from() / 1e9).isCloseTo(5, within(0.5));
+    assertThat(outage.to() / 1e9).isBetween(35.0, 36.5);
+    assertThat(outage.share()).isCloseTo(1 / 3.0, within(0.06));
+    assertThat(failures(run))
+        .containsExactly(
+            "failed with TimeoutException after NetworkException",
+            "timed out after NetworkException");
+  }
+
+  @Test
+  void healthyLeadersAreQualifiedOnlyIfSendsWereDisrupted() {
+    assertThat(run(UNREACHABLE).log().figures().hasDisruptedSends()).isTrue();
+    assertThat(run("recovery=false").log().figures().hasDisruptedSends()).isFalse();
+  }
+
+  @Test
+  void sendsBehindARefusedBatchHaveItsError() {
+    assertThat(failures(run("faults=[{ at: 5s, for: 30s, stop: { target: [b2, b3] } }]")))
+        .containsExactly("timed out after NotEnoughReplicas");
+  }
+
+  @Test
+  void aSendWithoutRetriesFailsWithTheBrokersError() {
+    assertThat(
+            failures(
+                run(
+                    "faults=[{ at: 5s, for: 30s, stop: { target: [b2, b3] } }]",
+                    PRODUCER + "retries=0")))
+        .startsWith("failed with NotEnoughReplicas");
+  }
+
+  @Test
+  void aTopicWithoutLeadersIsOneSubject() {
+    LibraryRun run =
+        run(
+            BROKER + "default.replication.factor=1",
+            BROKER + "min.insync.replicas=1",
+            "system.config.topics={ a: { partitions: 2 }, b: { partitions: 1 } }",
+            "faults=[{ at: 5s, for: 30s, stop: { target: [b1, b2] } }]");
+
+    assertThat(levels(run).outages())
+        .extracting(outage -> outage.subject().name())
+        .containsExactly("topic a");
+    assertThat(failures(run)).startsWith("timed out after LeaderNotAvailable");
+  }
+
+  @Test
+  void anIntendedAbortIsNamed() {
+    assertThat(failures(run(TRANSACTIONAL, "system.config.aborts=20%")))
+        .containsExactly("failed with TransactionAborted");
+  }
+
+  @Test
+  void sendsThatWaitForATransactionHaveItsError() {
+    assertThat(
+            failures(
+                run(TRANSACTIONAL, "faults=[{ at: 0s, for: 35s, kill: { target: brokers } }]")))
+        .containsExactly("timed out after CoordinatorNotAvailable");
+  }
+}
