@@ -83,6 +83,10 @@ final class TopicMetricCollector {
       OpenTransactions open = new OpenTransactions();
       RecordOrderClassifier order = new RecordOrderClassifier(seen);
       partition.readLog(entry -> {
+        if (!entry.batch().transactional()) {
+          count(entry.batch(), order);
+          return;
+        }
         List<LogEntry> decided = open.add(entry);
         if (!OpenTransactions.isAbortMarker(entry)) {
           decided.forEach(visible -> count(visible.batch(), order));

@@ -7,7 +7,6 @@ import dev.faultline.figures.MetricValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Derives all that the outputs show of a run from its {@link KafkaMetricCalculator}. */
 public final class KafkaMeasurements {
@@ -32,9 +31,13 @@ public final class KafkaMeasurements {
 
   public static Measurements of(KafkaMetricCalculator log) {
     List<MetricValue> values = new ArrayList<>();
+    List<KafkaMetricCalculator> topics = log.parts(KafkaMetric.LOST);
+    List<KafkaMetricCalculator> groups = log.parts(KafkaMetric.LAG);
     for (KafkaMetric figure : KafkaMetric.values()) {
-      Stream.concat(Stream.of(log), log.parts(figure).stream())
-          .forEach(part -> values.add(part.value(figure)));
+      values.add(log.value(figure));
+      for (KafkaMetricCalculator part : figure.isOfGroups() ? groups : topics) {
+        values.add(part.value(figure));
+      }
     }
     MetricReportSection section =
         MetricReportSection.of(values)
