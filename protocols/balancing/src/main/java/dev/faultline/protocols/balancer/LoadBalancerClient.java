@@ -11,6 +11,7 @@ import dev.faultline.protocols.balancer.RequestsService.Request;
 import dev.faultline.protocols.balancer.RequestsService.Served;
 import dev.faultline.protocols.balancer.calls.CallSettings;
 import dev.faultline.random.Distribution;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -50,9 +51,20 @@ public class LoadBalancerClient
 
   @Override
   public void invoke(Operation request, long timeoutNanos, Consumer<Outcome<Served>> done) {
+    invoke(request, timeoutNanos, new OperationLabels(), done);
+  }
+
+  @Override
+  public void invoke(
+      Operation request,
+      long timeoutNanos,
+      OperationLabels labels,
+      Consumer<Outcome<Served>> done) {
     Demand demand = demand(request);
     long began = context.nanoTime();
-    caller.exchange(demand, 0, timeoutNanos, answer -> end(answer, demand, began, done)).begin();
+    caller
+        .exchange(demand, 0, timeoutNanos, answer -> end(answer, demand, began, labels, done))
+        .begin();
   }
 
   private Demand demand(Operation operation) {
@@ -68,7 +80,16 @@ public class LoadBalancerClient
     return new Demand(id, operation.work().toNanos(), key, priority, sizes);
   }
 
-  private void end(Answer answer, Demand demand, long began, Consumer<Outcome<Served>> done) {
+  private void end(
+      Answer answer,
+      Demand demand,
+      long began,
+      OperationLabels labels,
+      Consumer<Outcome<Served>> done) {
+    String error = errorName(answer);
+    if (error != null) {
+      labels.error(error);
+    }
     Outcome<Served> outcome = outcome(answer);
     if (outcome instanceof Outcome.Failed) {
       context.report(new RequestFailed(demand.request(), context.nanoTime() - began));
@@ -88,6 +109,19 @@ public class LoadBalancerClient
       case REFUSED -> new Outcome.Failed<>("the connection was refused");
       case GAVE_UP, RESET -> new Outcome.Unknown<>();
       case NONE -> null; // the workload times out by itself, on a clock without drift
+    };
+  }
+
+  private static @Nullable String errorName(Answer answer) {
+    return switch (answer) {
+      case SERVED, NONE -> null;
+      case QUEUE_FULL -> "queue full";
+      case ERROR -> "server error";
+      case BREAKER_OPEN -> "circuit breaker open";
+      case NO_HOST -> "no healthy server";
+      case REFUSED -> "connection refused";
+      case RESET -> "connection reset";
+      case GAVE_UP -> "attempt timeout";
     };
   }
 

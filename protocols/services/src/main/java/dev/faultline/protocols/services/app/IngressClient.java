@@ -2,6 +2,7 @@ package dev.faultline.protocols.services.app;
 
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.callgraph.Span;
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
@@ -19,13 +20,13 @@ import dev.faultline.protocols.services.ServicesMessage.Response;
 import dev.faultline.protocols.services.ServicesMessage.Scope;
 import dev.faultline.protocols.services.ServicesMessage.Scrape;
 import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
-import dev.faultline.protocols.services.plan.ResolvedCall;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.EndpointTable;
 import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.RandomValues;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -41,6 +42,7 @@ public final class IngressClient
 
   private final Context<ServicesMessage> context;
   private final ResolvedCallGraph plan;
+  private final List<IngressRoute> routes;
   private final EndpointTable endpoints;
   private final ApiWatch watch;
   private final Tracer tracer;
@@ -55,10 +57,12 @@ public final class IngressClient
   public IngressClient(
       Context<ServicesMessage> context,
       ResolvedCallGraph plan,
+      List<IngressRoute> routes,
       InitialClusterState initial,
       KubernetesSafetyRules rules) {
     this.context = context;
     this.plan = plan;
+    this.routes = routes;
     this.endpoints = new EndpointTable(context, plan, initial, rules);
     this.watch = new ApiWatch(context, Scope.NODE, this::changed);
     this.hasEndpoints = watch.isSynced();
@@ -91,13 +95,22 @@ public final class IngressClient
 
   @Override
   public void invoke(Visit visit, long timeoutNanos, Consumer<Outcome<Succeeded>> done) {
-    ResolvedCall route = route();
+    invoke(visit, timeoutNanos, new OperationLabels(), done);
+  }
+
+  @Override
+  public void invoke(
+      Visit visit, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Succeeded>> done) {
+    IngressRoute route = route();
+    for (MetricSubject subject : route.subjects()) {
+      labels.subject(subject);
+    }
     long start = context.nanoTime();
     long trace = nextTrace();
-    long span = tracer.start(trace, 0, Span.Kind.SERVER, route.name());
+    long span = tracer.start(trace, 0, Span.Kind.SERVER, route.call().name());
     open++;
     callers.call(
-        route,
+        route.call(),
         new RequestContext(Hash.of(visit.key()), start + timeoutNanos, trace, span),
         answer -> {
           long latency = context.nanoTime() - start;
@@ -106,20 +119,23 @@ public final class IngressClient
           counters.add(answer == Answer.SERVED, latency);
           // At its own timeout the workload ends the operation, on a clock without drift.
           if (answer == Answer.SERVED || latency < timeoutNanos) {
+            if (answer != Answer.SERVED) {
+              labels.error(errorName(answer));
+            }
             done.accept(outcome(answer));
           }
         });
   }
 
-  private ResolvedCall route() {
+  private IngressRoute route() {
     double left = context.random().nextDouble();
-    for (ResolvedCall route : plan.routes()) {
-      left -= route.probability();
+    for (IngressRoute route : routes) {
+      left -= route.call().probability();
       if (left < 0) {
         return route;
       }
     }
-    return plan.routes().getLast();
+    return routes.getLast();
   }
 
   /** Returns a trace id, or 0 if the next request is not sampled. */
@@ -136,6 +152,18 @@ public final class IngressClient
       case GAVE_UP, NONE, RESET -> new Outcome.Unknown<>();
       case QUEUE_FULL, BREAKER_OPEN, NO_HOST, ERROR, REFUSED ->
           new Outcome.Failed<>(Tracer.describe(answer));
+    };
+  }
+
+  /** Returns the status with which a proxy would answer, or the error of its connection. */
+  private static String errorName(Answer answer) {
+    return switch (answer) {
+      case ERROR -> "500";
+      case QUEUE_FULL -> "503 (overloaded)";
+      case BREAKER_OPEN -> "503 (circuit breaker open)";
+      case NO_HOST -> "503 (no endpoints)";
+      case GAVE_UP, NONE -> "504";
+      case SERVED, REFUSED, RESET -> Tracer.describe(answer);
     };
   }
 

@@ -15,6 +15,7 @@ import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.Windows;
+import dev.faultline.protocols.services.BurnRateEvaluated;
 import dev.faultline.protocols.services.ServicesFact.AlertFired;
 import dev.faultline.protocols.services.ServicesFact.AlertResolved;
 import dev.faultline.protocols.services.TrafficFact.AttemptSent;
@@ -60,6 +61,9 @@ public final class CallGraphCollector implements MetricCollector, ContainerGroup
   private final Map<String, Integer> firing = new TreeMap<>();
 
   private @Nullable NodeId monitor;
+
+  /** The evaluation in which a burn-rate alert came nearest to paging. */
+  private @Nullable BurnRateEvaluated peakBurnRate;
 
   private record Format(CallGraphFigures figures, boolean endedInWarmUp)
       implements MetricReportSection.Format {
@@ -107,6 +111,10 @@ public final class CallGraphCollector implements MetricCollector, ContainerGroup
       stopped(node, now);
     } else if (fact instanceof CpuUsage usage) {
       cpu.put(node.name(), usage);
+    } else if (fact instanceof BurnRateEvaluated burn && period.contains(now)) {
+      if (peakBurnRate == null || burn.shareOfThreshold() > peakBurnRate.shareOfThreshold()) {
+        peakBurnRate = burn;
+      }
     }
   }
 
@@ -204,7 +212,10 @@ public final class CallGraphCollector implements MetricCollector, ContainerGroup
             .at(MetricReportSection.Position.SERVERS)
             .withFormat(new Format(figures, endedInWarmUp))
             .withDetails(figures);
-    return Measurements.NONE.withSection(section);
+    Measurements all = Measurements.NONE.withSection(section);
+    return peakBurnRate == null
+        ? all
+        : all.withSection(MetricReportSection.of(List.of()).withDetails(peakBurnRate));
   }
 
   private CallGraphFigures figures(long end) {

@@ -2,11 +2,13 @@ package dev.faultline.protocols.services.monitoring;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalDouble;
 
 /**
  * An alerting rule.
  *
  * @param service the name of a service, or {@code ingress}
+ * @param burnRate the burn rate that its threshold stands for; empty unless it follows from an SLO
  */
 record AlertingRule(
     String name,
@@ -14,7 +16,8 @@ record AlertingRule(
     Condition condition,
     Duration pendingFor,
     Duration keepFiringFor,
-    boolean pages) {
+    boolean pages,
+    OptionalDouble burnRate) {
 
   sealed interface Condition {}
 

@@ -8,6 +8,7 @@ import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
 
 /** Builds the alerting rules from the settings. */
 final class AlertingRuleFactory {
@@ -49,7 +50,8 @@ final class AlertingRuleFactory {
             burn.rate() * (1 - slo.objective().value())),
         Duration.ZERO,
         Duration.ZERO,
-        burn.pages());
+        burn.pages(),
+        OptionalDouble.of(burn.rate()));
   }
 
   private static AlertingRule threshold(ResolvedCallGraph plan, String name, AlertRule alert) {
@@ -71,7 +73,8 @@ final class AlertingRuleFactory {
         condition,
         alert.pendingFor(),
         alert.keepFiringFor(),
-        alert.severity() == AlertRule.Severity.PAGE);
+        alert.severity() == AlertRule.Severity.PAGE,
+        OptionalDouble.empty());
   }
 
   private static int slowCounter(ResolvedCallGraph plan, Duration bound) {

@@ -9,6 +9,7 @@ import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.services.ApiObject;
 import dev.faultline.protocols.services.ApiObject.Lifecycle;
 import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.BurnRateEvaluated;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Metrics;
 import dev.faultline.protocols.services.ServicesMessage.RegisterTarget;
@@ -152,15 +153,31 @@ public final class Prometheus implements Node<ServicesMessage> {
 
   private void evaluate() {
     evaluation.restart(spec.evaluationInterval());
-    alerts.forEach(alert -> alert.evaluate(holds(alert.rule())));
+    alerts.forEach(alert -> alert.evaluate(evaluateRule(alert.rule())));
   }
 
-  private boolean holds(AlertingRule rule) {
+  private boolean evaluateRule(AlertingRule rule) {
     ScrapeJob job = Objects.requireNonNull(jobs.get(rule.service()));
     long now = context.nanoTime();
     return switch (rule.condition()) {
-      case AlertingRule.BadRequests(List<Integer> counters, List<Duration> windows, double above) ->
-          windows.stream().allMatch(window -> job.ratio(counters, window, now) > above);
+      case AlertingRule.BadRequests(
+              List<Integer> counters,
+              List<Duration> windows,
+              double above) -> {
+        // A window without requests has the ratio NaN, and then so has the minimum.
+        double ratio =
+            windows.stream()
+                .mapToDouble(window -> job.ratio(counters, window, now))
+                .min()
+                .orElseThrow();
+        if (ratio > 0 && rule.pages()) {
+          rule.burnRate()
+              .ifPresent(threshold ->
+                  context.report(
+                      new BurnRateEvaluated(rule.name(), threshold * ratio / above, threshold)));
+        }
+        yield ratio > above;
+      }
       case AlertingRule.TargetsDown(double above) -> job.shareDown(now) > above;
       case AlertingRule.UnavailableReplicas(int service, double above) -> {
         int desired = state.deployment(service).replicas();

@@ -10,6 +10,7 @@ import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.app.IngressClient;
+import dev.faultline.protocols.services.app.IngressRoute;
 import dev.faultline.protocols.services.config.MonitoringSpec;
 import dev.faultline.protocols.services.config.Slo;
 import dev.faultline.protocols.services.control.ApiServer;
@@ -65,6 +66,7 @@ final class ServicesDeployment
   private static final int MAX_CLIENTS = 1000;
 
   private final ResolvedCallGraph plan;
+  private final List<IngressRoute> routes;
   private final List<NodeId> hosts;
   private final KubernetesSafetyRules rules;
 
@@ -75,6 +77,7 @@ final class ServicesDeployment
 
   ServicesDeployment(ResolvedCallGraph plan, List<NodeId> hosts, KubernetesSafetyRules rules) {
     this.plan = plan;
+    this.routes = IngressRoute.of(plan);
     this.hosts = List.copyOf(hosts);
     this.rules = rules;
   }
@@ -140,7 +143,7 @@ final class ServicesDeployment
 
   @Override
   public Client<ServicesMessage, ?, ?> client(String service, Context<ServicesMessage> context) {
-    return new IngressClient(context, plan, initialState(context.topology()), rules);
+    return new IngressClient(context, plan, routes, initialState(context.topology()), rules);
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.record.RunOutputPlugin;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.PagingReport.FaultPage;
+import dev.faultline.protocols.services.BurnRateEvaluated;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
@@ -43,6 +44,15 @@ public final class ServicesOutputWriter implements RunOutputPlugin {
           JsonHelpers.objects(
               json, "alerts", alerts, each -> alert(json, each, falsePages.contains(each)));
         });
+    result.measurements().details(BurnRateEvaluated.class).ifPresent(peak -> burnRate(json, peak));
+  }
+
+  private static void burnRate(JsonGenerator json, BurnRateEvaluated peak) {
+    json.writeObjectPropertyStart("peakBurnRate");
+    json.writeStringProperty("alert", peak.alert());
+    json.writeNumberProperty("rate", JsonHelpers.truncated(peak.rate(), 6));
+    json.writeNumberProperty("threshold", peak.threshold());
+    json.writeEndObject();
   }
 
   private static List<PodHit> podsHit(RunResult result) {

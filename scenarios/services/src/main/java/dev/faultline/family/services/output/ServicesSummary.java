@@ -6,9 +6,12 @@ import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunSummaryPlugin;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.protocols.services.BurnRateEvaluated;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import dev.faultline.work.Period;
+import java.math.BigDecimal;
 import java.util.Optional;
 
 /** The rows that the summary has only for a system of services. */
@@ -29,10 +32,15 @@ public final class ServicesSummary implements RunSummaryPlugin {
         cluster.pods(result);
         cluster.events();
       }
-      case AFTER_IMPACT ->
-          result
-              .paging()
-              .ifPresent(report -> TimeToPagePrinter.write(rows, report, run.names(), ink));
+      case AFTER_IMPACT -> {
+        result
+            .measurements()
+            .details(BurnRateEvaluated.class)
+            .ifPresent(peak -> burnRate(rows, peak));
+        result
+            .paging()
+            .ifPresent(report -> TimeToPagePrinter.write(rows, report, run.names(), ink));
+      }
     }
   }
 
@@ -49,6 +57,21 @@ public final class ServicesSummary implements RunSummaryPlugin {
   public boolean latencyHidesLosses(CompletedRun run) {
     RunResult result = run.result();
     return result.readings().callGraph().isPresent() && result.availability().share() < 1;
+  }
+
+  /** Says how near a burn-rate alert came to paging, unless one did. */
+  private static void burnRate(Rows rows, BurnRateEvaluated peak) {
+    if (peak.shareOfThreshold() <= 1) {
+      rows.row(
+          "burn rate",
+          "peaked at "
+              + NumberFormats.grouped(
+                  Rounding.significant(3).round(BigDecimal.valueOf(peak.rate())))
+              + "; "
+              + peak.alert()
+              + " pages above "
+              + NumberFormats.plain(peak.threshold()));
+    }
   }
 
   /** Says that the figures do not reach a violation that came later. */
