@@ -1,2 +1,2 @@
 system: { protocol: toy }
-slo: 99.9%
+slo: { availability: 99.9% }

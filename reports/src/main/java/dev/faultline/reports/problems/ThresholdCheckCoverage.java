@@ -9,6 +9,7 @@ import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.AvailabilityThreshold;
+import dev.faultline.metrics.ErrorBudgetThreshold;
 import dev.faultline.metrics.ImpactThreshold;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.OperationOutcomeThreshold;
@@ -82,6 +83,7 @@ record ThresholdCheckCoverage(List<Validation> gates, ClassCounts outcomes) {
     return switch (WindowedThreshold.unscoped(gate)) {
       case AvailabilityThreshold availability -> availability.of().isEmpty();
       case ImpactThreshold.RequestsLost lost -> true;
+      case ErrorBudgetThreshold budget -> true;
       case OperationOutcomeThreshold limits ->
           limits.bounds().stream().anyMatch(bound -> boundsLosses(bound.key()));
       case MetricThreshold figure ->

@@ -58,8 +58,7 @@ public final class LanguageExtensions {
   /** Returns a copy with an optional top-level section, read into {@link Scenario#extensions}. */
   public <R extends Record> LanguageExtensions withSection(String key, Class<R> type) {
     Entry<Record> section =
-        new Entry<>(
-            key, type, codecs -> codecs.recordOrShorthand(type).as(read -> read, type::cast));
+        new Entry<>(key, type, codecs -> codecs.record(type).as(read -> read, type::cast));
     return new LanguageExtensions(append(sections, section), faults, gates);
   }
 

@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How many operations may be bad in the window of the SLO, and how much of that each fault of a run
  * used. A bad operation is lost, or slower than a stated {@code slo.latency}.
  */
 public final class ErrorBudget {
-  public static final String CLOSED_LOOP =
-      "a closed loop sends less while it waits, so its errors are no measure of a fault; set workload.rate";
+  public static final String CLOSED_LOOP = "a closed loop has no scheduled rate; set workload.rate";
 
   private static final Rounding THREE_DIGITS = Rounding.significant(3);
 
@@ -33,6 +33,7 @@ public final class ErrorBudget {
   private final Share objective;
   private final double operations;
   private final Map<FaultImpact, Usage> usages = new LinkedHashMap<>();
+  private @Nullable Double usedWithoutFaults;
 
   /**
    * The part of the budget that a fault used.
@@ -75,7 +76,7 @@ public final class ErrorBudget {
     }
   }
 
-  /** Returns the budget of a run; empty without an objective, or if it {@link #whyUnmeasured}. */
+  /** Returns the budget of a run; empty without an objective, or see {@link #whyUnmeasured}. */
   public static Optional<ErrorBudget> of(Ending ending) {
     ServiceLevels levels = Traffic.of(ending).serviceLevels();
     return levels
@@ -176,6 +177,13 @@ public final class ErrorBudget {
    * it does not recur.
    */
   public double usedWithoutFaults() {
+    if (usedWithoutFaults == null) {
+      usedWithoutFaults = baselineBurnRate();
+    }
+    return usedWithoutFaults;
+  }
+
+  private double baselineBurnRate() {
     ServiceLevels baseline = levels.baseline();
     long from = Math.max(warmUp(ending), baseline.firstSuccessFrom(0).orElse(0L));
     long to = baseline.faults().first();

@@ -1,7 +1,6 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.check.Validation;
 import dev.faultline.metrics.ErrorBudget.Usage;
 import dev.faultline.values.About;
 import dev.faultline.values.NumberFormats;
@@ -12,7 +11,7 @@ import java.util.Optional;
 
 /** A gate on the share of the {@link ErrorBudget} that each fault uses. */
 @About("A limit on the share of the SLO's error budget that a fault uses; applies to each fault.")
-public record ErrorBudgetThreshold(Threshold threshold) implements Validation {
+public record ErrorBudgetThreshold(Threshold threshold) implements WorstCaseThreshold {
   public static final String KEY = "errorBudget";
 
   private record Measured(FaultImpact impact, Usage usage) {}
@@ -29,6 +28,19 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Validation {
   @Override
   public boolean readsHistory() {
     return false;
+  }
+
+  @Override
+  public Optional<String> assumption(Ending ending) {
+    return Optional.of(unattributedLosses(FaultImpactAnalysis.of(ending)))
+        .filter(lost -> lost > 0)
+        .map(lost ->
+            NumberFormats.count(lost)
+                + " lost operations that no fault explains were attributed to the worst fault");
+  }
+
+  private static long unattributedLosses(Optional<FaultImpactAnalysis> analysis) {
+    return analysis.map(FaultImpactAnalysis::unattributedLosses).orElse(0L);
   }
 
   @Override
@@ -70,8 +82,8 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Validation {
     Judgement judgement =
         ThresholdResultBuilder.judgement(
             name(), !misses(usage), faults.size(), words, threshold.toString(), ending);
-    long unattributed = analysis.map(FaultImpactAnalysis::unattributedLosses).orElse(0L);
-    return threshold.admits((double) (usage.operations() + unattributed) / budget.operations())
+    long worstCase = usage.operations() + unattributedLosses(analysis);
+    return threshold.admits((double) worstCase / budget.operations())
         ? PassVerdictDowngrader.ifOnlyRefusals(judgement, ending)
         : PassVerdictDowngrader.ifUnattributedLosses(judgement, analysis, ending);
   }

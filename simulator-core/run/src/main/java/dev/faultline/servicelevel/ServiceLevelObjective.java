@@ -4,14 +4,12 @@ import dev.faultline.values.About;
 import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
-import dev.faultline.values.Shorthand;
 import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The section {@code slo} of a scenario. */
 @About("The service level objective (SLO): which operations are good, and how many must be.")
-@Shorthand("availability")
 @UnknownKeyHint(
     keys = {"objective", "target"},
     advice = "write availability: 99.9%")

@@ -293,13 +293,8 @@ public final class Codecs {
     if (simple != null) {
       return simple;
     }
-    return recordOrShorthand((Class) type);
-  }
-
-  /** Returns the codec of a record that applies its defaults, and accepts its {@link Shorthand}. */
-  public <R extends Record> Codec<R> recordOrShorthand(Class<R> type) {
     Shorthand shorthand = type.getAnnotation(Shorthand.class);
-    RecordCodec<R> keys = section(type);
+    RecordCodec<?> keys = section((Class) type);
     return shorthand == null ? keys : new ShorthandCodec<>(keys, shorthand.value());
   }
 

@@ -10,6 +10,7 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Killed and stopped servers and balancers. A message takes 1ms. */
 class StoppedProcessesTest {
   /** A request of 100ms is in progress when the fault begins at 50ms; one of 1ms comes at 60ms. */
-  private static List<String> endings(int balancers, String config, String fault) {
+  private static RunResult run(int balancers, String config, String fault) {
     RunResult result =
         Runs.run(
             "calm",
@@ -33,7 +34,11 @@ class StoppedProcessesTest {
             "operations=[{ at: 10ms, client: c1, request: { work: 100ms } },"
                 + " { at: 60ms, client: c1, request: { work: 1ms } }]");
     assertThat(result.violations()).isEmpty();
-    return result.history().stream()
+    return result;
+  }
+
+  private static List<String> endings(int balancers, String config, String fault) {
+    return run(balancers, config, fault).history().stream()
         .map(each ->
             each.outcome().getClass().getSimpleName() + " at " + each.completed() / 1_000_000)
         .toList();
@@ -54,6 +59,15 @@ class StoppedProcessesTest {
           """)
   void callsEndWithoutATimeout(int balancers, String fault, String inProgress, String later) {
     assertThat(endings(balancers, "", fault)).containsExactly(inProgress, later);
+  }
+
+  @Test
+  void lossesAreNamedAfterTheErrorOfTheirConnection() {
+    RunResult result = run(0, "", "kill: { target: s1 }");
+
+    assertThat(result.traffic().serviceLevels().failures(0, Long.MAX_VALUE))
+        .map(losses -> losses.reason().error().orElseThrow())
+        .containsExactly("connection reset", "connection refused");
   }
 
   @ParameterizedTest

@@ -162,7 +162,7 @@ public final class IngressClient
       case QUEUE_FULL -> "503 (overloaded)";
       case BREAKER_OPEN -> "503 (circuit breaker open)";
       case NO_HOST -> "503 (no endpoints)";
-      case GAVE_UP, NONE -> "504";
+      case GAVE_UP, NONE -> "504 (gateway timeout)";
       case SERVED, REFUSED, RESET -> Tracer.describe(answer);
     };
   }
