@@ -1,6 +1,7 @@
 package dev.faultline.sweep;
 
 import dev.faultline.check.WorstSpan;
+import dev.faultline.execution.FaultTime;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.OutageExtent;
@@ -118,9 +119,9 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
         runs.stream().flatMap(run -> run.errorBudget().stream()).toList());
   }
 
-  /** Returns the worst time to page over all seeds. */
-  public TimeTo page() {
-    return TimeTo.worst(runs.stream().flatMap(run -> run.page().stream()));
+  /** Returns the worst {@link FaultTime} with this verb over all seeds. */
+  public TimeTo timeTo(String verb) {
+    return FaultTime.worst(verb, runs.stream().flatMap(run -> run.faultTimes().stream()));
   }
 
   /** Returns the worst fault impact over all seeds. */

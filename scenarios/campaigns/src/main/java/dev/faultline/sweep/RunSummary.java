@@ -2,14 +2,13 @@ package dev.faultline.sweep;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.FaultTime;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.Measurements;
 import dev.faultline.history.Latencies;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.OutageExtent;
-import dev.faultline.metrics.TimeTo;
-import dev.faultline.metrics.TimeToPage;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.simulation.RunResult;
@@ -46,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param problems those that no check covers, other than {@code idleFaults}
  * @param outageShare the mean share of the load that the outages affected; empty without any
  * @param errorBudget what the worst fault used of it, if that was measured
- * @param page the worst time to page; empty without monitoring or faults
+ * @param faultTimes the worst of each time that the system's family adds
  */
 public record RunSummary(
     long seed,
@@ -74,7 +73,7 @@ public record RunSummary(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UncheckedProblem> problems,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Double> outageShare,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<ErrorBudget.Usage> errorBudget,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<TimeTo> page) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FaultTime> faultTimes) {
 
   /** The percentiles at which the latency distribution is stored. */
   public static final List<Double> PERCENTILES =
@@ -122,7 +121,7 @@ public record RunSummary(
     idleFaults = List.copyOf(Objects.requireNonNullElse(idleFaults, List.of()));
     outageShare = Objects.requireNonNullElse(outageShare, Optional.empty());
     errorBudget = Objects.requireNonNullElse(errorBudget, Optional.empty());
-    page = Objects.requireNonNullElse(page, Optional.empty());
+    faultTimes = List.copyOf(Objects.requireNonNullElse(faultTimes, List.of()));
     log = sorted(log);
     staleness = sorted(staleness);
   }
@@ -176,7 +175,7 @@ public record RunSummary(
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        List.of());
   }
 
   /** Creates the summary of a run without faults. */
@@ -255,7 +254,7 @@ public record RunSummary(
             .filter(extent -> extent.nanos() > 0)
             .map(OutageExtent::share),
         ErrorBudget.of(result.ending()).flatMap(ErrorBudget::worst),
-        TimeToPage.worst(result.ending()));
+        FaultTime.of(result));
   }
 
   public boolean measuresOutages() {

@@ -1,5 +1,6 @@
 package dev.faultline.sweep;
 
+import dev.faultline.execution.FaultTime;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.SweepView;
 import dev.faultline.scenario.Expectation;
@@ -163,5 +164,10 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
         .flatMap(standing ->
             rows().filter(row -> row.run().standing() == standing).min(telling).stream())
         .toList();
+  }
+
+  /** Returns the verbs of the {@link FaultTime}s that any run has. */
+  public List<String> faultTimeVerbs() {
+    return FaultTime.verbs(rows().flatMap(row -> row.run().faultTimes().stream()));
   }
 }

@@ -122,14 +122,16 @@ class ErrorBudgetTest {
     assertThat(run(forGood, "--set=checks=[{ errorBudget: '< 4%' }]")).startsWith("VIOLATION");
   }
 
+  /** One dead server in 400 loses 0.25 % of the requests. */
   @Test
   void errorsThatAreTooRareForADipGiveALowerBoundToo() {
     JsonNode fault =
         json(
-                ROUTES,
+                HALF,
                 "run",
-                "--set=duration=200s",
-                "--set=faults=[{ at: 1s, errors: { target: shop, share: 0.4% } }]")
+                "--set=system.nodes=400",
+                "--set=workload.rate=400/s",
+                "--set=faults=[{ at: 1s, crash: { target: s1 } }]")
             .at("/faults/0");
 
     assertThat(fault.get("recover").asString()).isEqualTo("no dip");

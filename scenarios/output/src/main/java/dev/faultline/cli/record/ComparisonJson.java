@@ -3,12 +3,12 @@ package dev.faultline.cli.record;
 import dev.faultline.comparison.LevelMeasure;
 import dev.faultline.comparison.Measures;
 import dev.faultline.comparison.Side;
+import dev.faultline.execution.FaultTime;
 import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.execution.FirstDifference;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.OutageExtent;
-import dev.faultline.metrics.TimeToPage;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
@@ -76,11 +76,10 @@ public final class ComparisonJson {
             .filter(outage -> outage.nanos() > 0)
             .map(OutageExtent::share));
     new ErrorBudgetJson(json, result).run();
-    TimeToPage.worst(result.ending())
-        .ifPresent(time -> {
-          json.writeStringProperty("page", time.kind().word());
-          JsonHelpers.millis(json, "pageMillis", time.measured());
-        });
+    for (FaultTime each : FaultTime.of(result)) {
+      json.writeStringProperty(each.verb(), each.time().kind().word());
+      JsonHelpers.millis(json, each.verb() + "Millis", each.time().measured());
+    }
     number("messagesPerOperation", measures.messagesPerOperation());
     number("syncsPerOperation", measures.syncsPerOperation());
     result

@@ -2,6 +2,7 @@ package dev.faultline.cli.sweep;
 
 import dev.faultline.check.WorstSpan;
 import dev.faultline.cli.record.MeasurementsJson;
+import dev.faultline.execution.FaultTime;
 import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricAlias;
@@ -176,8 +177,8 @@ final class SweepCsvTable {
     }
     errorBudget("error_budget_percent", false);
     errorBudget("error_budget_percent" + AT_LEAST, true);
-    if (anyRun(run -> run.page().isPresent())) {
-      time("page", run -> run.page().orElse(TimeTo.UNTOLD));
+    for (String verb : result.faultTimeVerbs()) {
+      time(verb, run -> FaultTime.worst(verb, run.faultTimes().stream()));
     }
   }
 

@@ -4,7 +4,6 @@ import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.ErrorBudget;
-import dev.faultline.metrics.TimeToPage;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.SweepView;
 import dev.faultline.reports.TabulatedMetrics;
@@ -62,10 +61,15 @@ record SweepSummaryTable(List<List<String>> rows) {
           new Column("writes lost", point -> point.harm().writesLost().map(NumberFormats::count)),
           new Column(
               "detect",
-              point -> Optional.of(point.harm().detect().inWords(NumberFormats::duration))),
-          new Column("time to page", point -> Optional.of(TimeToPage.inWords(point.page()))));
+              point -> Optional.of(point.harm().detect().inWords(NumberFormats::duration))));
 
   private record Column(String heading, Function<PointResult, Optional<String>> cell) {
+    static Column ofTimeTo(String verb) {
+      return new Column(
+          "time to " + verb,
+          point -> Optional.of(point.timeTo(verb).inWords(NumberFormats::duration)));
+    }
+
     String of(PointResult point) {
       return cell.apply(point).orElse(NONE);
     }
@@ -146,7 +150,7 @@ record SweepSummaryTable(List<List<String>> rows) {
       return Optional.empty();
     }
     List<Column> columns =
-        IMPACT.stream()
+        Stream.concat(IMPACT.stream(), result.faultTimeVerbs().stream().map(Column::ofTimeTo))
             .filter(column -> !points.values().stream().map(column::of).allMatch(NONE::equals))
             .toList();
     List<List<String>> rows = new ArrayList<>();

@@ -5,10 +5,10 @@ import dev.faultline.comparison.LevelMeasure;
 import dev.faultline.comparison.Measures;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.FaultTime;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.Latency;
-import dev.faultline.metrics.TimeToPage;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
@@ -75,11 +75,19 @@ public final class ComparisonTable {
             ErrorBudget.of(side.run().result().ending())
                 .flatMap(ErrorBudget::worst)
                 .map(ErrorBudget.Usage::inWords));
-    table.addColumn(
-        "time to",
-        "page",
-        side -> TimeToPage.worst(side.run().result().ending()).map(TimeToPage::inWords));
+    for (String verb : FaultTime.verbs(sides.stream().flatMap(ComparisonTable::faultTimes))) {
+      table.addColumn(
+          "time to",
+          verb,
+          side ->
+              Optional.of(
+                  FaultTime.worst(verb, faultTimes(side)).inWords(NumberFormats::duration)));
+    }
     return table.text();
+  }
+
+  private static Stream<FaultTime> faultTimes(Side side) {
+    return FaultTime.of(side.run().result()).stream();
   }
 
   private static Optional<Long> writesLost(Side side) {

@@ -3,11 +3,12 @@ package dev.faultline.protocols.services.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.ThresholdResultBuilder;
-import dev.faultline.metrics.TimeToPage;
+import dev.faultline.metrics.TimeTo;
 import dev.faultline.values.About;
 import java.util.Comparator;
 import java.util.List;
@@ -77,7 +78,12 @@ public record TimeToPageThreshold(Optional<String> fault, Threshold threshold)
   private boolean applies(FaultPage page) {
     return fault
         .map(id -> id.equals(FaultRule.idOf(page.impact().fault().id())))
-        .orElseGet(() -> TimeToPage.isExpected(page.impact()));
+        .orElseGet(() -> shouldPage(page.impact()));
+  }
+
+  /** Returns whether a fault caused a dip and lost operations. */
+  public static boolean shouldPage(FaultImpact impact) {
+    return impact.lost() > 0 && !impact.recover().equals(TimeTo.NO_DIP);
   }
 
   /** Returns whether a page at the end of the fault phase would have been too late. */

@@ -1,0 +1,28 @@
+package dev.faultline.family.services.campaign;
+
+import dev.faultline.execution.FaultTime;
+import dev.faultline.execution.FaultTimePlugin;
+import dev.faultline.metrics.PagingReport.FaultPage;
+import dev.faultline.metrics.TimeTo;
+import dev.faultline.protocols.services.metrics.TimeToPageThreshold;
+import dev.faultline.simulation.RunResult;
+import java.util.Optional;
+
+/** The worst time to page of the faults that paged or should have. */
+public final class TimeToPageColumn implements FaultTimePlugin {
+
+  @Override
+  public Optional<FaultTime> worst(RunResult result) {
+    return result
+        .paging()
+        .filter(report -> !report.faults().isEmpty())
+        .map(report -> TimeTo.worst(report.faults().stream().map(TimeToPageColumn::needed)))
+        .map(time -> new FaultTime("page", time));
+  }
+
+  private static TimeTo needed(FaultPage fault) {
+    return fault.page().isPresent() || TimeToPageThreshold.shouldPage(fault.impact())
+        ? fault.timeToPage()
+        : TimeTo.NO_DIP;
+  }
+}
