@@ -1,5 +1,6 @@
 package dev.faultline.servicelevel;
 
+import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -36,11 +37,19 @@ final class ElevatedRateFinder {
   /** One success after a few losses is not yet a recovery. */
   private static final double MAX_RATE = 0.63;
 
+  /** The bounds on the good operations before a period that count towards its rate. */
+  private static final int MIN_LEAD_IN = 4;
+
+  private static final int MAX_LEAD_IN = 30;
+
+  private static final int RECENT_SUCCESSES = 100;
+
   private static final long SECOND = 1_000_000_000;
 
   private final OperationTable table;
   private final LatencyObjective objective;
   private final FaultTimeline faults;
+  private final OutageFinder outages;
   private final Rule rule;
 
   /** The bad rows. */
@@ -61,6 +70,7 @@ final class ElevatedRateFinder {
       OperationTable baseline,
       LatencyObjective objective,
       FaultTimeline faults,
+      OutageFinder outages,
       Rule rule,
       int[] bad,
       IntPredicate isJudged) {
@@ -68,6 +78,7 @@ final class ElevatedRateFinder {
     this.baseline = baseline;
     this.objective = objective;
     this.faults = faults;
+    this.outages = outages;
     this.rule = rule;
     this.bad = bad;
     this.goodBefore = new double[bad.length + 1];
@@ -98,16 +109,35 @@ final class ElevatedRateFinder {
       FaultTimeline faults,
       OutageFinder outages,
       Rule rule) {
+    long usual = longestRecentLatency(table);
     IntPredicate isJudged =
-        row -> !outages.isUnserved(row) && !isInterrupted(table, row, objective, faults);
+        row ->
+            !outages.isUnserved(row)
+                && !isInterrupted(table, row, objective, faults)
+                && !isCutOffWithin(table, row, usual);
     int[] bad =
         IntStream.range(table.rowAt(faults.first()), table.size())
             .filter(row -> rule.badness().test(table, row) && isJudged.test(row))
             .toArray();
     return bad.length < rule.minOperations()
         ? List.of()
-        : new ElevatedRateFinder(table, baseline.get(), objective, faults, rule, bad, isJudged)
+        : new ElevatedRateFinder(
+                table, baseline.get(), objective, faults, outages, rule, bad, isJudged)
             .periods();
+  }
+
+  private static boolean isCutOffWithin(OperationTable table, int row, long nanos) {
+    return table.isLost(row) && table.loss(row).wasCutOff() && table.latency(row) <= nanos;
+  }
+
+  /** Returns how long the last successes took; an operation cut off sooner may only be slow. */
+  private static long longestRecentLatency(OperationTable table) {
+    return IntStream.iterate(table.size() - 1, row -> row >= 0, row -> row - 1)
+        .filter(row -> !table.isLost(row))
+        .limit(RECENT_SUCCESSES)
+        .mapToLong(table::latency)
+        .max()
+        .orElse(0);
   }
 
   /** Returns whether a fault started while an operation could still have been good. */
@@ -123,7 +153,7 @@ final class ElevatedRateFinder {
     List<Dip> dips = new ArrayList<>();
     long lastEnd = 0;
     for (int first = 0; first < bad.length; ) {
-      int last = mostLikelyEnd(first, extend(first));
+      int last = beforeNextFault(first, mostLikelyEnd(first, extend(first)), lastEnd);
       if (last - first + 1 >= rule.minOperations() && isSignificant(first, last, lastEnd)) {
         long lost =
             Math.round(
@@ -134,7 +164,7 @@ final class ElevatedRateFinder {
                     .sum());
         dips.add(
             new Dip(
-                time(first),
+                start(first, last, lastEnd),
                 isOver(first, last) ? endOfWaits(bad[last]) : Dip.NO_END,
                 false,
                 lost));
@@ -143,6 +173,31 @@ final class ElevatedRateFinder {
       first = last + 1;
     }
     return dips;
+  }
+
+  /** A period continues an outage or the period before it, unless service recovered in between. */
+  private long start(int first, int last, long lastEnd) {
+    long fault = faults.startUpTo(time(first));
+    double good = 0;
+    for (int row = bad[first] - 1;
+        row >= 0 && table.scheduled(row) >= fault && good * rate(first, last) < CONCLUSIVE;
+        row--) {
+      if (outages.isInOutage(row) || table.scheduled(row) == lastEnd) {
+        return table.scheduled(row);
+      }
+      good += table.isLost(row) ? 0 : table.weight(row);
+    }
+    return time(first);
+  }
+
+  /** Cuts a period at the start of a fault unless its part before is significant by itself. */
+  private int beforeNextFault(int first, int last, long lastEnd) {
+    long fault = faults.startAfter(time(first));
+    if (fault > time(last)) {
+      return last;
+    }
+    int before = mostLikelyEnd(first, BinarySearch.countWhile(last, i -> time(i) < fault) - 1);
+    return isSignificant(first, before, lastEnd) ? last : before;
   }
 
   private long time(int index) {
@@ -158,7 +213,7 @@ final class ElevatedRateFinder {
         next++) {
       double good = goodBefore[next] - goodBefore[next - 1];
       if (faults.changeAfter(time(next - 1)) <= time(next)
-          && good * rate(first, last) >= CONCLUSIVE) {
+          && good * cautiousRate(first, last) >= CONCLUSIVE) {
         break;
       }
       double normal = normalRate(time(next), time(next));
@@ -179,6 +234,14 @@ final class ElevatedRateFinder {
 
   private double rate(int first, int last) {
     return count(first, last) / (count(first, last) + goodBefore[last] - goodBefore[first]);
+  }
+
+  /** A few bad operations in a row overstate the rate, so the good ones before them count too. */
+  private double cautiousRate(int first, int last) {
+    long before = table.succeeded(faults.changeUpTo(time(first)), time(first));
+    double count = count(first, last);
+    return count
+        / (count / rate(first, last) + (double) Math.clamp(before, MIN_LEAD_IN, MAX_LEAD_IN));
   }
 
   /** Returns the baseline's share of bad operations around a period. */

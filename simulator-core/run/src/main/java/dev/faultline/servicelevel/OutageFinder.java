@@ -3,55 +3,122 @@ package dev.faultline.servicelevel;
 import static dev.faultline.servicelevel.OperationTable.NEVER;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
  * Finds the outages of all subjects, from the coarsest to the finest. A subject has an outage of
- * its own only if those of coarser subjects do not explain it.
+ * its own only if those of coarser subjects do not explain it, nor a longer one of a finer subject.
  */
 final class OutageFinder {
   /** After this many expected arrivals without any, a subject is taken to be no longer in use. */
   private static final int MAX_MISSING_ARRIVALS = 7;
 
+  /** One more loss of a finer subject may be a stray error. */
+  private static final int MIN_FURTHER_LOSSES = 2;
+
   private final OperationTable table;
   private final LatencyObjective objective;
   private final FaultTimeline faults;
-  private final List<SubjectOutage> outages = new ArrayList<>();
+  private final boolean isClosedLoop;
+  private final List<SubjectPartition> partitions;
+
+  /** The rows of each subject, for the partitions that have been needed and not yet searched. */
+  private final Map<SubjectPartition, int[][]> rowsByPartition = new HashMap<>();
+
+  private final List<Found> found = new ArrayList<>();
+  private final List<SubjectOutage> outages;
   private final BitSet inOutage = new BitSet();
   private final BitSet inStartUp = new BitSet();
   private long totalResolution;
   private long partialResolution;
 
-  OutageFinder(OperationTable table, LatencyObjective objective, FaultTimeline faults) {
+  private record Found(
+      SubjectPartition partition, int subject, SuccessGap gap, boolean isOver, long lost) {}
+
+  OutageFinder(
+      OperationTable table,
+      LatencyObjective objective,
+      FaultTimeline faults,
+      boolean isClosedLoop) {
     this.table = table;
     this.objective = objective;
     this.faults = faults;
-    SubjectPartition.all(table.dictionary()).forEach(this::search);
-    outages.sort(Comparator.comparingLong(SubjectOutage::from));
+    this.isClosedLoop = isClosedLoop;
+    this.partitions = SubjectPartition.all(table.dictionary());
+    partitions.forEach(this::search);
+    this.outages = withShares();
   }
 
   private void search(SubjectPartition partition) {
-    int[][] rowsBySubject = partition.rows(table);
+    int[][] rowsBySubject = rows(partition);
+    rowsByPartition.remove(partition);
     BitSet explained = (BitSet) inOutage.clone();
     explained.or(inStartUp);
     OutageSignificance significance =
-        new OutageSignificance(table, objective, faults, partition, rowsBySubject, explained);
+        new OutageSignificance(
+            table, objective, faults, partition, rowsBySubject, explained, isClosedLoop);
     for (int index = 0; index < partition.size(); index++) {
       int[] rows = rowsBySubject[index];
       OperationSubject subject = partition.subject(index);
       for (SuccessGap whole :
           SuccessGap.all(table, rows, objective.shortestOutage(), faults.until())) {
         SuccessGap gap = withoutStartUp(rows, whole, subject);
-        if (gap.length() > 0 && significance.isOutage(rows, gap)) {
-          add(subject, rows, gap);
+        if (gap.length() > 0
+            && significance.isOutage(rows, gap)
+            && !isPartOfLongerStreak(partition, rows, gap, explained)) {
+          add(partition, index, rows, gap);
         } else {
           noteUnresolved(subject, rows, gap, explained);
         }
       }
     }
+  }
+
+  private int[][] rows(SubjectPartition partition) {
+    return rowsByPartition.computeIfAbsent(partition, absent -> partition.rows(table));
+  }
+
+  /**
+   * Returns whether the losses in a gap all belong to a finer subject that goes on losing before or
+   * after it. The gap then arose only because no other operations were sent.
+   */
+  private boolean isPartOfLongerStreak(
+      SubjectPartition partition, int[] rows, SuccessGap gap, BitSet explained) {
+    IntPredicate isEvidence = row -> table.wasSent(row) && !explained.get(row);
+    int[] lost =
+        Arrays.stream(rows, gap.first(), gap.end()).filter(isEvidence.and(table::isLost)).toArray();
+    for (SubjectPartition finer :
+        partitions.subList(partitions.indexOf(partition) + 1, partitions.size())) {
+      int subject = lost.length == 0 ? SubjectPartition.NONE : finer.subjectOf(table, lost[0]);
+      if (subject == SubjectPartition.NONE
+          || IntStream.of(lost).anyMatch(row -> finer.subjectOf(table, row) != subject)) {
+        continue;
+      }
+      int[] its = rows(finer)[subject];
+      int at = Arrays.binarySearch(its, lost[0]);
+      long streak =
+          consecutiveLosses(its, at - 1, -1, isEvidence)
+              + consecutiveLosses(its, at, 1, isEvidence);
+      if (streak >= lost.length + MIN_FURTHER_LOSSES) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private long consecutiveLosses(int[] rows, int start, int step, IntPredicate isEvidence) {
+    return IntStream.iterate(start, i -> i >= 0 && i < rows.length, i -> i + step)
+        .map(i -> rows[i])
+        .filter(isEvidence)
+        .takeWhile(table::isLost)
+        .count();
   }
 
   /** The time until a subject's first success is no outage, unless a fault prolongs it. */
@@ -68,24 +135,42 @@ final class OutageFinder {
     return gap.after(faults.first());
   }
 
-  private void add(OperationSubject subject, int[] rows, SuccessGap gap) {
+  private void add(SubjectPartition partition, int subject, int[] rows, SuccessGap gap) {
     double lost = 0;
     for (int i = gap.first(); i < gap.end(); i++) {
       inOutage.set(rows[i]);
       lost += table.isLost(rows[i]) ? table.weight(rows[i]) : 0;
     }
-    double operations = IntStream.of(rows).mapToDouble(table::weight).sum();
-    double all = (double) (table.succeeded(0, NEVER) + table.lost(0, NEVER));
+
     boolean isOver =
-        gap.nextSuccess() < faults.until() || (!subject.isAll() && isUnused(rows, gap));
-    outages.add(
-        new SubjectOutage(
-            subject,
-            gap.from(),
-            gap.to(),
-            isOver,
-            Math.min(1, operations / all),
-            Math.round(lost)));
+        gap.nextSuccess() < faults.until()
+            || (!partition.subject(subject).isAll() && isUnused(rows, gap));
+    found.add(new Found(partition, subject, gap, isOver, Math.round(lost)));
+  }
+
+  /**
+   * The clients of a closed loop send more or less during an outage, so these times are left out.
+   */
+  private List<SubjectOutage> withShares() {
+    BitSet atypical = new BitSet();
+    if (isClosedLoop) {
+      found.forEach(
+          each -> atypical.set(table.rowAt(each.gap().from()), table.rowAt(each.gap().to())));
+    }
+    Map<SubjectPartition, LoadShares> shares = new HashMap<>();
+    return found.stream()
+        .map(each ->
+            new SubjectOutage(
+                each.partition().subject(each.subject()),
+                each.gap().from(),
+                each.gap().to(),
+                each.isOver(),
+                shares
+                    .computeIfAbsent(each.partition(), by -> new LoadShares(table, by, atypical))
+                    .of(each.subject()),
+                each.lost()))
+        .sorted(Comparator.comparingLong(SubjectOutage::from))
+        .toList();
   }
 
   /** Returns whether nothing shows that a subject stayed down after its last operation. */

@@ -2,6 +2,10 @@ package dev.faultline.servicelevel;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a gap between successes is an outage, or what an error rate or a slowdown
@@ -16,27 +20,39 @@ final class OutageSignificance {
   /** The probability of a bad operation where none was seen. */
   static final double MIN_PROBABILITY = 5e-6;
 
-  /** An outage spans at least this many arrivals; a shorter one cannot be measured. */
-  private static final int MIN_ARRIVALS = 4;
+  /** An outage has at least this many bad operations; a shorter one cannot be measured. */
+  private static final int MIN_BAD = 4;
 
-  /** Or it is as long as this many take on average, since a closed loop omits them. */
+  /** Among many subjects, chance finds one that fits a few errors, so a part needs more. */
+  private static final int MIN_BAD_OF_PART = 8;
+
+  /** Or it is as long as this many arrivals take on average, since a closed loop omits them. */
   private static final int MIN_OMITTED = 10;
 
   /** Losses at a higher rate are outages, even if a few operations succeed between them. */
   private static final double MAX_ERROR_RATE = 0.9;
 
-  /** The numbers of good neighbours at which the probability is estimated: 16, 64, and so on. */
-  private static final int FIRST_SCALE = 16;
+  /** The numbers of good neighbours at which the probability is estimated: 4, 16, and so on. */
+  private static final int FIRST_SCALE = 4;
 
   private static final int SCALE_FACTOR = 4;
   private static final int MAX_NEIGHBOURS = 2048;
   private static final int MAX_CONCURRENT = 512;
+
+  /** What the subjects of a sample have in common with the tested one: nothing, or a component. */
+  private static final List<BiPredicate<OperationSubject, OperationSubject>> SHARED =
+      List.of(
+          (one, other) -> true,
+          (one, other) -> one.operation().equals(other.operation()),
+          (one, other) -> one.part().equals(other.part()),
+          (one, other) -> one.place().equals(other.place()));
 
   private final OperationTable table;
   private final LatencyObjective objective;
   private final FaultTimeline faults;
   private final SubjectPartition partition;
   private final BitSet explained;
+  private final boolean isClosedLoop;
 
   /** For each row, the previous one of the same subject, or -1. */
   private final int[] previous;
@@ -47,8 +63,29 @@ final class OutageSignificance {
    * @param length the number of consecutive bad operations
    * @param time when the middle one of them was scheduled
    * @param shortestLoss the lowest response time among the lost ones, at most the gap's length
+   * @param longestWait the highest response time among the successful ones, or else the gap's
+   *     length
    */
-  private record Streak(SuccessGap gap, int length, long time, long shortestLoss) {}
+  private record Streak(
+      SuccessGap gap, int length, long time, long shortestLoss, long longestWait) {}
+
+  /** Counts the operations from which a probability is estimated. */
+  private static final class Sample {
+    private int good;
+    private int lost;
+    private int slow;
+
+    /** Returns an upper confidence bound, since a small sample may understate the probability. */
+    double probability() {
+      int bad = lost + slow;
+      if (bad == 0) {
+        return 0;
+      }
+      double most = bad + StrictMath.sqrt(bad);
+      double upper = most / (most + good + 1);
+      return Math.min(MAX_ERROR_RATE, upper * lost / bad) + upper * slow / bad;
+    }
+  }
 
   /**
    * Creates the test for the subjects of a partition.
@@ -61,12 +98,14 @@ final class OutageSignificance {
       FaultTimeline faults,
       SubjectPartition partition,
       int[][] rowsBySubject,
-      BitSet explained) {
+      BitSet explained,
+      boolean isClosedLoop) {
     this.table = table;
     this.objective = objective;
     this.faults = faults;
     this.partition = partition;
     this.explained = explained;
+    this.isClosedLoop = isClosedLoop;
     this.previous = new int[table.size()];
     Arrays.fill(previous, -1);
     for (int[] rows : rowsBySubject) {
@@ -91,7 +130,7 @@ final class OutageSignificance {
         && MIN_PROBABILITY < limit
         && amongNeighbours(rows, gap.first() - 1, -1, streak) < limit
         && amongNeighbours(rows, gap.end(), 1, streak) < limit
-        && amongOtherSubjects(partition.subjectOf(table, rows[0]), streak) < limit;
+        && isRareAmongOtherSubjects(partition.subjectOf(table, rows[0]), streak, limit);
   }
 
   /** Closed loops send nothing while they wait, so the subject's mean rate counts too. */
@@ -111,9 +150,39 @@ final class OutageSignificance {
     boolean isObserved =
         partition.size() == 1
             && faults.startUpTo(gap.to()) >= Math.max(faults.first(), gap.previousSuccess())
-            && table.ended(rows[gap.first()]) >= gap.to();
-    // The last operation may be the success that ends the gap.
-    return isLongEnough && (isObserved || own - 1 >= MIN_ARRIVALS || expected >= MIN_OMITTED);
+            && table.ended(rows[gap.first()]) >= gap.to()
+            && isBad(rows[gap.first()], gap);
+    return isLongEnough
+        && (isObserved
+            || hasEnoughBad(rows, gap)
+            || (expected >= MIN_OMITTED && omitsOperations(gap)));
+  }
+
+  /** An open loop omits none, but those that are never sent have no labels. */
+  private boolean omitsOperations(SuccessGap gap) {
+    return isClosedLoop
+        || IntStream.range(table.rowAt(gap.from()), table.rowAt(gap.to()))
+            .anyMatch(row -> !table.wasSent(row));
+  }
+
+  /** Operations that are merely in progress during a gap do not show that the subject is down. */
+  private boolean hasEnoughBad(int[] rows, SuccessGap gap) {
+    int needed = partition.size() == 1 ? MIN_BAD : MIN_BAD_OF_PART;
+    return IntStream.range(gap.first(), gap.end())
+            .map(i -> rows[i])
+            .filter(row -> !explained.get(row))
+            .filter(row -> isBad(row, gap))
+            .limit(needed)
+            .count()
+        == needed;
+  }
+
+  /** A wait for a busy client counts only if it began in the gap, and is not an older backlog. */
+  private boolean isBad(int row, SuccessGap gap) {
+    boolean isNew = table.scheduled(row) >= gap.from();
+    return table.isLost(row)
+        ? isNew || table.wasSent(row)
+        : objective.isMissedBy(isNew ? table.latency(row) : table.responseTime(row));
   }
 
   private Streak longestStreak(int[] rows, SuccessGap gap) {
@@ -122,6 +191,7 @@ final class OutageSignificance {
     int length = 0;
     int first = gap.first();
     long shortestLoss = gap.length();
+    long longestWait = 0;
     for (int i = gap.first(); i < gap.end(); i++) {
       int row = rows[i];
       if (explained.get(row) || !table.wasSent(row) || table.started(row) >= gap.nextSuccess()) {
@@ -129,8 +199,10 @@ final class OutageSignificance {
       }
       boolean isLoss = objective.isLoss(table, row);
       shortestLoss = isLoss ? Math.min(shortestLoss, table.responseTime(row)) : shortestLoss;
+      boolean hasWaited = !isLoss && waited(row, gap.length() / 2);
+      longestWait = hasWaited ? Math.max(longestWait, table.responseTime(row)) : longestWait;
       first = length == 0 ? i : first;
-      length = isLoss || waited(row, gap.length() / 2) ? length + 1 : 0;
+      length = isLoss || hasWaited ? length + 1 : 0;
       if (length > longest) {
         longest = length;
         middle = (first + i) / 2;
@@ -141,7 +213,8 @@ final class OutageSignificance {
         Math.max(
             table.scheduled(rows[middle]),
             faults.startUpTo(Math.min(gap.to(), gap.from() + gap.length() / 2)));
-    return new Streak(gap, longest, time, shortestLoss);
+    long wait = longestWait == 0 ? gap.length() : Math.min(longestWait, gap.length());
+    return new Streak(gap, longest, time, shortestLoss, wait);
   }
 
   private boolean waited(int row, long nanos) {
@@ -152,28 +225,28 @@ final class OutageSignificance {
     return table.isLost(row) && table.responseTime(row) >= streak.shortestLoss() / 2;
   }
 
-  /** If later operations wait as long as the gap lasted, the system is slow and not down. */
+  /** If other operations wait as long as those of the gap, the system is slow and not down. */
   private boolean isSlowAlike(int row, Streak streak) {
-    return waited(row, streak.gap().length() - streak.gap().length() / 10);
+    return waited(row, streak.longestWait() - streak.longestWait() / 10);
   }
 
   /**
-   * Estimates the probability on one side of a gap, under the same faults. It takes the highest of
-   * several scales, since the rate may have been high only briefly.
+   * Estimates the probability on one side of a gap, from its nearest neighbours and those under the
+   * same faults. It takes the highest of several scales, since the rate may have been high only
+   * briefly.
    */
   private double amongNeighbours(int[] rows, int start, int step, Streak streak) {
     long from = faults.changeUpTo(streak.time());
     long to = faults.changeAfter(streak.time());
     int end = start + step * Math.max(MAX_NEIGHBOURS, SCALE_FACTOR * streak.length());
     double highest = 0;
-    int good = 0;
-    int lost = 0;
-    int slow = 0;
+    Sample sample = new Sample();
     int consecutive = 0;
     int scale = FIRST_SCALE;
     for (int i = start; i != end && i >= 0 && i < rows.length; i += step) {
       int row = rows[i];
-      if (table.scheduled(row) < from || table.scheduled(row) >= to) {
+      if (sample.good >= FIRST_SCALE
+          && (table.scheduled(row) < from || table.scheduled(row) >= to)) {
         break;
       }
       if (explained.get(row) || !table.wasSent(row)) {
@@ -183,53 +256,84 @@ final class OutageSignificance {
       if (isLost || isSlowAlike(row, streak)) {
         // A long outage nearby must not hide a short one.
         if (++consecutive <= streak.length()) {
-          lost += isLost ? 1 : 0;
-          slow += isLost ? 0 : 1;
+          sample.lost += isLost ? 1 : 0;
+          sample.slow += isLost ? 0 : 1;
         }
       } else {
         consecutive = 0;
-        if (++good == scale) {
-          highest = Math.max(highest, probability(good, lost, slow));
+        if (++sample.good == scale) {
+          highest = Math.max(highest, sample.probability());
           scale *= SCALE_FACTOR;
         }
       }
     }
-    return Math.max(highest, probability(good, lost, slow));
+    return Math.max(highest, sample.probability());
+  }
+
+  /** Tests the other subjects during a gap, and for as long before and after it. */
+  private boolean isRareAmongOtherSubjects(int subject, Streak streak, double limit) {
+    if (partition.size() == 1) {
+      return true;
+    }
+    SuccessGap gap = streak.gap();
+    int first = table.rowAt(gap.from());
+    int end = table.rowAt(gap.to());
+    int earliest =
+        table.rowAt(Math.max(gap.from() - gap.length(), faults.changeUpTo(streak.time())));
+    int latest = table.rowAt(Math.min(gap.to() + gap.length(), faults.changeAfter(streak.time())));
+    // The first operation of a subject in a period may begin an outage of its own.
+    IntStream during = evenlySpaced(first, end).filter(row -> previous[row] >= first);
+    IntStream around =
+        IntStream.concat(
+            evenlySpaced(earliest, first)
+                .filter(row -> previous[row] >= earliest && table.ended(row) <= gap.from()),
+            evenlySpaced(end, latest));
+    return amongOtherSubjects(subject, during, streak) < limit
+        && amongOtherSubjects(subject, around, streak) < limit;
+  }
+
+  private static IntStream evenlySpaced(int first, int end) {
+    return IntStream.iterate(
+        first, row -> row < end, row -> row + Math.ceilDiv(end - first, MAX_CONCURRENT));
   }
 
   /**
-   * Estimates the probability among the other subjects during a gap. It counts only operations that
-   * follow a good one, so that subjects that are down at the same time do not hide each other.
+   * Estimates the probability among all other subjects and among those that share a component with
+   * this one, since an error rate may concern only writes, for example. Operations that continue a
+   * streak are left out, so that subjects that are down at the same time do not hide each other.
    */
-  private double amongOtherSubjects(int subject, Streak streak) {
-    int first = table.rowAt(streak.gap().from());
-    int end = table.rowAt(streak.gap().to());
-    int good = 0;
-    int lost = 0;
-    int slow = 0;
-    for (int row = first; row < end; row += Math.ceilDiv(end - first, MAX_CONCURRENT)) {
-      int before = previous[row];
-      if (partition.subjectOf(table, row) == subject
-          || before < first
-          || explained.get(row)
-          || !table.wasSent(row)
-          || table.isLost(before)
-          || isSlowAlike(before, streak)) {
-        continue;
-      }
-      if (isLostAlike(row, streak)) {
-        lost++;
-      } else if (isSlowAlike(row, streak)) {
-        slow++;
-      } else {
-        good++;
-      }
-    }
-    return probability(good, lost, slow);
+  private double amongOtherSubjects(int subject, IntStream rows, Streak streak) {
+    OperationSubject own = partition.subject(subject);
+    List<Sample> samples = Stream.generate(Sample::new).limit(SHARED.size()).toList();
+    rows.filter(row -> table.wasSent(row) && !explained.get(row) && !continuesStreak(row, streak))
+        .forEach(row -> {
+          int other = partition.subjectOf(table, row);
+          if (other == subject || other == SubjectPartition.NONE) {
+            return;
+          }
+          for (int i = 0; i < SHARED.size(); i++) {
+            if (SHARED.get(i).test(own, partition.subject(other))) {
+              add(samples.get(i), row, streak);
+            }
+          }
+        });
+    return samples.stream().mapToDouble(Sample::probability).max().orElseThrow();
   }
 
-  private static double probability(int good, int lost, int slow) {
-    double all = good + lost + slow + 1;
-    return Math.min(MAX_ERROR_RATE, lost / all) + slow / all;
+  private boolean continuesStreak(int row, Streak streak) {
+    int before = previous[row];
+    return before >= 0
+        && (table.isLost(before)
+            || (table.ended(before) > table.started(row) && isSlowAlike(before, streak)));
+  }
+
+  private void add(Sample sample, int row, Streak streak) {
+    if (isLostAlike(row, streak)) {
+      sample.lost++;
+    } else if (isSlowAlike(row, streak)) {
+      sample.slow++;
+    } else {
+      sample.good++;
+    }
   }
 }

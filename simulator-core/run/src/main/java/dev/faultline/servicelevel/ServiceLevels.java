@@ -199,7 +199,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   }
 
   private OutageFinder findOutages() {
-    return new OutageFinder(table(), objective, faults);
+    return new OutageFinder(table(), objective, faults, settings.isClosedLoop());
   }
 
   /** Returns the outages of all subjects in order of their start, those of the warm-up included. */
