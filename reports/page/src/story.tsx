@@ -4,7 +4,7 @@ import { MeasuredRows } from './measurements/rows.tsx';
 import { MeasuredValues } from './measurements/values.tsx';
 import { Stacks } from './node-logs/stacks.tsx';
 import { Rows } from './service-levels/rows.tsx';
-import { duration } from './time.ts';
+import { duration, unbroken } from './time.ts';
 import type { View } from './view.ts';
 import { Words } from './words.tsx';
 
@@ -18,9 +18,7 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
     : data.headline;
   return (
     <section class="story" aria-label="What happened">
-      <h1 class={headline.length > 90 ? 'long' : ''}>
-        {highlighted(headline.replace(/(\d) %/g, '$1\u00a0%'))}
-      </h1>
+      <h1 class={headline.length > 90 ? 'long' : ''}>{highlighted(unbroken(headline))}</h1>
       {data.opening === 'faults' ? (
         <>
           {data.serviceLevels && <Rows of={data.serviceLevels.summary} />}

@@ -16,3 +16,8 @@ export function duration(micros: number): string {
 export function short(value: number): string {
   return value.toLocaleString('en', { maximumSignificantDigits: 3 }).replaceAll(',', '\u202f');
 }
+
+/** Keeps each number of a sentence on one line with its unit. */
+export function unbroken(text: string): string {
+  return text.replace(/(\d) (?=%|[mµn]?s\b|\d{3}\b)/g, '$1\u00a0');
+}

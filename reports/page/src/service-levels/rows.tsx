@@ -1,5 +1,6 @@
 import './service-levels.css';
 import { Fragment } from 'preact';
+import { unbroken } from '../time.ts';
 import type { RowData, ServiceLevelData } from './data.ts';
 
 /** Named rows of figures or sentences. */
@@ -12,7 +13,7 @@ export function Rows({ of: rows }: { of: RowData[] }) {
           <dd>
             {items.map((item, index) =>
               isList ? (
-                <div key={index}>{item}</div>
+                <div key={index}>{unbroken(item)}</div>
               ) : (
                 <Fragment key={index}>
                   <span>{index < items.length - 1 ? `${item} ·` : item}</span>{' '}

@@ -53,13 +53,16 @@ export function overviewOf(run: Run): Chart[] {
   const { success, business, clients, maps, lanes } = chartsByTopic(run);
   // A constant success rate of 100 % is omitted, unless a check sets a limit on it.
   const share = success.filter((chart) => isImpaired(run.data) || chart.limits?.length);
-  // Business outcomes are more informative than operation rates, and replace them.
-  const seen = business.length > 0 ? [...business, ...clients.slice(0, 1)] : clients;
+  const outages = outageCharts(run.data.serviceLevels, MAX_OVERVIEW_LANES);
+  const own = measuredOverview(run.data);
+  // Operation rates give way to business outcomes, and to outages if the screen is full.
+  const omitsRates = business.length > 0 || (outages.length > 0 && own.length > 0);
   return [
     ...share,
-    ...outageCharts(run.data.serviceLevels, MAX_OVERVIEW_LANES),
-    ...seen,
-    ...measuredOverview(run.data),
+    ...outages,
+    ...business,
+    ...(omitsRates ? clients.slice(0, 1) : clients),
+    ...own,
     ...maps.slice(0, 1).map(limitHeight),
     ...serviceCharts(run.data, MAX_OVERVIEW_LANES),
     ...lanes,

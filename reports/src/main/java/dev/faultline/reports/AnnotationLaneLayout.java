@@ -336,6 +336,10 @@ record AnnotationLaneLayout(
       bars.clear();
       spans.forEach(span -> take(0, span.from(), span.to()));
       for (Span span : spans) {
+        if (spans.size() <= MAX_LABELS && hasRoomInside(span, spans)) {
+          bars.add(new Bar(firstLane, span, span.label(), span.from() + GAP));
+          continue;
+        }
         double begin = span.to() + GAP;
         double end = begin + widthOf.applyAsDouble(span.label()) + GAP;
         boolean fits =
@@ -345,6 +349,15 @@ record AnnotationLaneLayout(
         }
         bars.add(new Bar(firstLane, span, fits ? span.label() : "", begin));
       }
+    }
+
+    private boolean hasRoomInside(Span span, List<Span> all) {
+      double end = span.from() + widthOf.applyAsDouble(span.label()) + 2 * GAP;
+      return end <= span.to()
+          && all.stream()
+                  .filter(other -> other.from() < end && other.to() > span.from() + GAP)
+                  .count()
+              == 1;
     }
 
     private boolean inside(Span span, String text, int lane) {

@@ -1,5 +1,6 @@
 package dev.faultline.reports;
 
+import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.metrics.Availability.Counts;
 import dev.faultline.reports.ChartThresholds.CheckedLimit;
 import dev.faultline.reports.StepRenderer.SeriesStyle;
@@ -146,7 +147,21 @@ final class AvailabilityChart {
             "availability "
                 + NumberFormats.percent(result.availability().share(), Rounding.DOWN)
                 + ", "
+                + slowShare()
                 + worst.map(CheckedLimit::inWords).orElseGet(this::outagesInWords));
+  }
+
+  /** Keeps a title with a high availability from hiding that many successes were slow. */
+  private String slowShare() {
+    if (!hasSlow()) {
+      return "";
+    }
+    long slow =
+        result.traffic().serviceLevels().slow(result.readings().period().from(), Long.MAX_VALUE);
+    double share = (double) slow / (double) Math.max(1, result.availability().due());
+    return share > ProblemThresholds.NOTABLE_SHARE
+        ? NumberFormats.percent(share, Rounding.significant(2)) + " slow, "
+        : "";
   }
 
   private XYPlot rates() {

@@ -6,8 +6,16 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.faultline.reports.AnnotationLaneLayout.SpanType;
 import dev.faultline.servicelevel.MeasuredOutages;
+import dev.faultline.servicelevel.OperationSubject;
+import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jfree.chart.plot.XYPlot;
+import org.jfree.chart.ui.Layer;
 import org.junit.jupiter.api.Test;
 
 class RunAnnotationsTest {
@@ -84,6 +92,51 @@ class RunAnnotationsTest {
     assertThat(lanes.gauges()).hasSize(5);
     assertThat(lanes.names()).endsWith("level4", "level5", "+ 2 gauges");
     assertThat(lanes.gauges()).allMatch(AnnotationLaneLayout.Gauge::isCompact);
+  }
+
+  @Test
+  void aPartialOutageIsNamedWithItsShareAndMarksNoPlot() {
+    OperationSubject writes =
+        new OperationSubject(Optional.of("write"), Optional.empty(), Optional.of("west"));
+    SubjectOutage outage = new SubjectOutage(writes, 10 * SECONDS, 40 * SECONDS, true, 0.25, 0);
+    RunAnnotations annotations = annotations(new MeasuredOutages(List.of(), List.of(outage)));
+    XYPlot plot = new XYPlot();
+    annotations.mark(plot);
+
+    assertThat(annotations.lanes().names()).containsExactly("partial outages");
+    assertThat(annotations.lanes().bars())
+        .extracting(AnnotationLaneLayout.Bar::text)
+        .containsExactly("write, clients in west (25 % of the load)");
+    Collection<?> bands = plot.getDomainMarkers(Layer.BACKGROUND);
+    assertThat(bands).isNullOrEmpty();
+  }
+
+  @Test
+  void aLongOutageKeepsItsLabelBetweenShortOnes() {
+    List<SubjectOutage> total =
+        Stream.of(
+                new long[] {9_300, 9_500},
+                new long[] {9_700, 9_900},
+                new long[] {10_000, 40_000},
+                new long[] {40_100, 40_300})
+            .map(millis ->
+                new SubjectOutage(
+                    OperationSubject.ALL,
+                    millis[0] * SampleRun.MILLIS,
+                    millis[1] * SampleRun.MILLIS,
+                    true,
+                    1,
+                    0))
+            .toList();
+
+    assertThat(annotations(new MeasuredOutages(total, List.of())).lanes().bars())
+        .extracting(AnnotationLaneLayout.Bar::text)
+        .contains("30 s");
+  }
+
+  private static RunAnnotations annotations(MeasuredOutages outages) {
+    RunResult result = new SampleRun(60 * SECONDS, 60 * SECONDS).result();
+    return new RunAnnotations(result, TimeAxisScale.until(60 * SECONDS), outages, NodeNames.NONE);
   }
 
   @Test

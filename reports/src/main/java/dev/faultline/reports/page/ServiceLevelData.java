@@ -215,7 +215,9 @@ record ServiceLevelData(
       }
       List<String> items = new ArrayList<>();
       groups.stream().limit(shown).forEach(group -> items.add(group.inWords()));
-      items.addAll(unlessZero(groups.size() - (long) items.size(), " more"));
+      if (groups.size() > shown) {
+        items.add("and " + NumberFormats.count(groups.size() - (long) shown, "more outage"));
+      }
       return items;
     }
 
