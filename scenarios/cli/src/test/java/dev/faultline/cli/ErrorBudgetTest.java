@@ -131,7 +131,7 @@ class ErrorBudgetTest {
                 "run",
                 "--set=system.nodes=400",
                 "--set=workload.rate=400/s",
-                "--set=faults=[{ at: 1s, crash: { target: s1 } }]")
+                "--set=faults=[{ at: 1200ms, crash: { target: s1 } }]")
             .at("/faults/0");
 
     assertThat(fault.get("recover").asString()).isEqualTo("no dip");
