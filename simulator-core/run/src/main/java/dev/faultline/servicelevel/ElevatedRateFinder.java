@@ -3,6 +3,9 @@ package dev.faultline.servicelevel;
 import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -49,7 +52,7 @@ final class ElevatedRateFinder {
   private final OperationTable table;
   private final LatencyObjective objective;
   private final FaultTimeline faults;
-  private final OutageFinder outages;
+  private final NavigableSet<Long> outageEnds = new TreeSet<>();
   private final Rule rule;
 
   /** The bad rows. */
@@ -78,7 +81,7 @@ final class ElevatedRateFinder {
     this.baseline = baseline;
     this.objective = objective;
     this.faults = faults;
-    this.outages = outages;
+    outages.outages().forEach(outage -> outageEnds.add(outage.to()));
     this.rule = rule;
     this.bad = bad;
     this.goodBefore = new double[bad.length + 1];
@@ -177,27 +180,25 @@ final class ElevatedRateFinder {
 
   /** A period continues an outage or the period before it, unless service recovered in between. */
   private long start(int first, int last, long lastEnd) {
-    long fault = faults.startUpTo(time(first));
-    double good = 0;
-    for (int row = bad[first] - 1;
-        row >= 0 && table.scheduled(row) >= fault && good * rate(first, last) < CONCLUSIVE;
-        row--) {
-      if (outages.isInOutage(row) || table.scheduled(row) == lastEnd) {
-        return table.scheduled(row);
-      }
-      good += table.isLost(row) ? 0 : table.weight(row);
-    }
-    return time(first);
+    long from = time(first);
+    long previous = Math.max(lastEnd, Objects.requireNonNullElse(outageEnds.floor(from), 0L));
+    boolean continues =
+        previous > faults.startUpTo(from)
+            && (double) table.succeeded(previous, from) * rate(first, last) < CONCLUSIVE;
+    return continues ? previous : from;
   }
 
-  /** Cuts a period at the start of a fault unless its part before is significant by itself. */
+  /** Cuts a period at the start of a fault, unless its part before is significant and not over. */
   private int beforeNextFault(int first, int last, long lastEnd) {
     long fault = faults.startAfter(time(first));
     if (fault > time(last)) {
       return last;
     }
-    int before = mostLikelyEnd(first, BinarySearch.countWhile(last, i -> time(i) < fault) - 1);
-    return isSignificant(first, before, lastEnd) ? last : before;
+    int firstAfter = BinarySearch.countWhile(last, i -> time(i) < fault);
+    int before = mostLikelyEnd(first, firstAfter - 1);
+    return isSignificant(first, before, lastEnd) && !improvesBy(first, before, firstAfter)
+        ? last
+        : before;
   }
 
   private long time(int index) {
@@ -300,8 +301,15 @@ final class ElevatedRateFinder {
 
   /** A dip is over if the operations after it are clearly better, or succeed after all faults. */
   private boolean isOver(int first, int last) {
+    return improvesBy(first, last, bad.length)
+        || (faults.healedAt() > time(last)
+            && table.succeeded(faults.healedAt(), faults.until()) > 0);
+  }
+
+  /** Returns whether the operations after a period are clearly better, up to a later bad one. */
+  private boolean improvesBy(int first, int last, int limit) {
     double rate = Math.min(rate(first, last), MAX_RATE);
-    for (int next = last + 1; next <= bad.length; next++) {
+    for (int next = last + 1; next <= limit; next++) {
       double badAfter = (next - last - 1) * table.weight(bad[last]);
       double after = badAfter + goodBefore[next] - goodBefore[last];
       if (badAfter < rate * after
@@ -309,7 +317,7 @@ final class ElevatedRateFinder {
         return true;
       }
     }
-    return faults.healedAt() > time(last) && table.succeeded(faults.healedAt(), faults.until()) > 0;
+    return false;
   }
 
   /**

@@ -177,7 +177,7 @@ final class OutageFinder {
   private boolean isUnused(int[] rows, SuccessGap gap) {
     long last = table.scheduled(rows[gap.end() - 1]);
     double meanGap = (double) last / rows.length;
-    return gap.to() < faults.until()
+    return gap.to() < faults.until() - objective.shortestOutage()
         && ((faults.healedAt() > last && faults.healedAt() < faults.until())
             || (double) (faults.until() - last) > MAX_MISSING_ARRIVALS * meanGap);
   }
