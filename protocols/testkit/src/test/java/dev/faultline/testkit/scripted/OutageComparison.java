@@ -101,7 +101,8 @@ final class OutageComparison {
   /** Returns whether a reported subject includes all the operations that an incident harmed. */
   private boolean includes(SubjectOutage reported, int index) {
     List<ScriptedOperation> exposed = exposedTo(index).toList();
-    return exposed.stream().anyMatch(each -> each.request().belongsTo(reported.subject()))
+    return (reported.subject().isAll()
+            || exposed.stream().anyMatch(each -> each.request().belongsTo(reported.subject())))
         && exposed.stream()
             .filter(truth::isHarmed)
             .allMatch(each -> each.request().belongsTo(reported.subject()));

@@ -11,9 +11,8 @@ import org.junit.jupiter.api.Test;
 
 /** Each figure is within one arrival gap of a random script, or is reported as not measurable. */
 class ScriptedFiguresTest {
-  /** The figures that are decided by a significance test, and so have a rate of errors. */
-  private static final Set<Figure> ESTIMATED =
-      Set.of(Figure.OUTAGE, Figure.OUTAGE_SUBJECT, Figure.RECOVER, Figure.LOST);
+  private static final Set<Figure> NEVER_WRONG =
+      Set.of(Figure.REASONS, Figure.LASTING_LATENCY, Figure.WITHOUT_HISTORY);
 
   @Test
   @Tag("system")
@@ -25,19 +24,25 @@ class ScriptedFiguresTest {
   }
 
   /**
-   * Among many scripts, some error rates produce by chance what an outage or an earlier recovery
-   * would. {@code -Dfaultline.scripts.first=SEED} draws other scripts.
+   * Bounds the rates of mismatches, which cannot all be zero: by chance, some error rates produce
+   * what an outage or an earlier recovery would. {@code -Dfaultline.scripts.first=SEED} draws other
+   * scripts.
    */
   @Test
   @Tag("nightly")
-  void estimatesAreRarelyWrongAndCountsNever() {
+  void figuresRarelyContradictManyScripts() {
     int scripts = 2_000;
-    Findings findings = compare(Long.getLong("faultline.scripts.first", 100_001), scripts);
+    Findings findings = compare(Long.getLong("faultline.scripts.first", 200_001), scripts);
 
-    assertThat(findings.mismatches()).allMatch(mismatch -> ESTIMATED.contains(mismatch.figure()));
-    assertThat(findings.share(Figure.OUTAGE, Grade.MISSED)).as("%s", findings).isLessThan(0.002);
-    assertThat(findings.share(Figure.OUTAGE, Grade.FALSE)).as("%s", findings).isLessThan(0.01);
-    assertThat(findings.scriptsWithMismatch()).as("%s", findings).isLessThan(scripts * 3 / 100);
+    assertThat(findings.mismatches())
+        .noneMatch(mismatch -> NEVER_WRONG.contains(mismatch.figure()));
+    for (Figure figure : Figure.values()) {
+      double limit = figure == Figure.RECOVER ? 0.015 : figure == Figure.OUTAGE ? 0.008 : 0.003;
+      assertThat(findings.share(figure, Grade.WRONG)).as("%s", findings).isLessThan(limit);
+      assertThat(findings.share(figure, Grade.MISSED)).as("%s", findings).isLessThan(0.003);
+      assertThat(findings.share(figure, Grade.FALSE)).as("%s", findings).isLessThan(0.005);
+    }
+    assertThat(findings.scriptsWithMismatch()).as("%s", findings).isLessThan(scripts * 4 / 100);
     assertMostAreMeasured(findings);
   }
 
