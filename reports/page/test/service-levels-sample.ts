@@ -4,7 +4,7 @@ import type { ServiceLevelData } from '../src/service-levels/data.ts';
 export function sampleLevels(shards: number): ServiceLevelData {
   return {
     summary: [{ name: 'Latency', items: ['p50 3.1 ms', 'p99 12.7 ms'], isList: false }],
-    details: [{ name: 'Losses', items: ['2 failed with <img>', '1 timed out'], isList: true }],
+    details: [{ name: 'Losses', items: ['2 failed: <img>', '1 timed out'], isList: true }],
     objective: { latency: 100_000, text: '100 ms' },
     lanes: Array.from({ length: shards }, (_, shard) => ({
       name: `shard ${shard}`,

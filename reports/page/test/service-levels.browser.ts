@@ -32,7 +32,7 @@ test('service levels and phases are shown as text, and fit a phone', async (t) =
 
   assert.match(await text('.story .levels'), /Latency\s+p50 3.1 ms · p99 12.7 ms/);
   assert.match(await text('.story .faults'), /latency did not return/);
-  assert.match(await text('.panels .levels'), /Losses\s+2 failed with <img>\n1 timed out/);
+  assert.match(await text('.panels .levels'), /Losses\s+2 failed: <img>\n1 timed out/);
   assert.match(
     await text('.phases'),
     /clients in <img>\s+during 100.25–190.75 s\s+66.66 %\s+1 060\s+12 000\/s\s+4.12 ms\s+443 ms/,

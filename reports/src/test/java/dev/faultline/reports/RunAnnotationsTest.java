@@ -98,7 +98,7 @@ class RunAnnotationsTest {
   void aPartialOutageIsNamedWithItsShareAndMarksNoPlot() {
     OperationSubject writes =
         new OperationSubject(Optional.of("write"), Optional.empty(), Optional.of("west"));
-    SubjectOutage outage = new SubjectOutage(writes, 10 * SECONDS, 40 * SECONDS, true, 0.25, 0);
+    SubjectOutage outage = new SubjectOutage(writes, 10 * SECONDS, 40 * SECONDS, true, 0.25, 0, 0);
     RunAnnotations annotations = annotations(new MeasuredOutages(List.of(), List.of(outage)));
     XYPlot plot = new XYPlot();
     annotations.mark(plot);
@@ -126,6 +126,7 @@ class RunAnnotationsTest {
                     millis[1] * SampleRun.MILLIS,
                     true,
                     1,
+                    0,
                     0))
             .toList();
 

@@ -9,8 +9,8 @@ import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Tally;
 import dev.faultline.history.Tally.Span;
-import dev.faultline.metrics.Availability.Outage;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.values.About;
 import dev.faultline.values.Share;
 import java.util.Comparator;
@@ -161,12 +161,16 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
   }
 
   private static String longestOutage(Traffic traffic, Ending ending) {
-    return Availability.outagesAfter(
-            ending.readings().period().from(), traffic.serviceLevels().outageSpans())
+    return traffic
+        .serviceLevels()
+        .outages(ending.readings().period().from(), Long.MAX_VALUE)
         .stream()
-        .max(Comparator.comparingLong((Outage outage) -> outage.to() - outage.from()))
+        .max(Comparator.comparingLong(SubjectOutage::length))
         .map(outage ->
-            " (longest outage " + ThresholdResultBuilder.span(outage.from(), outage.to()) + ")")
+            " (longest outage "
+                + ThresholdResultBuilder.span(outage.from(), outage.to())
+                + (outage.subject().isAll() ? "" : ", of " + outage.subject().name())
+                + ")")
         .orElse("");
   }
 }

@@ -44,9 +44,11 @@ final class DipAttribution {
     }
     long lastEnd = 0;
     for (Dip dip : dips) {
-      List<Integer> owners = new ArrayList<>(causes(dip, lastEnd));
+      List<Integer> causes = causes(dip, lastEnd);
+      List<Integer> owners = new ArrayList<>(causes);
       byStart.subMap(dip.from(), false, dip.to(), false).values().forEach(owners::addAll);
-      if (!owners.isEmpty() && outlasts(dip, owners)) {
+      boolean isNear = dip.from() - timeline.changeUpTo(dip.from()) < NEAR;
+      if (!owners.isEmpty() && (outlasts(dip, owners) || (!causes.isEmpty() && !isNear))) {
         owners.addAll(
             active(dip.from())
                 .filter(fault -> !owners.contains(fault) && !dipsOf(fault).isEmpty())
@@ -71,9 +73,7 @@ final class DipAttribution {
         next < Math.min(dip.to(), timeline.until())
             && next - dip.from() < dip.from() - timeline.startUpTo(dip.from())
             && !levels.objective().isMissedBy(next - dip.from());
-    if (dip.from() < timeline.first()
-        || precedesItsFault
-        || (dip.from() - change >= NEAR && isInBaseline(dip))) {
+    if (dip.from() < timeline.first() || precedesItsFault) {
       return List.of();
     }
     if (byStart.containsKey(change) && isActive(byStart.get(change), dip.from())) {
@@ -85,10 +85,11 @@ final class DipAttribution {
     if (active.isEmpty()) {
       return followsClosely || dip.hasOutage() ? latest : List.of();
     }
-    if (followsClosely && !outlasts(dip, latest)) {
+    long newest = faults.get(active.getLast()).from();
+    boolean endedIsNewer = latest.stream().anyMatch(fault -> faults.get(fault).from() >= newest);
+    if (followsClosely && endedIsNewer && !outlasts(dip, latest)) {
       return latest;
     }
-    long newest = faults.get(active.getLast()).from();
     return active.stream().filter(fault -> faults.get(fault).from() == newest).toList();
   }
 
@@ -106,22 +107,6 @@ final class DipAttribution {
 
   private boolean isActive(List<Integer> started, long time) {
     return started.stream().anyMatch(fault -> faults.get(fault).spent() > time);
-  }
-
-  /**
-   * Returns whether a dip is an outage that the same seed has without faults, as under overload.
-   */
-  private boolean isInBaseline(Dip dip) {
-    if (!dip.hasOutage()) {
-      return false;
-    }
-    long to = Math.min(dip.to(), timeline.until());
-    long shared =
-        levels.baseline().outageSpans().stream()
-            .mapToLong(
-                each -> Math.max(0, Math.min(to, each.to()) - Math.max(dip.from(), each.from())))
-            .sum();
-    return 2 * shared > to - dip.from();
   }
 
   List<Dip> dipsOf(int fault) {

@@ -7,6 +7,7 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.FaultTimeline;
+import dev.faultline.servicelevel.OperationSubject;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NodeId;
@@ -112,7 +113,7 @@ final class FaultImpactAnalysis {
         until,
         overlaps,
         served,
-        levels.lostWhileOpenAt(covered, from) + levels.lost(from, until),
+        levels.lostWhileOpenAt(OperationSubject.ALL, covered, from) + levels.lost(from, until),
         outagesIn(dips.dipsOf(index), from, until),
         detection(fault, until, recovery),
         recovery,
@@ -198,7 +199,10 @@ final class FaultImpactAnalysis {
     long covered = byStart.firstKey();
     for (FaultImpact impact : perFault) {
       long from = impact.fault().from();
-      lost += covered < from ? run.lost(covered, from) - run.lostWhileOpenAt(covered, from) : 0;
+      lost +=
+          covered < from
+              ? run.lost(covered, from) - run.lostWhileOpenAt(OperationSubject.ALL, covered, from)
+              : 0;
       covered = Math.max(covered, impact.until());
     }
     return lost + run.lost(covered, measured);

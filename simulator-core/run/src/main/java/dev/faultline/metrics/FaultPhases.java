@@ -76,12 +76,24 @@ public final class FaultPhases {
     return figures(levels, clients, span(phase));
   }
 
+  /** An operation that is open when a fault starts, and is then lost, counts from that start. */
   private static Optional<PhaseFigures> figures(
       ServiceLevels run, OperationSubject subject, Span span) {
-    return span.from() >= span.to()
-        ? Optional.empty()
-        : Optional.of(run.figures(subject, span.from(), span.to()))
-            .filter(figures -> figures.availability().isPresent());
+    if (span.from() >= span.to()) {
+      return Optional.empty();
+    }
+    FaultTimeline faults = run.faults();
+    long taken =
+        faults.startsAt(span.from())
+            ? run.lostWhileOpenAt(subject, faults.changeUpTo(span.from() - 1), span.from())
+            : 0;
+    long given =
+        faults.startsAt(span.to())
+            ? run.lostWhileOpenAt(
+                subject, Math.max(span.from(), faults.changeUpTo(span.to() - 1)), span.to())
+            : 0;
+    return Optional.of(run.figures(subject, span.from(), span.to()).withMoreLost(taken - given))
+        .filter(figures -> figures.availability().isPresent());
   }
 
   /** Returns how latency rose while the fault was active, if it did. */

@@ -219,7 +219,7 @@ final class ElevatedRateFinder {
       }
       double normal = normalRate(time(next), time(next));
       double threshold =
-          normal + Math.max(rule.minExcess(), Math.min(RELATIVE_EXCESS * normal, MAX_EXCESS));
+          normal + Math.max(minExcess(), Math.min(RELATIVE_EXCESS * normal, MAX_EXCESS));
       surplus += table.weight(bad[next]) * (1 - threshold) - good * threshold;
       if (surplus > 0) {
         last = next;
@@ -227,6 +227,14 @@ final class ElevatedRateFinder {
       }
     }
     return last;
+  }
+
+  /** A baseline without any bad operation shows even a small excess. */
+  private double minExcess() {
+    boolean isClean = rule.minOperations() == 1 && baselineBad[baseline.size()] == 0;
+    return isClean
+        ? Math.min(rule.minExcess(), CONCLUSIVE / Math.max(1, baselineAll[baseline.size()]))
+        : rule.minExcess();
   }
 
   private double count(int first, int last) {

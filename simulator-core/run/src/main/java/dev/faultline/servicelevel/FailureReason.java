@@ -10,12 +10,18 @@ import java.util.Optional;
  *     latest attempt, if the client reported one
  */
 public record FailureReason(OperationClass type, Optional<String> error) {
-  /** Returns {@code timed out}, {@code failed with 503} or {@code timed out after 503}. */
+  private static final int LONGEST_ERROR = 60;
+
+  /** Returns {@code timed out}, {@code failed: 503} or {@code timed out after 503}. */
   public String inWords() {
-    return type.label()
-        + error
-            .map(name -> (type == OperationClass.FAILED ? " with " : " after ") + name)
-            .orElse("");
+    String separator = type == OperationClass.FAILED ? ": " : " after ";
+    return type.label() + error.map(name -> separator + abbreviated(name)).orElse("");
+  }
+
+  private static String abbreviated(String text) {
+    return text.codePointCount(0, text.length()) > LONGEST_ERROR
+        ? text.substring(0, text.offsetByCodePoints(0, LONGEST_ERROR)) + "…"
+        : text;
   }
 
   /** The number of lost operations with one reason. */

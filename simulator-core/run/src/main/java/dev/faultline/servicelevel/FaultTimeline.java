@@ -71,6 +71,10 @@ public final class FaultTimeline {
     return latestEnds.isEmpty() ? 0 : Math.min(until, latestEnds.lastEntry().getValue());
   }
 
+  public boolean startsAt(long time) {
+    return latestEnds.containsKey(time);
+  }
+
   public boolean isAnyActiveAt(long time) {
     Map.Entry<Long, Long> started = latestEnds.floorEntry(time);
     return started != null && started.getValue() > time;

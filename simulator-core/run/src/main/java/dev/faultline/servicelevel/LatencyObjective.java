@@ -5,14 +5,20 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The latency above which a success is slow: the scenario's, or a default from the baseline. */
 public final class LatencyObjective {
   /** The lowest default, and the shortest outage under a default. */
   public static final long MIN_DEFAULT = 100_000_000;
 
+  private static final int PARTS = 4;
+  private static final int MIN_SAMPLE = 250;
   private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.UP);
 
   private final Optional<Duration> stated;
@@ -35,26 +41,33 @@ public final class LatencyObjective {
 
   public long nanos() {
     if (nanos == 0) {
-      BigDecimal twice = BigDecimal.valueOf(2 * p99(baseline.get()));
+      BigDecimal twice = BigDecimal.valueOf(2 * normalP99(baseline.get()));
       nanos = Math.max(MIN_DEFAULT, twice.round(TWO_DIGITS).longValue());
     }
     return nanos;
   }
 
   /** Leaves out the start-up, and the warm-up unless nothing succeeded after it. */
-  private long p99(OperationTable table) {
-    for (long from : new long[] {Math.max(warmUp, table.firstSuccess()), table.firstSuccess(), 0}) {
-      Latencies normal = Latencies.coarse();
-      for (int row = table.rowAt(from); row < table.size(); row++) {
-        if (!table.isLost(row)) {
-          normal.add(table.responseTime(row));
-        }
-      }
-      if (normal.count() > 0) {
-        return normal.percentile(99);
-      }
+  private long normalP99(OperationTable table) {
+    return LongStream.of(Math.max(warmUp, table.firstSuccess()), table.firstSuccess(), 0)
+        .mapToObj(from ->
+            IntStream.range(table.rowAt(from), table.size())
+                .filter(row -> !table.isLost(row))
+                .toArray())
+        .filter(successes -> successes.length > 0)
+        .findFirst()
+        .map(successes -> lowestP99(table, successes))
+        .orElse(0L);
+  }
+
+  /** Takes the best part of the run, so that overload without a fault does not become the norm. */
+  private static long lowestP99(OperationTable table, int[] successes) {
+    int parts = Math.clamp(successes.length / MIN_SAMPLE, 1, PARTS);
+    List<Latencies> all = Stream.generate(Latencies::coarse).limit(parts).toList();
+    for (int i = 0; i < successes.length; i++) {
+      all.get((int) ((long) i * parts / successes.length)).add(table.responseTime(successes[i]));
     }
-    return 0;
+    return all.stream().mapToLong(part -> part.percentile(99)).min().orElseThrow();
   }
 
   /** Returns whether a latency is slow. A short one needs no baseline run to tell. */

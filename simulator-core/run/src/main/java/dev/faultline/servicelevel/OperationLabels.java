@@ -31,6 +31,8 @@ public final class OperationLabels {
     }
     if (subjects.isEmpty()) {
       subjects = List.of(subject);
+    } else if (subjects.size() == 1 && !subjects.getFirst().kind().equals(subject.kind())) {
+      subjects = List.of(subjects.getFirst(), subject);
     } else if (!subjects.contains(subject)) {
       List<MetricSubject> all = new ArrayList<>(subjects);
       all.removeIf(other -> other.kind().equals(subject.kind()));

@@ -9,6 +9,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -39,6 +41,8 @@ final class OutageFinder {
   private long totalResolution;
   private long partialResolution;
 
+  private record Candidate(int subject, SuccessGap gap) {}
+
   private record Found(
       SubjectPartition partition, int subject, SuccessGap gap, boolean isOver, long lost) {}
 
@@ -64,6 +68,8 @@ final class OutageFinder {
     OutageSignificance significance =
         new OutageSignificance(
             table, objective, faults, partition, rowsBySubject, explained, isClosedLoop);
+    int before = found.size();
+    List<Candidate> doubtful = new ArrayList<>();
     for (int index = 0; index < partition.size(); index++) {
       int[] rows = rowsBySubject[index];
       OperationSubject subject = partition.subject(index);
@@ -74,11 +80,35 @@ final class OutageFinder {
             && significance.isOutage(rows, gap)
             && !isPartOfLongerStreak(partition, rows, gap, explained)) {
           add(partition, index, rows, gap);
+        } else if (subject.part().isPresent() && significance.hasSeveralBad(rows, gap)) {
+          doubtful.add(new Candidate(index, gap));
         } else {
           noteUnresolved(subject, rows, gap, explained);
         }
       }
     }
+    NavigableMap<Long, Long> certain = new TreeMap<>();
+    found
+        .subList(before, found.size())
+        .forEach(each -> certain.merge(each.gap().from(), each.gap().to(), Math::min));
+    for (Candidate each : doubtful) {
+      int[] rows = rowsBySubject[each.subject()];
+      if (containsAny(each.gap(), certain) && significance.isImprobable(rows, each.gap())) {
+        add(partition, each.subject(), rows, each.gap());
+      } else {
+        noteUnresolved(partition.subject(each.subject()), rows, each.gap(), explained);
+      }
+    }
+  }
+
+  /** A part with few operations can share the outage of a busier one, as on the same server. */
+  private static boolean containsAny(SuccessGap gap, NavigableMap<Long, Long> endByStart) {
+    return endByStart.subMap(gap.previousSuccess(), gap.nextSuccess()).values().stream()
+        .anyMatch(end -> end <= gap.nextSuccess());
+  }
+
+  private long timeBetweenSuccesses(SuccessGap gap) {
+    return Math.min(gap.nextSuccess(), faults.until()) - Math.max(0, gap.previousSuccess());
   }
 
   private int[][] rows(SubjectPartition partition) {
@@ -168,7 +198,8 @@ final class OutageFinder {
                 shares
                     .computeIfAbsent(each.partition(), by -> new LoadShares(table, by, atypical))
                     .of(each.subject()),
-                each.lost()))
+                each.lost(),
+                timeBetweenSuccesses(each.gap()) - each.gap().length()))
         .sorted(Comparator.comparingLong(SubjectOutage::from))
         .toList();
   }

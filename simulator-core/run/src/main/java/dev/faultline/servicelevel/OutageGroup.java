@@ -19,6 +19,9 @@ import java.util.Optional;
 public record OutageGroup(List<SubjectOutage> outages) {
   private static final int MAX_NAMED = 3;
 
+  /** An outage is compared with this many of the latest groups. */
+  private static final int MAX_CONCURRENT = 16;
+
   private record Kind(Optional<String> operation, Optional<String> part, Optional<String> place) {}
 
   public OutageGroup {
@@ -35,10 +38,12 @@ public record OutageGroup(List<SubjectOutage> outages) {
               new Kind(
                   subject.operation(), subject.part().map(MetricSubject::kind), subject.place()),
               kind -> new ArrayList<>());
-      if (alike.isEmpty() || !coincide(alike.getLast().getFirst(), outage)) {
-        alike.add(new ArrayList<>());
-      }
-      alike.getLast().add(outage);
+      alike.reversed().stream()
+          .limit(MAX_CONCURRENT)
+          .filter(group -> coincide(group.getFirst(), outage))
+          .findFirst()
+          .ifPresentOrElse(
+              group -> group.add(outage), () -> alike.add(new ArrayList<>(List.of(outage))));
     }
     Comparator<SubjectOutage> longestFirst = Comparator.comparingLong(outage -> -outage.length());
     return groups.values().stream()
@@ -48,9 +53,14 @@ public record OutageGroup(List<SubjectOutage> outages) {
         .toList();
   }
 
+  /** A part with few operations shows only some of an outage, so its margin counts too. */
   private static boolean coincide(SubjectOutage one, SubjectOutage other) {
+    return !one.subject().equals(other.subject()) && mayCover(one, other) && mayCover(other, one);
+  }
+
+  private static boolean mayCover(SubjectOutage one, SubjectOutage other) {
     long overlap = Math.min(one.to(), other.to()) - Math.max(one.from(), other.from());
-    return 2 * overlap > Math.max(one.length(), other.length());
+    return 2 * (overlap + one.margin()) > other.length();
   }
 
   private double severity() {

@@ -117,9 +117,18 @@ final class OutageSignificance {
 
   /** Tests a gap among the rows of a subject. */
   boolean isOutage(int[] rows, SuccessGap gap) {
-    if (!isMeasurable(rows, gap)) {
-      return false;
-    }
+    return isMeasurable(rows, gap) && isImprobable(rows, gap);
+  }
+
+  /** Returns whether a gap is too short to be measurable, but has more than one bad operation. */
+  boolean hasSeveralBad(int[] rows, SuccessGap gap) {
+    return gap.length() >= objective.shortestOutage()
+        && hasBad(2, rows, gap)
+        && !hasBad(MIN_BAD_OF_PART, rows, gap);
+  }
+
+  /** Returns whether chance does not explain the bad operations of a gap. */
+  boolean isImprobable(int[] rows, SuccessGap gap) {
     Streak streak = longestStreak(rows, gap);
     long sinceChange =
         Math.max(0, table.rowAt(gap.from()) - table.rowAt(faults.changeUpTo(gap.to())));
@@ -154,7 +163,7 @@ final class OutageSignificance {
             && isBad(rows[gap.first()], gap);
     return isLongEnough
         && (isObserved
-            || hasEnoughBad(rows, gap)
+            || hasBad(partition.size() == 1 ? MIN_BAD : MIN_BAD_OF_PART, rows, gap)
             || (expected >= MIN_OMITTED && omitsOperations(gap)));
   }
 
@@ -166,8 +175,7 @@ final class OutageSignificance {
   }
 
   /** Operations that are merely in progress during a gap do not show that the subject is down. */
-  private boolean hasEnoughBad(int[] rows, SuccessGap gap) {
-    int needed = partition.size() == 1 ? MIN_BAD : MIN_BAD_OF_PART;
+  private boolean hasBad(int needed, int[] rows, SuccessGap gap) {
     return IntStream.range(gap.first(), gap.end())
             .map(i -> rows[i])
             .filter(row -> !explained.get(row))

@@ -12,6 +12,10 @@ import java.util.Optional;
  */
 public record PhaseFigures(
     long from, long to, long succeeded, long slow, long lost, long completed, Latencies latencies) {
+  public PhaseFigures withMoreLost(long more) {
+    return new PhaseFigures(from, to, succeeded, slow, lost + more, completed, latencies);
+  }
+
   /** Returns the share of successes; empty without operations. */
   public Optional<Double> availability() {
     return succeeded + lost == 0

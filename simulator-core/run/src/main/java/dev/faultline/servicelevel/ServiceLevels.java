@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,9 @@ public final class ServiceLevels implements Supplier<Disruptions> {
    * A dip needs this much more of the load to be lost: one dead server in 100, but no stray error.
    */
   private static final double MIN_EXCESS_LOSS = 0.005;
+
+  /** An outage is not due to faults if the baseline has this share of it too. */
+  private static final double SAME_OUTAGE = 0.8;
 
   /** Under the default objective, service is slow if this many operations in a period are. */
   private static final int MIN_SLOW = 3;
@@ -154,16 +158,20 @@ public final class ServiceLevels implements Supplier<Disruptions> {
         && objective.isMissedBy(table().latency(row));
   }
 
-  /** Counts the lost operations that were scheduled from {@code since} on and open at a time. */
-  public long lostWhileOpenAt(long since, long time) {
+  /**
+   * Counts a subject's lost operations that were scheduled from {@code since} on and open at a
+   * time.
+   */
+  public long lostWhileOpenAt(OperationSubject subject, long since, long time) {
     OperationTable all = table();
     int first = all.firstOpenAt(time);
+    IntPredicate belongs = SubjectPartition.selector(all, subject);
     return first == all.size()
         ? 0
         : all.count(
             Math.max(since, all.scheduled(first)),
             time,
-            row -> all.isLost(row) && all.ended(row) >= time);
+            belongs.and(row -> all.isLost(row) && all.ended(row) >= time));
   }
 
   /** Returns when the first of the operations scheduled from a time on succeeded, if one did. */
@@ -211,14 +219,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   public List<SubjectOutage> outages(long from, long to) {
     return outages().stream()
         .filter(outage -> outage.from() < to && outage.to() > from)
-        .map(outage ->
-            new SubjectOutage(
-                outage.subject(),
-                Math.max(from, outage.from()),
-                Math.min(to, outage.to()),
-                outage.isOver() || to < outage.to(),
-                outage.share(),
-                outage.lost()))
+        .map(outage -> outage.within(from, to))
         .toList();
   }
 
@@ -247,7 +248,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
       return List.of();
     }
     List<Dip> all = new ArrayList<>();
-    for (SubjectOutage outage : outages()) {
+    for (SubjectOutage outage : withoutThoseOfBaseline(outages())) {
       all.add(
           new Dip(outage.from(), outage.isOver() ? outage.to() : Dip.NO_END, true, outage.lost()));
     }
@@ -260,6 +261,23 @@ public final class ServiceLevels implements Supplier<Disruptions> {
                 MIN_EXCESS_LOSS,
                 1)));
     return Dip.merged(all);
+  }
+
+  /** Leaves out the outages that the same seed has without faults, as under overload. */
+  private List<SubjectOutage> withoutThoseOfBaseline(List<SubjectOutage> own) {
+    if (own.isEmpty()) {
+      return own;
+    }
+    Map<OperationSubject, List<SubjectOutage>> usual =
+        baseline().outages().stream().collect(Collectors.groupingBy(SubjectOutage::subject));
+    return own.stream()
+        .filter(outage ->
+            (double)
+                    usual.getOrDefault(outage.subject(), List.of()).stream()
+                        .mapToLong(outage::overlap)
+                        .sum()
+                < SAME_OUTAGE * (double) outage.length())
+        .toList();
   }
 
   /**

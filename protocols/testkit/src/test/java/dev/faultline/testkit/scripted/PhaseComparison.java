@@ -76,11 +76,26 @@ final class PhaseComparison {
     return script.incidents().stream().flatMap(incident -> incident.fault().stream());
   }
 
+  /** A loss that a fault interrupted belongs to the phase that begins with this fault. */
+  private long timeOf(ScriptedOperation operation) {
+    long next =
+        faults()
+            .flatMap(fault -> Stream.of(fault.from(), fault.to()))
+            .filter(change -> change > operation.scheduled())
+            .min(Long::compare)
+            .orElse(Long.MAX_VALUE);
+    boolean isInterrupted =
+        operation.isLost()
+            && operation.ended() >= next
+            && faults().anyMatch(fault -> fault.from() == next);
+    return isInterrupted ? next : operation.scheduled();
+  }
+
   private void compare(
       Phase phase, Interval period, OperationSubject subject, Optional<PhaseFigures> reported) {
     String name = phase + " " + period + ", " + subject.name() + ": ";
     List<ScriptedOperation> scheduled =
-        truth.operations(subject).filter(each -> period.contains(each.scheduled())).toList();
+        truth.operations(subject).filter(each -> period.contains(timeOf(each))).toList();
     List<ScriptedOperation> successes =
         scheduled.stream().filter(ScriptedOperation::succeeded).toList();
     long lost = scheduled.stream().filter(each -> each.isLost() || truth.isOverdue(each)).count();

@@ -4,6 +4,7 @@ import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.Availability;
 import dev.faultline.servicelevel.FailureReason;
+import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.OperationDictionary;
 import dev.faultline.servicelevel.OperationLog;
 import dev.faultline.servicelevel.OutageGroup;
@@ -25,7 +26,6 @@ import java.util.stream.Collectors;
 final class AvailabilityPrinter {
   private static final int SHOWN_OUTAGES = 4;
   private static final int SHOWN_REASONS = 4;
-  private static final int LONGEST_ERROR = 50;
   private static final int SIGNIFICANT_DEVIATIONS = 4;
 
   /** A coarser resolution than this is worth a remark. */
@@ -36,6 +36,7 @@ final class AvailabilityPrinter {
   private final Availability availability;
   private final ServiceLevels levels;
   private final long warmUp;
+  private final MeasuredOutages outages;
 
   AvailabilityPrinter(Rows rows, RunResult result) {
     this.rows = rows;
@@ -43,6 +44,7 @@ final class AvailabilityPrinter {
     this.availability = result.availability();
     this.levels = result.traffic().serviceLevels();
     this.warmUp = result.readings().period().from();
+    this.outages = MeasuredOutages.of(levels, warmUp);
   }
 
   void write() {
@@ -81,11 +83,10 @@ final class AvailabilityPrinter {
     if (!levels.measuresOutages()) {
       return Optional.of("outages are not measured for long operations");
     }
-    List<SubjectOutage> all = levels.outages(warmUp, Long.MAX_VALUE);
-    if (all.isEmpty()) {
+    if (outages.all().isEmpty()) {
       return Optional.of("no outage" + resolution());
     }
-    List<SubjectOutage> total = all.stream().filter(each -> each.subject().isAll()).toList();
+    List<SubjectOutage> total = outages.total();
     if (total.size() > SHOWN_OUTAGES) {
       SubjectOutage longest =
           Collections.max(total, Comparator.comparingLong(SubjectOutage::length));
@@ -120,11 +121,7 @@ final class AvailabilityPrinter {
 
   /** Describes the worst, from its true start even if that lies in the warm-up. */
   private Optional<String> partialOutages() {
-    List<OutageGroup> groups =
-        OutageGroup.of(
-            levels.outages().stream()
-                .filter(each -> each.to() > warmUp && !each.subject().isAll())
-                .toList());
+    List<OutageGroup> groups = OutageGroup.of(outages.partial());
     String more =
         groups.size() > 1
             ? ", and " + NumberFormats.count(groups.size() - 1L, "more partial outage")
@@ -160,22 +157,12 @@ final class AvailabilityPrinter {
     all.stream()
         .limit(SHOWN_REASONS)
         .forEach(each ->
-            items.add(NumberFormats.count(each.operations()) + " " + inWords(each.reason())));
+            items.add(NumberFormats.count(each.operations()) + " " + each.reason().inWords()));
     long others = all.stream().skip(SHOWN_REASONS).mapToLong(FailureReason.Count::operations).sum();
     if (others > 0) {
       items.add(NumberFormats.count(others) + " for other reasons");
     }
     rows.items("losses", items);
-  }
-
-  private static String inWords(FailureReason reason) {
-    return new FailureReason(
-            reason.type(),
-            reason
-                .error()
-                .map(name ->
-                    name.length() > LONGEST_ERROR ? name.substring(0, LONGEST_ERROR) + "…" : name))
-        .inWords();
   }
 
   private List<String> estimates() {

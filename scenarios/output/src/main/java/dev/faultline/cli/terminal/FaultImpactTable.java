@@ -8,6 +8,7 @@ import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.metrics.UnexplainedLoss;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
@@ -37,7 +38,7 @@ public final class FaultImpactTable {
     }
     List<FaultImpact> shown = worst(impacts);
     String lost = result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS);
-    table(shown, lost, ErrorBudget.of(result.ending()))
+    table(shown, lost, result.traffic().serviceLevels(), ErrorBudget.of(result.ending()))
         .write(rows, ink, "impact", impact -> nodes.in(name(impact)));
     List<String> notes = new ArrayList<>();
     if (shown.size() < impacts.size()) {
@@ -79,7 +80,7 @@ public final class FaultImpactTable {
   }
 
   private static MetricTable<FaultImpact> table(
-      List<FaultImpact> shown, String lost, Optional<ErrorBudget> budget) {
+      List<FaultImpact> shown, String lost, ServiceLevels levels, Optional<ErrorBudget> budget) {
     return new MetricTable<>(shown)
         .column(
             "served",
@@ -97,6 +98,13 @@ public final class FaultImpactTable {
             "recover",
             impact ->
                 impact.sharesDip() ? "shared" : impact.recover().inWords(NumberFormats::duration))
+        .column(
+            "slow",
+            impact ->
+                Optional.of(levels.slow(impact.fault().from(), impact.until()))
+                    .filter(slow -> slow > 0)
+                    .map(NumberFormats::count)
+                    .orElse(NONE))
         .column(lost, impact -> NumberFormats.count(impact.lost()))
         .column(
             "budget",

@@ -56,8 +56,7 @@ class SendLabelsTest {
     assertThat(outage.share()).isCloseTo(1 / 3.0, within(0.06));
     assertThat(failures(run))
         .containsExactly(
-            "failed with TimeoutException after NetworkException",
-            "timed out after NetworkException");
+            "failed: TimeoutException after NetworkException", "timed out after NetworkException");
   }
 
   @Test
@@ -79,7 +78,7 @@ class SendLabelsTest {
                 run(
                     "faults=[{ at: 5s, for: 30s, stop: { target: [b2, b3] } }]",
                     PRODUCER + "retries=0")))
-        .startsWith("failed with NotEnoughReplicas");
+        .startsWith("failed: NotEnoughReplicas");
   }
 
   @Test
@@ -100,7 +99,7 @@ class SendLabelsTest {
   @Test
   void anIntendedAbortIsNamed() {
     assertThat(failures(run(TRANSACTIONAL, "system.config.aborts=20%")))
-        .containsExactly("failed with TransactionAborted");
+        .containsExactly("failed: TransactionAborted");
   }
 
   @Test

@@ -53,9 +53,9 @@ class RouteSubjectsTest {
       delimiter = '|',
       textBlock =
           """
-          faults=[{ at: 10s, for: 5s, errors: { target: search } }]    | failed with 500
-          .search.replicas=0                                           | failed with 503 (no endpoints)
-          faults=[{ at: 10s, for: 5s, kill: { target: search } }]      | failed with connection refused
+          faults=[{ at: 10s, for: 5s, errors: { target: search } }]    | failed: 500
+          .search.replicas=0                                           | failed: 503 (no endpoints)
+          faults=[{ at: 10s, for: 5s, kill: { target: search } }]      | failed: connection refused
           system.config.ingress.edges={ search: { timeout: 1ms } }     | timed out after 504 (gateway timeout)
           """)
   void lossesAreNamedAsTheIngressSawThem(String cause, String reason) {
