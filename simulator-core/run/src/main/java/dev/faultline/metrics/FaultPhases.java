@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
+import dev.faultline.history.Latencies;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.OperationSubject;
@@ -8,15 +9,18 @@ import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /**
  * The figures before, during and after one fault. Each phase is bounded by the warm-up and the end
  * of the fault phase; the first and last also by the nearest start or end of another fault.
  */
 public final class FaultPhases {
-  /** A percentile has risen if it is this many times its normal value, and a millisecond more. */
-  private static final double NOTABLE_RISE = 1.2;
+  private static final double NOTABLE_RISE = 2;
+  private static final double LASTING_RISE = 1.2;
+
+  /** The normal approximation needs this many operations above the usual percentile. */
+  private static final int MIN_SLOWER = 10;
 
   private static final long MILLISECOND = 1_000_000;
 
@@ -96,9 +100,9 @@ public final class FaultPhases {
         .filter(figures -> figures.availability().isPresent());
   }
 
-  /** Returns how latency rose while the fault was active, if it did. */
+  /** Returns how latency rose while the fault was active, if it doubled. */
   public Optional<LatencyRise> riseDuring() {
-    return rise(span(Phase.DURING));
+    return rise(span(Phase.DURING), NOTABLE_RISE);
   }
 
   /**
@@ -108,33 +112,46 @@ public final class FaultPhases {
   public Optional<LatencyRise> lastingRise() {
     Span after = span(Phase.AFTER);
     Span late = new Span(after.from() + (after.to() - after.from()) / 2, after.to());
-    return levels.faults().isAnyActiveAt(late.from()) ? Optional.empty() : rise(late);
+    return levels.faults().isAnyActiveAt(late.from()) ? Optional.empty() : rise(late, LASTING_RISE);
   }
 
-  private Optional<LatencyRise> rise(Span span) {
-    return figures(levels, OperationSubject.ALL, span)
-        .flatMap(actual ->
-            figures(levels.baseline(), OperationSubject.ALL, span)
-                .flatMap(normal ->
-                    Stream.of(99, 50)
-                        .flatMap(percent -> rise(percent, actual, normal).stream())
-                        .findFirst()));
+  /** A latency that was as high before the fault is due to an earlier one. */
+  private Optional<LatencyRise> rise(Span span, double factor) {
+    Latencies actual = latencies(levels, span);
+    Latencies before = latencies(levels, span(Phase.BEFORE));
+    return IntStream.of(99, 50)
+        .filter(percent -> actual.count() * (100 - percent) >= 100)
+        .filter(percent -> before.count() == 0 || isHigher(percent, actual, before, factor))
+        .mapToObj(percent -> riseOverBaseline(percent, actual, span, factor))
+        .flatMap(Optional::stream)
+        .findFirst();
   }
 
-  private static Optional<LatencyRise> rise(int percent, PhaseFigures actual, PhaseFigures normal) {
-    if (actual.latencies().count() == 0 || normal.latencies().count() == 0) {
+  private static Latencies latencies(ServiceLevels run, Span span) {
+    return figures(run, OperationSubject.ALL, span)
+        .map(PhaseFigures::latencies)
+        .orElseGet(Latencies::fine);
+  }
+
+  private static boolean isHigher(int percent, Latencies actual, Latencies normal, double factor) {
+    long nanos = actual.percentile(percent);
+    long usual = normal.percentile(percent);
+    return (double) nanos >= factor * (double) usual && nanos - usual >= MILLISECOND;
+  }
+
+  private Optional<LatencyRise> riseOverBaseline(
+      int percent, Latencies actual, Span span, double factor) {
+    Latencies normal = latencies(levels.baseline(), span);
+    if (normal.count() == 0 || !isHigher(percent, actual, normal, factor)) {
       return Optional.empty();
     }
-    long nanos = actual.latencies().percentile(percent);
-    long usual = normal.latencies().percentile(percent);
-    double count = (double) actual.latencies().count();
+    long usual = normal.percentile(percent);
+    double count = (double) actual.count();
+    double above = actual.sum(latency -> latency > (double) usual ? 1 : 0);
     double tail = 1 - percent / 100.0;
-    double above = actual.latencies().sum(latency -> latency > (double) usual ? 1 : 0) / count;
-    double variance = tail * (1 - tail) * (1 / count + 1 / (double) normal.latencies().count());
-    boolean hasRisen =
-        (double) nanos >= NOTABLE_RISE * (double) usual
-            && nanos - usual >= MILLISECOND
-            && above - tail > Z_SCORE * StrictMath.sqrt(variance);
-    return hasRisen ? Optional.of(new LatencyRise(percent, nanos, usual)) : Optional.empty();
+    double variance = tail * (1 - tail) * (1 / count + 1 / (double) normal.count());
+    return above >= MIN_SLOWER && above / count - tail > Z_SCORE * StrictMath.sqrt(variance)
+        ? Optional.of(new LatencyRise(percent, actual.percentile(percent), usual))
+        : Optional.empty();
   }
 }
