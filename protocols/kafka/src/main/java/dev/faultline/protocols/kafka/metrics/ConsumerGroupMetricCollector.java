@@ -41,7 +41,7 @@ final class ConsumerGroupMetricCollector {
   private final ResolvedConsumerGroup group;
   private final List<PartitionMetricCollector> partitions;
   private final TopicMetricCollector topic;
-  private final EndToEndLatencyCollector latency = new EndToEndLatencyCollector();
+  private final EndToEndLatencyCollector latency;
   private final ConsumerLagSeries lag;
   private final long formedBy;
   private final Map<TopicPartition, ConsumerBacklog> backlogs = new LinkedHashMap<>();
@@ -73,7 +73,6 @@ final class ConsumerGroupMetricCollector {
     this.partitions = partitions;
     this.warmUp = warmUp;
     this.duration = duration;
-    topic.readers.add(latency);
     this.lag = new ConsumerLagSeries(warmUp, duration);
     // Without faults, a group forms in two initial delays or, under KIP-848, two heartbeats.
     Duration step =
@@ -81,6 +80,8 @@ final class ConsumerGroupMetricCollector {
             ? broker.groupConsumerHeartbeatInterval()
             : broker.groupInitialRebalanceDelay();
     this.formedBy = 2 * step.toNanos() + FORMING_NANOS;
+    this.latency = new EndToEndLatencyCollector(formedBy);
+    topic.readers.add(latency);
     for (PartitionMetricCollector each : partitions) {
       ConsumerBacklog backlog =
           new ConsumerBacklog(

@@ -23,8 +23,17 @@ final class EndToEndLatencyCollector {
   /** No figure depends on the order of this map. */
   private final Map<Data, Long> sentAt = new HashMap<>();
 
+  /** Earlier records wait for the group to form, which says nothing about the running system. */
+  private final long formedBy;
+
+  EndToEndLatencyCollector(long formedBy) {
+    this.formedBy = formedBy;
+  }
+
   void sent(Data record, long time) {
-    sentAt.put(record, time);
+    if (time >= formedBy) {
+      sentAt.put(record, time);
+    }
   }
 
   /** Notes that the records of a batch from one offset up to another were processed. */

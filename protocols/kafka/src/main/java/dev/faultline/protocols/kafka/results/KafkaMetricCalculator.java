@@ -95,7 +95,8 @@ public record KafkaMetricCalculator(
     List<GroupFigures> measured = groups().filter(group -> group.latency().records() > 0).toList();
     if (unmeasured.isPresent() || measured.isEmpty()) {
       return metric.unmeasured(
-          unmeasured.orElse("no record that was sent after the warm-up was processed"));
+          unmeasured.orElse(
+              "no record was sent and processed after the warm-up and the group's start-up"));
     }
     long amount = amount(measure);
     long samples = Long.MAX_VALUE;

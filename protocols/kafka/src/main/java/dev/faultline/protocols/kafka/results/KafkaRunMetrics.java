@@ -12,7 +12,8 @@ import java.util.function.Predicate;
  *
  * @param promises what the settings guarantee and what they do not, one sentence each
  * @param partitions those of the users' topics first, then the internal ones
- * @param hasDisruptedSends whether a send after the warm-up failed or took over a second
+ * @param hasDisruptedSends whether a send after the warm-up failed or took a second longer than its
+ *     settings explain
  */
 public record KafkaRunMetrics(
     List<String> promises,
@@ -160,7 +161,7 @@ public record KafkaRunMetrics(
 
   /**
    * The times from the sends between the warm-up and the end of the load until a group had first
-   * processed their records.
+   * processed their records, without the sends of the time that the group needs to form.
    *
    * @param records how many were measured
    * @param unprocessed those of them that were acknowledged but never processed, and count with

@@ -59,6 +59,13 @@ class DeliveryFiguresTest {
     assertThat(value(run, "endToEndMax").amount() / 1e9).isCloseTo(DELIVERY, withinPercentage(1));
   }
 
+  @Test
+  void theTimeThatTheGroupNeedsToFormIsLeftOutWithoutAWarmUp() {
+    LibraryRun run = run("measure.from=0s");
+
+    assertThat(run.seconds(END_TO_END_MAX)).isCloseTo(DELIVERY, withinPercentage(1));
+  }
+
   /** A fifth of the records wait for up to 10 s, so a hundredth waits for over 9.5 s. */
   @ParameterizedTest
   @CsvSource({"pause: { target: r1 }", "'partition: [[b1], [clients]]'"})
