@@ -9,6 +9,7 @@ import dev.faultline.protocols.kafka.KafkaFact.ReplicationFact;
 import dev.faultline.protocols.kafka.KafkaFact.SendInvoked;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
+import dev.faultline.protocols.kafka.config.KafkaConfig;
 import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.protocols.kafka.invariants.ConfiguredGuarantees;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
 
 /** Passes the facts of a run to the meters of its partitions, topics and groups. */
 public final class KafkaMetricCollector implements LostWritesMetricCollector {
+  /** A send is slow if it takes this much longer than lingering and its transaction explain. */
   private static final long SLOW_SEND_NANOS = 1_000_000_000;
 
   private final ClusterLayout layout;
@@ -43,12 +45,21 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
   /** The batches of each producer's open transaction. */
   private final Map<NodeId, List<Acknowledged>> transactions = new HashMap<>();
 
+  private final long slowSendNanos;
+  private final boolean abortsOnPurpose;
   private boolean hasDisruptedSends;
 
   public KafkaMetricCollector(ClusterLayout layout, long warmUpNanos, long durationNanos) {
     this.layout = layout;
     this.warmUpNanos = warmUpNanos;
     this.durationNanos = durationNanos;
+    KafkaConfig config = layout.plan().config();
+    boolean isTransactional = config.producer().transactionalId().isPresent();
+    this.slowSendNanos =
+        SLOW_SEND_NANOS
+            + config.producer().linger().toNanos()
+            + (isTransactional ? config.commitInterval().toNanos() : 0);
+    this.abortsOnPurpose = isTransactional && !config.aborts().isNone();
     this.partitions =
         layout.partitions().stream()
             .map(each -> new PartitionMetricCollector(each, layout.initialImage().partition(each)))
@@ -93,9 +104,8 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
   @Override
   public void onOperation(long scheduled, long ended, boolean succeeded) {
     // The end of a run cuts off the sends that are in progress, which is no failure.
-    boolean failed = !succeeded && ended < durationNanos;
-    hasDisruptedSends |=
-        scheduled >= warmUpNanos && (failed || ended - scheduled > SLOW_SEND_NANOS);
+    boolean failed = !succeeded && !abortsOnPurpose && ended < durationNanos;
+    hasDisruptedSends |= scheduled >= warmUpNanos && (failed || ended - scheduled > slowSendNanos);
   }
 
   private void endTransaction(NodeId producer, TransactionOutcome outcome, long time) {

@@ -66,6 +66,15 @@ class SendLabelsTest {
   }
 
   @Test
+  void intendedAbortsAndWaitsAreNoDisruption() {
+    LibraryRun run =
+        run(TRANSACTIONAL, "system.config.aborts=20%", "system.config.commitInterval=2s");
+
+    assertThat(run.log().figures().hasDisruptedSends()).isFalse();
+    assertThat(run(PRODUCER + "linger.ms=2s").log().figures().hasDisruptedSends()).isFalse();
+  }
+
+  @Test
   void sendsBehindARefusedBatchHaveItsError() {
     assertThat(failures(run("faults=[{ at: 5s, for: 30s, stop: { target: [b2, b3] } }]")))
         .containsExactly("timed out after NotEnoughReplicas");
