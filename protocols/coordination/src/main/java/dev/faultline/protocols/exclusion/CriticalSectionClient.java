@@ -24,9 +24,7 @@ import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -43,10 +41,6 @@ public final class CriticalSectionClient<M> extends MultiStepClient<M, Hold, Rai
   private final Duration retryTimeout;
   private final Timer retry;
   private final Timer work;
-
-  /** The subjects of each lock; never iterated. */
-  private final Map<String, List<MetricSubject>> subjects = new HashMap<>();
-
   private Session session;
   private long acquisitions;
   private @Nullable CriticalSection section;
@@ -71,13 +65,10 @@ public final class CriticalSectionClient<M> extends MultiStepClient<M, Hold, Rai
     return servers.get(Math.floorMod(Hash.of(lock), servers.size()));
   }
 
+  /** The lock comes first, so that it names an outage if each resource has only one lock. */
   @Override
   public List<MetricSubject> subjects(Hold hold) {
-    return subjects.computeIfAbsent(hold.lock(), this::subjectsOf);
-  }
-
-  /** The lock comes first, so that it names an outage if each resource has only one lock. */
-  private List<MetricSubject> subjectsOf(String name) {
+    String name = hold.lock();
     MetricSubject lock = MetricSubject.of("lock", name);
     return resources.size() == 1
         ? List.of(lock)

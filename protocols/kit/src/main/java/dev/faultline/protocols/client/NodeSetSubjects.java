@@ -9,6 +9,9 @@ import java.util.stream.Collectors;
 
 /** The subjects that stand for sets of servers, with names such as {@code n1+n3}. */
 public final class NodeSetSubjects {
+  /** Each client has its own cache, and in a large cluster nearly every operation has a new set. */
+  private static final int MAX_KNOWN = 128;
+
   private final String kind;
 
   /** Never iterated. */
@@ -25,7 +28,9 @@ public final class NodeSetSubjects {
       subject =
           MetricSubject.of(
               kind, servers.stream().sorted().map(NodeId::name).collect(Collectors.joining("+")));
-      known.put(servers, subject);
+      if (known.size() < MAX_KNOWN) {
+        known.put(servers, subject);
+      }
     }
     return subject;
   }
