@@ -37,7 +37,7 @@ public final class TabulatedMetrics {
 
   /**
    * Returns the worst value of these runs as a cell: the lowest throughput, and the highest of any
-   * other metric. It is a lower bound unless all are exact.
+   * other metric. Unless all are exact, the true value may be worse.
    */
   public static String worst(Metric metric, List<Measurements> runs) {
     MetricSpreadOverSeeds spread = MetricSpreadOverSeeds.of(metric, runs);
@@ -47,8 +47,9 @@ public final class TabulatedMetrics {
         spread.seeds().stream()
             .flatMap(value -> value.knownAmount().stream())
             .max(isThroughput ? Comparator.reverseOrder() : Comparator.naturalOrder());
+    String bound = isThroughput ? "<= " : ">= ";
     return worst
-        .map(amount -> (spread.isExact() ? "" : ">= ") + format(amount, metric.unit()))
+        .map(amount -> (spread.isExact() ? "" : bound) + format(amount, metric.unit()))
         .orElse(FormattedMetricTable.NONE);
   }
 
