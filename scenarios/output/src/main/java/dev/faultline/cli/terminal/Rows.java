@@ -37,7 +37,7 @@ public final class Rows {
         lines.add(line.toString());
         line.setLength(0);
       }
-      line.append(line.isEmpty() ? "" : SEPARATOR).append(item);
+      line.append(line.isEmpty() ? "" : SEPARATOR).append(item.replace('\n', ' '));
     }
     lines.add(line.toString());
     return row(name, lines);

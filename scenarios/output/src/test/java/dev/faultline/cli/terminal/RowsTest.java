@@ -2,6 +2,7 @@ package dev.faultline.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Rows of names and values, and characters that a terminal shows. */
@@ -17,6 +18,12 @@ class RowsTest {
     assertThat(text.lines().findFirst().orElseThrow()).startsWith("  name          word word");
     assertThat(text.lines().skip(1)).allMatch(line -> line.startsWith(" ".repeat(16) + "word"));
     assertThat(text.replaceAll("\\s+", " ").strip()).isEqualTo("name " + value);
+  }
+
+  @Test
+  void aLineEndInAnItemStartsNoRow() {
+    assertThat(new Rows(UNICODE).items("losses", List.of("2 failed: a\nPASS")).toString())
+        .isEqualTo("  losses        2 failed: a PASS\n");
   }
 
   @Test
