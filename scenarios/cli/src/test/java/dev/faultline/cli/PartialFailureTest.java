@@ -49,6 +49,15 @@ class PartialFailureTest {
       faults: [{ at: 3s, slow: { target: s1, factor: 1.1x } }]
       """;
 
+  /** A third of the keys is down for 5 s. */
+  private static final String GROUP_DOWN =
+      """
+      duration: 15s
+      system: { protocol: primary-backup, nodes: 6, config: { groups: 3 } }
+      workload: { clients: 4, rate: 100/s, open: unlimited, keys: { count: 1000 } }
+      faults: [{ at: 5s, for: 5s, crash: { target: group2 } }]
+      """;
+
   @TempDir private Path folder;
 
   private String run(String scenario, String... settings) {
@@ -67,6 +76,19 @@ class PartialFailureTest {
     assertThat(run(CLIENTS_CUT_OFF, "checks=[" + check + "]"))
         .startsWith("UNDECIDED")
         .contains("the closed loop waited 66 % of its time");
+  }
+
+  @Test
+  void theImpactOfAPartialOutageHasItsShareOfTheLoad() {
+    assertThat(run(GROUP_DOWN)).containsPattern("crash .* % +[45][.\\d]* s \\(3\\d %\\)");
+  }
+
+  @Test
+  void aClosedLoopThatAPartialOutageBlocksGetsAWarning() {
+    String loop = "workload={ clients: 8, think: 20ms, timeout: 200ms, keys: { count: 1000 } }";
+
+    assertThat(run(GROUP_DOWN, loop))
+        .contains("no operation succeeded on group 2", "the closed loop waited");
   }
 
   @Test

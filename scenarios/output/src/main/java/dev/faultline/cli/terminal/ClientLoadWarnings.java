@@ -4,6 +4,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.metrics.ClientLoad;
+import dev.faultline.metrics.OutageExtent;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.work.Period;
@@ -47,9 +48,14 @@ public class ClientLoadWarnings {
         loops == 0
             ? 0
             : result.traffic().serviceLevels().blockedClients().time().share(measured, loops);
-    long outages =
-        result.availability().outages().stream().mapToLong(each -> each.to() - each.from()).sum();
-    return share - (double) outages / (double) (measured.to() - measured.from()) >= NOTABLE_WAIT
+    if (share < NOTABLE_WAIT) {
+      return Optional.empty();
+    }
+    // An outage of one part can block every client, but reports only that part's share.
+    OutageExtent outages =
+        OutageExtent.of(result.availability().outages(), result.traffic().serviceLevels());
+    double reported = outages.share() * (double) outages.nanos();
+    return share - reported / (double) (measured.to() - measured.from()) >= NOTABLE_WAIT
         ? Optional.of(
             "the closed loop waited "
                 + Math.round(100 * share)

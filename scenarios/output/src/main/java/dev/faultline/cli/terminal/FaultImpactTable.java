@@ -6,6 +6,7 @@ import static dev.faultline.cli.terminal.MetricTable.NONE;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.OutageExtent;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.metrics.UnexplainedLoss;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -92,7 +93,9 @@ public final class FaultImpactTable {
         .column(
             "outage",
             impact ->
-                impact.outages().isEmpty() ? NONE : NumberFormats.duration(impact.outageNanos()))
+                impact.outages().isEmpty()
+                    ? NONE
+                    : OutageExtent.of(impact.outages(), levels).inWords())
         .column("detect", impact -> impact.detect().inWords(NumberFormats::duration))
         .column(
             "recover",
