@@ -220,6 +220,16 @@ class ErrorBudgetTest {
         .contains("time to");
   }
 
+  @Test
+  void aDipWithoutLossesHasNoTimeToPage() {
+    String slow = "--set=faults=[{ at: 10s, for: 30s, slow: { target: search, by: 20ms } }]";
+    JsonNode run =
+        json(ROUTES, "sweep", "--seeds=1", slow, "--set=slo.latency=15ms").at("/runs/0");
+
+    assertThat(run.get("recover").asString()).isEqualTo("measured");
+    assertThat(run.get("page").asString()).isEqualTo("untold");
+  }
+
   /** About 300 errors among an hour's 144 000 requests are 0.21 %, or 2.1 times 0.1 %. */
   @Test
   void monitoringGivesTheDefaultObjectiveAndSaysHowNearItCameToPaging() {

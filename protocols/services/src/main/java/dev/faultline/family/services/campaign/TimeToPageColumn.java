@@ -21,8 +21,10 @@ public final class TimeToPageColumn implements FaultTimePlugin {
   }
 
   private static TimeTo needed(FaultPage fault) {
-    return fault.page().isPresent() || TimeToPageThreshold.shouldPage(fault.impact())
-        ? fault.timeToPage()
-        : TimeTo.NO_DIP;
+    if (fault.page().isPresent() || TimeToPageThreshold.shouldPage(fault.impact())) {
+      return fault.timeToPage();
+    }
+    // A dip without losses needs no page either, but must not read "no dip".
+    return fault.impact().recover().equals(TimeTo.NO_DIP) ? TimeTo.NO_DIP : TimeTo.UNTOLD;
   }
 }
