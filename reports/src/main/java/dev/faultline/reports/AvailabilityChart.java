@@ -156,8 +156,7 @@ final class AvailabilityChart {
     if (!hasSlow()) {
       return "";
     }
-    long slow =
-        result.traffic().serviceLevels().slow(result.readings().period().from(), Long.MAX_VALUE);
+    long slow = new ServiceLevelFormatter(result).slow();
     double share = (double) slow / (double) Math.max(1, result.availability().due());
     return share > ProblemThresholds.NOTABLE_SHARE
         ? NumberFormats.percent(share, Rounding.significant(2)) + " slow, "
@@ -303,8 +302,7 @@ final class AvailabilityChart {
     String windows = ChartLayout.windowLength(timeline.windows());
     legend.add(ChartLayout.line("success share" + windows, SHARE.color(), 2.5));
     if (hasSlow()) {
-      long objective = result.traffic().serviceLevels().objective().nanos();
-      legend.add(ChartLayout.area("slow (over " + NumberFormats.duration(objective) + ")", SLOW));
+      legend.add(ChartLayout.area(new ServiceLevelFormatter(result).slowLabel(), SLOW));
     }
     if (!outcomes.isEmpty()) {
       outcomes.forEach(outcome -> legend.add(ChartLayout.area(outcome.label(), color(outcome))));

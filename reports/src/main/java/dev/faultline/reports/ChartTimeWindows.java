@@ -63,7 +63,7 @@ record ChartTimeWindows(Windows windows, long until) {
   /** Returns the {@link #counts} without the successes that missed the latency objective. */
   List<Availability.Counts> withoutSlow(RunResult result, List<Availability.Counts> counts) {
     ServiceLevels levels = result.traffic().serviceLevels();
-    if (!levels.measuresOutages() && !levels.objective().isStated()) {
+    if (new ServiceLevelFormatter(result).objective().isEmpty()) {
       return counts;
     }
     long[] slow = result.hasHistory() ? slowInHistory(result, levels) : slow(levels, counts);

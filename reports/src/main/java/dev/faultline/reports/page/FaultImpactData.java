@@ -10,6 +10,7 @@ import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.Phase;
 import dev.faultline.metrics.OutageExtent;
 import dev.faultline.metrics.TimeTo;
+import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
@@ -82,6 +83,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
                         outage(impact, levels),
                         time("detected", impact.detect()),
                         impact.sharesDip() ? "" : time("recovered", impact.recover()),
+                        count(levels.slow(impact.fault().from(), impact.until()), "slow"),
                         count(impact.lost(), lost),
                         count(impact.executedTwice().orElse(0L), "executed twice"),
                         impact
@@ -112,18 +114,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
             "used "
                 + used.inWords()
                 + " of the error budget"
-                + budget
-                    .eventsThatFit(used)
-                    .map(events -> ", and " + fits(used, events))
-                    .orElse(""));
-  }
-
-  private static String fits(ErrorBudget.Usage used, long events) {
-    return events == 0
-        ? "does not fit"
-        : "fits "
-            + (used.isLowerBound() ? "at most " : "")
-            + (events == 1 ? "once" : NumberFormats.count(events) + " times");
+                + ServiceLevelFormatter.fits(budget, used).map(", and "::concat).orElse(""));
   }
 
   private static String count(long count, String words) {
@@ -141,13 +132,12 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
   }
 
   private static String inWords(FaultPhases.LatencyRise rise) {
-    return "latency did not return: p"
+    return "p"
         + rise.percent()
         + " stayed at "
         + NumberFormats.duration(rise.nanos())
-        + ", against "
-        + NumberFormats.duration(rise.withoutFaults())
-        + " without faults";
+        + "; "
+        + ServiceLevelFormatter.didNotReturn(rise);
   }
 
   private static List<PhaseTable> tables(FaultPhases phases, List<String> regions) {

@@ -3,12 +3,13 @@ package dev.faultline.reports.page;
 import static dev.faultline.reports.page.ReportPageData.micros;
 
 import dev.faultline.consistency.Staleness;
+import dev.faultline.figures.MetricReportSection;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.Latency;
-import dev.faultline.servicelevel.FailureReason;
+import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.servicelevel.LatencyObjective;
 import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.OperationSubject;
@@ -66,6 +67,7 @@ record ServiceLevelData(
     private final long warmUp;
     private final MeasuredOutages outages;
     private final List<OutageGroup> groups;
+    private final ServiceLevelFormatter texts;
     private final Optional<String> objective;
 
     Builder(RunResult result) {
@@ -75,10 +77,8 @@ record ServiceLevelData(
       this.warmUp = result.readings().period().from();
       this.outages = MeasuredOutages.of(levels, warmUp);
       this.groups = OutageGroup.of(outages.all());
-      this.objective =
-          levels.measuresOutages() || levels.objective().isStated()
-              ? Optional.of(NumberFormats.duration(levels.objective().nanos()))
-              : Optional.empty();
+      this.texts = new ServiceLevelFormatter(result);
+      this.objective = texts.objective().map(NumberFormats::duration);
     }
 
     ServiceLevelData build() {
@@ -122,7 +122,7 @@ record ServiceLevelData(
           list("Not measurable", resolution().stream().toList()),
           list("Losses", losses()),
           figures("Error budget", errorBudget()),
-          list("Estimated", estimates()));
+          list("Estimated", texts.estimates()));
     }
 
     private static List<Row> withItems(Row... rows) {
@@ -156,15 +156,17 @@ record ServiceLevelData(
 
     private List<String> outcomes() {
       long succeeded = availability.succeeded();
-      String lost = NumberFormats.count(availability.due() - succeeded) + " lost";
+      String lost =
+          NumberFormats.count(availability.due() - succeeded)
+              + " "
+              + result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS);
       if (objective.isEmpty()) {
         return List.of(NumberFormats.count(succeeded) + " succeeded", lost);
       }
-      // An estimate from a sample may exceed the exact count of successes.
-      long slow = Math.min(succeeded, levels.slow(warmUp, Long.MAX_VALUE));
+      long slow = texts.slow();
       return List.of(
           NumberFormats.count(succeeded - slow) + " good",
-          NumberFormats.count(slow) + " slow (over " + objective.get() + ")",
+          NumberFormats.count(slow) + " " + texts.slowLabel(),
           lost);
     }
 
@@ -234,38 +236,15 @@ record ServiceLevelData(
     }
 
     private List<String> losses() {
-      List<FailureReason.Count> all = levels.failures(warmUp, Long.MAX_VALUE);
-      List<String> items = new ArrayList<>();
-      all.stream()
-          .limit(MAX_LISTED)
-          .forEach(each ->
-              items.add(NumberFormats.count(each.operations()) + " " + each.reason().inWords()));
-      long others = all.stream().skip(MAX_LISTED).mapToLong(FailureReason.Count::operations).sum();
-      items.addAll(unlessZero(others, " for other reasons"));
-      return items;
+      return ServiceLevelFormatter.losses(levels.failures(warmUp, Long.MAX_VALUE), MAX_LISTED);
     }
 
     private List<String> errorBudget() {
       List<String> items = new ArrayList<>();
       ErrorBudget.whyUnmeasured(result.ending())
           .ifPresent(why -> items.add("not measured: " + why));
-      ErrorBudget.of(result.ending())
-          .ifPresent(budget -> {
-            items.add(budget.inWords());
-            items.add(ErrorBudget.percent(budget.usedWithoutFaults()) + " is used without faults");
-          });
+      ErrorBudget.of(result.ending()).map(ServiceLevelFormatter::size).ifPresent(items::addAll);
       return items;
-    }
-
-    private List<String> estimates() {
-      List<String> notes = new ArrayList<>();
-      if (levels.isSample()) {
-        notes.add("slow operations, outages, losses and the figures of faults come from a sample");
-      }
-      if (levels.groupsSubjects()) {
-        notes.add("some subjects are grouped, because there are too many of their kind");
-      }
-      return notes;
     }
 
     /** Returns the outages of each subject: all operations first, and then the worst. */

@@ -223,8 +223,7 @@ class ErrorBudgetTest {
   @Test
   void aDipWithoutLossesHasNoTimeToPage() {
     String slow = "--set=faults=[{ at: 10s, for: 30s, slow: { target: search, by: 20ms } }]";
-    JsonNode run =
-        json(ROUTES, "sweep", "--seeds=1", slow, "--set=slo.latency=15ms").at("/runs/0");
+    JsonNode run = json(ROUTES, "sweep", "--seeds=1", slow, "--set=slo.latency=15ms").at("/runs/0");
 
     assertThat(run.get("recover").asString()).isEqualTo("measured");
     assertThat(run.get("page").asString()).isEqualTo("untold");

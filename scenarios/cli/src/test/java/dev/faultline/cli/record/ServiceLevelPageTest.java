@@ -37,6 +37,7 @@ class ServiceLevelPageTest {
     assertThat(lane.at("/outages/0/from").asLong()).isBetween(3_900_000L, 4_500_000L);
     assertThat(lane.at("/outages/0/to").asLong()).isBetween(12_000_000L, 12_500_000L);
     assertThat(details(run, "Latency objective").getFirst()).startsWith("100 ms, the default");
+    assertThat(run.at("/faults/0/impact/lines/0").asString()).containsPattern(", \\d+ slow");
     assertThat(slow(run, 1, 3)).isZero();
     assertThat(slow(run, 4, 12)).isBetween(55L, 105L);
     assertThat(slow(run, 13, 16)).isZero();
@@ -73,6 +74,20 @@ class ServiceLevelPageTest {
     assertThat(story.headline() + story.steps())
         .contains("no operation succeeded for clients in west from")
         .doesNotContain("no client");
+  }
+
+  @Test
+  void kafkasFailedSendsAreNotCalledLost() {
+    JsonNode run =
+        page(
+            """
+            duration: 6s
+            system: { protocol: kafka, nodes: { brokers: 3, controllers: 1, consumers: 0 } }
+            workload: { clients: 1, rate: 10/s, timeout: 1s }
+            faults: [{ at: 2s, for: 2s, pause: { target: brokers } }]
+            """);
+
+    assertThat(details(run, "Operations").getLast()).matches("[1-9]\\d* unserved");
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.faultline.figures.MetricSubject;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.Phase;
+import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.OutageResolution;
@@ -32,12 +33,9 @@ final class ServiceLevelJson {
   /** Writes members of the object {@code availability}. */
   void availability() {
     long warmUp = result.readings().period().from();
-    Optional<Long> objective =
-        levels.measuresOutages() || levels.objective().isStated()
-            ? Optional.of(levels.objective().nanos())
-            : Optional.empty();
-    JsonHelpers.millis(json, "latencyObjectiveMillis", objective);
-    json.writeNumberProperty("slow", levels.slow(warmUp, Long.MAX_VALUE));
+    ServiceLevelFormatter shown = new ServiceLevelFormatter(result);
+    JsonHelpers.millis(json, "latencyObjectiveMillis", shown.objective());
+    json.writeNumberProperty("slow", shown.slow());
     JsonHelpers.objects(
         json,
         "outagesBySubject",

@@ -3,10 +3,9 @@ package dev.faultline.cli.terminal;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.Availability;
+import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.MeasuredOutages;
-import dev.faultline.servicelevel.OperationDictionary;
-import dev.faultline.servicelevel.OperationLog;
 import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.servicelevel.OutageResolution;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -37,6 +36,7 @@ final class AvailabilityPrinter {
   private final ServiceLevels levels;
   private final long warmUp;
   private final MeasuredOutages outages;
+  private final ServiceLevelFormatter texts;
 
   AvailabilityPrinter(Rows rows, RunResult result) {
     this.rows = rows;
@@ -45,6 +45,7 @@ final class AvailabilityPrinter {
     this.levels = result.traffic().serviceLevels();
     this.warmUp = result.readings().period().from();
     this.outages = MeasuredOutages.of(levels, warmUp);
+    this.texts = new ServiceLevelFormatter(result);
   }
 
   void write() {
@@ -59,7 +60,7 @@ final class AvailabilityPrinter {
     kinds(result.traffic().byKind());
     partialOutages().ifPresent(words -> rows.row("outage", words));
     losses();
-    rows.sentences("estimated", estimates());
+    rows.sentences("estimated", texts.estimates());
   }
 
   private static String percent(double share) {
@@ -67,16 +68,11 @@ final class AvailabilityPrinter {
   }
 
   private Optional<String> slow() {
-    if (availability.succeeded() == 0
-        || (!levels.measuresOutages() && !levels.objective().isStated())) {
+    if (availability.succeeded() == 0 || texts.objective().isEmpty()) {
       return Optional.empty();
     }
-    long slow = levels.slow(warmUp, Long.MAX_VALUE);
-    return Optional.of(
-        (slow == 0 ? "none" : NumberFormats.count(slow))
-            + " slow (over "
-            + NumberFormats.duration(levels.objective().nanos())
-            + ")");
+    long slow = texts.slow();
+    return Optional.of((slow == 0 ? "none" : NumberFormats.count(slow)) + " " + texts.slowLabel());
   }
 
   private Optional<String> totalOutages() {
@@ -153,32 +149,6 @@ final class AvailabilityPrinter {
             reason -> reason.error().isEmpty() && reason.type() != OperationClass.OPEN_AT_END)) {
       return;
     }
-    List<String> items = new ArrayList<>();
-    all.stream()
-        .limit(SHOWN_REASONS)
-        .forEach(each ->
-            items.add(NumberFormats.count(each.operations()) + " " + each.reason().inWords()));
-    long others = all.stream().skip(SHOWN_REASONS).mapToLong(FailureReason.Count::operations).sum();
-    if (others > 0) {
-      items.add(NumberFormats.count(others) + " for other reasons");
-    }
-    rows.items("losses", items);
-  }
-
-  private List<String> estimates() {
-    List<String> notes = new ArrayList<>();
-    if (levels.isSample()) {
-      notes.add(
-          "outages and the figures of faults come from a sample of up to "
-              + NumberFormats.count(OperationLog.CAPACITY, "operation"));
-    }
-    if (levels.groupsSubjects()) {
-      notes.add(
-          "subjects beyond the first "
-              + NumberFormats.count(OperationDictionary.MAX_SUBJECTS)
-              + " of a kind are grouped as "
-              + OperationDictionary.OTHERS);
-    }
-    return notes;
+    rows.items("losses", ServiceLevelFormatter.losses(all, SHOWN_REASONS));
   }
 }

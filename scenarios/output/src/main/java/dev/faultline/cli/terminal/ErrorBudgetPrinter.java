@@ -2,9 +2,8 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.comparison.Side;
 import dev.faultline.metrics.ErrorBudget;
-import dev.faultline.metrics.ErrorBudget.Usage;
+import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,26 +44,14 @@ final class ErrorBudgetPrinter {
   }
 
   private static List<String> items(ErrorBudget budget) {
-    List<String> items = new ArrayList<>(List.of(budget.inWords()));
-    double normal = budget.usedWithoutFaults();
-    if (normal > 0) {
-      items.add(ErrorBudget.percent(normal) + " is used without faults");
-    }
-    budget.worst().ifPresent(worst -> items.add(fits(budget, worst, normal > 0)));
+    List<String> items = new ArrayList<>(ServiceLevelFormatter.size(budget));
+    budget
+        .worst()
+        .map(worst ->
+            ServiceLevelFormatter.fits(budget, worst)
+                .map("the worst fault "::concat)
+                .orElse("no fault used any"))
+        .ifPresent(items::add);
     return items;
-  }
-
-  private static String fits(ErrorBudget budget, Usage worst, boolean isPartlyUsed) {
-    String room = isPartlyUsed ? " in the rest" : "";
-    return budget
-        .eventsThatFit(worst)
-        .map(events ->
-            events == 0
-                ? "the worst fault does not fit" + room
-                : "the worst fault fits "
-                    + (worst.isLowerBound() ? "at most " : "")
-                    + (events == 1 ? "once" : NumberFormats.count(events) + " times")
-                    + room)
-        .orElse("no fault used any");
   }
 }

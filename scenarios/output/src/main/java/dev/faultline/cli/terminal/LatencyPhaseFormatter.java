@@ -4,6 +4,7 @@ import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.LatencyRise;
 import dev.faultline.metrics.FaultPhases.Phase;
+import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.Comparator;
@@ -49,10 +50,6 @@ final class LatencyPhaseFormatter {
         + byPhase
         + " the fault at "
         + NumberFormats.since(found.impact().fault().from())
-        + (found.lasts()
-            ? "; latency did not return to the "
-                + NumberFormats.duration(found.rise().withoutFaults())
-                + " of a run without faults"
-            : "");
+        + (found.lasts() ? "; " + ServiceLevelFormatter.didNotReturn(found.rise()) : "");
   }
 }

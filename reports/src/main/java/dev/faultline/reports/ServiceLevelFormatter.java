@@ -1,0 +1,103 @@
+package dev.faultline.reports;
+
+import dev.faultline.metrics.ErrorBudget;
+import dev.faultline.metrics.FaultPhases.LatencyRise;
+import dev.faultline.servicelevel.FailureReason;
+import dev.faultline.servicelevel.OperationDictionary;
+import dev.faultline.servicelevel.OperationLog;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The texts about service levels that the terminal, the charts and the page have in common. */
+public final class ServiceLevelFormatter {
+  private final RunResult result;
+  private final ServiceLevels levels;
+  private final long warmUp;
+
+  public ServiceLevelFormatter(RunResult result) {
+    this.result = result;
+    this.levels = result.traffic().serviceLevels();
+    this.warmUp = result.readings().period().from();
+  }
+
+  /** Returns the latency objective in nanoseconds; empty if no success can be slow. */
+  public Optional<Long> objective() {
+    return levels.measuresOutages() || levels.objective().isStated()
+        ? Optional.of(levels.objective().nanos())
+        : Optional.empty();
+  }
+
+  /** Counts the slow successes after the warm-up. */
+  public long slow() {
+    // An estimate from a sample may exceed the exact count of successes.
+    return Math.min(result.availability().succeeded(), levels.slow(warmUp, Long.MAX_VALUE));
+  }
+
+  /** Returns {@code slow (over 100 ms)}. */
+  public String slowLabel() {
+    return "slow (over " + NumberFormats.duration(levels.objective().nanos()) + ")";
+  }
+
+  /** Words the most frequent reasons, and counts the other losses. */
+  public static List<String> losses(List<FailureReason.Count> all, int shown) {
+    List<String> items = new ArrayList<>();
+    all.stream()
+        .limit(shown)
+        .forEach(each ->
+            items.add(NumberFormats.count(each.operations()) + " " + each.reason().inWords()));
+    long others = all.stream().skip(shown).mapToLong(FailureReason.Count::operations).sum();
+    if (others > 0) {
+      items.add(NumberFormats.count(others) + " for other reasons");
+    }
+    return items;
+  }
+
+  /** Returns a sentence for each limit that the run exceeded. */
+  public List<String> estimates() {
+    List<String> notes = new ArrayList<>();
+    if (levels.isSample()) {
+      notes.add(
+          "slow operations, outages, losses and the figures of faults come from a sample of up to "
+              + NumberFormats.count(OperationLog.CAPACITY, "operation"));
+    }
+    if (levels.groupsSubjects()) {
+      notes.add(
+          "subjects beyond the first "
+              + NumberFormats.count(OperationDictionary.MAX_SUBJECTS)
+              + " of a kind are grouped as "
+              + OperationDictionary.OTHERS);
+    }
+    return notes;
+  }
+
+  /** Returns the size of a budget, and the share of it that is used without faults, if any. */
+  public static List<String> size(ErrorBudget budget) {
+    double normal = budget.usedWithoutFaults();
+    return normal > 0
+        ? List.of(budget.inWords(), ErrorBudget.percent(normal) + " is used without faults")
+        : List.of(budget.inWords());
+  }
+
+  /** Returns {@code fits 86 times}; empty for a fault that used nothing. */
+  public static Optional<String> fits(ErrorBudget budget, ErrorBudget.Usage fault) {
+    String bound = fault.isLowerBound() ? "at most " : "";
+    String room = budget.usedWithoutFaults() > 0 ? " in the rest" : "";
+    return budget
+        .eventsThatFit(fault)
+        .map(events ->
+            events == 0
+                ? "does not fit"
+                : "fits " + bound + (events == 1 ? "once" : NumberFormats.count(events) + " times"))
+        .map(words -> words + room);
+  }
+
+  public static String didNotReturn(LatencyRise rise) {
+    return "latency did not return to the "
+        + NumberFormats.duration(rise.withoutFaults())
+        + " of a run without faults";
+  }
+}
