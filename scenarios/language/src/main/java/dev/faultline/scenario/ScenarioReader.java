@@ -59,6 +59,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
     Codecs codecs = formsWithoutNodes();
     MisplacedKeyDetector.refuse(root, protocols, codecs);
     Keys keys = topLevelKeys(root, codecs);
+    keys.get(SloSectionValidator.KEY).ifPresent(SloSectionValidator::refusePercentiles);
     Scenario read = sections(root, keys, codecs, name);
     // Campaigns and shrinking keep the section whatever they do to the workload.
     if (!isStored(keys, name)) {

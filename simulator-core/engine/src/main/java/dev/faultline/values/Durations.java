@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 public final class Durations {
   private static final Pattern SYNTAX =
       Pattern.compile("([0-9]*\\.?[0-9]+)\\s*(ns|us|µs|ms|s|m|h|d)");
+  private static final Pattern CALENDAR =
+      Pattern.compile("([1-9][0-9]?)\\s*(w|weeks?|mo|months?|y|years?)");
   private static final String EXPECTED = "a duration with a unit such as 150ms, 2s or 1m";
 
   /** The longest duration a scenario may name: 10 000 hours, far from any overflow. */
@@ -33,7 +35,8 @@ public final class Durations {
   public static long parseNanos(String text) {
     Matcher matcher = SYNTAX.matcher(text.strip());
     if (!matcher.matches() || matcher.group(1).length() > 30) {
-      throw new IllegalArgumentException("expected " + EXPECTED + ", got '" + text + "'");
+      throw new IllegalArgumentException(
+          "expected " + EXPECTED + ", got '" + text + "'" + daysHint(text));
     }
     BigDecimal nanos =
         new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit(matcher.group(2))));
@@ -45,6 +48,21 @@ public final class Durations {
           "a duration must be 0s or at least 1ns, got '" + text + "'");
     }
     return nanos.longValue();
+  }
+
+  /** Without this hint, the example {@code 1m} would pass for a month. */
+  private static String daysHint(String text) {
+    Matcher matcher = CALENDAR.matcher(text.strip());
+    if (!matcher.matches()) {
+      return "";
+    }
+    int days =
+        switch (matcher.group(2).charAt(0)) {
+          case 'w' -> 7;
+          case 'm' -> 30;
+          default -> 365;
+        };
+    return "; did you mean " + days * Integer.parseInt(matcher.group(1)) + "d?";
   }
 
   /** Prints the shortest form that {@link #parse} reads back exactly. */

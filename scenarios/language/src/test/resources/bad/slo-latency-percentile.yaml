@@ -1,0 +1,3 @@
+system: { protocol: toy }
+workload: { timeout: 1s }
+slo: { latency: { p99: 300ms } }

@@ -1,0 +1,3 @@
+system: { protocol: toy }
+workload: { timeout: 1s }
+slo: { availability: 99.9%, window: 1mo }
