@@ -7,6 +7,8 @@ import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.figures.SuggestedThreshold;
 import dev.faultline.metrics.Availability;
+import dev.faultline.metrics.ErrorBudget;
+import dev.faultline.metrics.ErrorBudgetThreshold;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.servicelevel.MeasuredOutages;
@@ -42,20 +44,39 @@ record AvailabilityProblemFinder(RunResult result, ThresholdCheckCoverage gates)
     }
     List<FaultImpact> impacts = result.impacts();
     MeasuredOutages outages = MeasuredOutages.of(levels(), warmUp());
-    Optional<OutageGroup> partial =
-        OutageGroup.of(outages.partial()).stream().filter(this::isLong).findFirst();
+    Optional<OutageGroup> partial = worstIfLong(outages.partial());
     // A partial outage that lasts until the end says more exactly what did not recover.
     boolean endsInPartialOutage =
         partial.filter(group -> !isOver(group)).isPresent()
             && outages.total().stream().allMatch(SubjectOutage::isOver);
     Optional<UncheckedProblem> recovery =
         neverRecovered(endsInPartialOutage ? List.of() : impacts)
-            .or(() -> losses.isEmpty() ? longOutage(impacts) : Optional.empty());
+            .or(() -> losses.isEmpty() ? longOutage(impacts) : Optional.empty())
+            .or(() -> worstIfLong(outages.total()).map(total -> outage(total, impacts)));
+    boolean suggestsGate = recovery.flatMap(UncheckedProblem::gate).isPresent();
     return Stream.of(
             losses,
             recovery,
-            partial.map(group -> partialOutage(group, recovery.isEmpty() ? impacts : List.of())))
+            partial.map(group -> outage(group, suggestsGate ? List.of() : impacts)))
         .flatMap(Optional::stream);
+  }
+
+  /** Finds a fault that uses more than the whole error budget; only its own gate covers that. */
+  Optional<UncheckedProblem> exhaustedBudget() {
+    if (gates.has(ErrorBudgetThreshold.KEY)) {
+      return Optional.empty();
+    }
+    return ErrorBudget.of(result.ending())
+        .flatMap(budget ->
+            budget
+                .worst()
+                .filter(worst -> worst.share() > 1)
+                .map(worst ->
+                    new UncheckedProblem(
+                        ErrorBudgetThreshold.KEY,
+                        "a fault used " + worst.inWords() + " of the error budget",
+                        Optional.of("the SLO allows " + budget.inWords()),
+                        Optional.of("{ " + ErrorBudgetThreshold.KEY + ": \"< 100%\" }"))));
   }
 
   private ServiceLevels levels() {
@@ -120,7 +141,7 @@ record AvailabilityProblemFinder(RunResult result, ThresholdCheckCoverage gates)
             slowRecovery(
                 impact,
                 "service was down for " + Durations.words(Duration.ofNanos(totalOutage(impact))),
-                "the outage followed " + fault(impact)));
+                UncheckedProblem.AFTER + fault(impact)));
   }
 
   private long totalOutage(FaultImpact impact) {
@@ -132,22 +153,26 @@ record AvailabilityProblemFinder(RunResult result, ThresholdCheckCoverage gates)
   }
 
   /** Suggests a gate if one of these faults was slow to recover from during the outage. */
-  private static UncheckedProblem partialOutage(OutageGroup outage, List<FaultImpact> impacts) {
+  private static UncheckedProblem outage(OutageGroup outage, List<FaultImpact> impacts) {
     return impacts.stream()
         .filter(impact -> impact.fault().from() < outage.to() && impact.until() > outage.from())
         .filter(impact -> !impact.outages().isEmpty() && impact.recover().nanos() > 0)
         .max(Comparator.comparingLong(impact -> impact.recover().nanos()))
         .map(impact ->
-            slowRecovery(impact, outage.inWords(), "the outage followed " + fault(impact)))
+            slowRecovery(impact, outage.inWords(), UncheckedProblem.AFTER + fault(impact)))
         .orElseGet(() ->
             new UncheckedProblem(
                 TIME_TO_RECOVER, outage.inWords(), Optional.empty(), Optional.empty()));
   }
 
-  private boolean isLong(OutageGroup partial) {
-    SubjectOutage longest = partial.outages().getFirst();
+  private Optional<OutageGroup> worstIfLong(List<SubjectOutage> outages) {
+    return OutageGroup.of(outages).stream().filter(this::isLong).findFirst();
+  }
+
+  private boolean isLong(OutageGroup group) {
+    SubjectOutage longest = group.outages().getFirst();
     long nanos = longest.to() - Math.max(warmUp(), longest.from());
-    return isOver(partial)
+    return isOver(group)
         ? ProblemThresholds.isNotable(nanos, measuredNanos())
         : nanos > BRIEF_NANOS;
   }

@@ -39,6 +39,7 @@ public final class UncheckedProblemFinder {
   private List<UncheckedProblem> all() {
     List<Problem> own = result.measurements().problems();
     Symptoms symptoms = result.readings().symptoms();
+    AvailabilityProblemFinder availability = new AvailabilityProblemFinder(result, gates);
     return Stream.of(
             ofMeters(own, false),
             unlessReplaced(
@@ -48,7 +49,8 @@ public final class UncheckedProblemFinder {
                     symptoms.writesLost(),
                     "acknowledged write",
                     "lost")),
-            unlessReplaced(own, new AvailabilityProblemFinder(result, gates).all()),
+            availability.exhaustedBudget().stream(),
+            unlessReplaced(own, availability.all()),
             ofMeters(own, true),
             unlessReplaced(
                 own,

@@ -116,6 +116,12 @@ class UncheckedProblemsTest {
             """),
         arguments(
             "no operation succeeded for clients in west from 5", CUT_OFF.formatted("for: 12s,")),
+        arguments(
+            "%, no operation succeeded from ", NO_MAJORITY.replace("at: 4s", "at: 4s, for: 7s")),
+        arguments(
+            "of the error budget",
+            NO_MAJORITY.replace("at: 4s", "at: 4s, for: 2500ms")
+                + "slo: { availability: 99.9%, window: 10m }\n"),
         arguments(" s on (3", CUT_OFF.formatted("")),
         arguments(
             "the rollout of web did not complete",
@@ -221,6 +227,7 @@ class UncheckedProblemsTest {
     return Stream.of(
         NO_MAJORITY.replace("[n1, n2]", "leader"),
         NO_MAJORITY.replace("at: 4s", "at: 4s, for: 2500ms"),
+        NO_MAJORITY.replace("at: 4s", "at: 4s, for: 2500ms") + "slo: { availability: 99.9% }",
         NO_MAJORITY.replace("at: 4s", "at: 19s"),
         ROLLOUT.formatted("startupTime: 1s", "rollout: { target: web }"),
         ROLLOUT.formatted(ONE_PER_HOST, "rollout: { target: web }").replace("at: 5s", "at: 88s"),
@@ -248,6 +255,25 @@ class UncheckedProblemsTest {
   void aPartialOutageIsNotCalledAnOutageOfTheService() {
     assertThat(run(CUT_OFF.formatted("")).out()).doesNotContain("service never recovered");
     assertThat(run(CUT_OFF.formatted("for: 12s,")).out()).doesNotContain("service was down");
+  }
+
+  @Test
+  void anOutageAndItsFaultReadAsOneSentence() {
+    assertThat(run(CUT_OFF.formatted("for: 12s,")).out().replaceAll("\\s+", " "))
+        .contains("% of the load), after the partition fault at 5 s");
+  }
+
+  @Test
+  void aRunWithATotalAndAPartialOutageCountsOnceInASweep() {
+    String both =
+        CUT_OFF
+            .formatted("for: 9s,")
+            .replace("20s\n", "25s\n")
+            .replace("] }]", "] }, { at: 16s, for: 6s, pause: { target: [n1, n2, n3] } }]");
+
+    assertThat(json(run(both, "--json")).get("uncheckedProblems")).hasSize(2);
+    assertThat(Shell.in(folder).run("sweep", write(both), "--seeds=1", "--no-files").out())
+        .contains("in 1 of 1 run:");
   }
 
   @Test

@@ -18,12 +18,15 @@ import dev.faultline.sweep.SweepResult;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A sweep's result, with Faultline's version and the commands that reproduce it.
@@ -105,9 +108,15 @@ public record SweepReport(
         each -> each.getKey() + " (" + NumberFormats.count(each.getValue()) + " of " + all + ")");
   }
 
-  /** Returns the problems that no check covers, of all runs in order. */
+  /** Returns the problems that no check covers, of all runs in order, each kind once a run. */
   List<UncheckedProblem> problems() {
-    return result.rows().flatMap(row -> row.run().problems().stream()).toList();
+    return result.rows().flatMap(row -> oneOfEachKind(row.run().problems())).toList();
+  }
+
+  /** A run with both a total and a partial outage must not count as two runs. */
+  private static Stream<UncheckedProblem> oneOfEachKind(List<UncheckedProblem> problems) {
+    Set<String> kinds = new HashSet<>();
+    return problems.stream().filter(problem -> kinds.add(problem.kind()));
   }
 
   /** Describes each kind of unchecked problem by its number of runs and its first occurrence. */
