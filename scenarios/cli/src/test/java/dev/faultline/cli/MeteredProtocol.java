@@ -134,6 +134,7 @@ public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
                   0,
                   EndToEndLatency.NONE)),
           100,
+          false,
           false);
     }
   }

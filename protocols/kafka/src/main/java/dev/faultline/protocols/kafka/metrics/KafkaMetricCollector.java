@@ -48,6 +48,7 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
   private final long slowSendNanos;
   private final boolean abortsOnPurpose;
   private boolean hasDisruptedSends;
+  private boolean hasUnservedSends;
 
   public KafkaMetricCollector(ClusterLayout layout, long warmUpNanos, long durationNanos) {
     this.layout = layout;
@@ -105,6 +106,7 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
   public void onOperation(long scheduled, long ended, boolean succeeded) {
     // The end of a run cuts off the sends that are in progress, which is no failure.
     boolean failed = !succeeded && !abortsOnPurpose && ended < durationNanos;
+    hasUnservedSends |= failed;
     hasDisruptedSends |= scheduled >= warmUpNanos && (failed || ended - scheduled > slowSendNanos);
   }
 
@@ -161,7 +163,8 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
         partitions.stream().map(each -> each.timeline(layout.topic(each.partition))).toList(),
         groups.values().stream().map(group -> group.figures(end)).toList(),
         layout.plan().config().recordBytes(),
-        hasDisruptedSends);
+        hasDisruptedSends,
+        hasUnservedSends);
   }
 
   private Stream<ResolvedTopicConfig> userTopics() {

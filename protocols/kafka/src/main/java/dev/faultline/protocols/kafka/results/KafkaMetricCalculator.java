@@ -66,7 +66,8 @@ public record KafkaMetricCalculator(
             partitions,
             groups,
             figures.recordBytes(),
-            figures.hasDisruptedSends());
+            figures.hasDisruptedSends(),
+            figures.hasUnservedSends());
     return new KafkaMetricCalculator(part, warmUp, faultsEnd, end, Optional.of(name));
   }
 

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
  * @param partitions those of the users' topics first, then the internal ones
  * @param hasDisruptedSends whether a send after the warm-up failed or took a second longer than its
  *     settings explain
+ * @param hasUnservedSends whether a send failed or timed out
  */
 public record KafkaRunMetrics(
     List<String> promises,
@@ -21,7 +22,8 @@ public record KafkaRunMetrics(
     List<PartitionTimeline> partitions,
     List<GroupFigures> groups,
     int recordBytes,
-    boolean hasDisruptedSends) {
+    boolean hasDisruptedSends,
+    boolean hasUnservedSends) {
 
   public KafkaRunMetrics {
     promises = List.copyOf(promises);

@@ -61,7 +61,10 @@ final class KafkaSummaryFormatter {
             + NumberFormats.count(log.acknowledged())
             + " acknowledged"
             + shares(KafkaMetric.LOST),
-        List.of());
+        // The producer keeps retrying, so more records than successful sends can be acknowledged.
+        log.figures().hasUnservedSends()
+            ? List.of("sends that time out may be written later")
+            : List.of());
     internalLoss();
     List<String> duplicates = new ArrayList<>();
     count(KafkaMetric.DUPLICATED, " in the log").ifPresent(duplicates::add);

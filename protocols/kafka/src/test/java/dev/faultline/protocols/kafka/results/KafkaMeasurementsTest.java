@@ -34,6 +34,7 @@ class KafkaMeasurementsTest {
             IntStream.range(0, partitions).mapToObj(i -> partition(i, electedAt + i)).toList(),
             IntStream.rangeClosed(1, groups).mapToObj(i -> group(i, partitions)).toList(),
             100,
+            false,
             false);
     return run(figures);
   }
@@ -149,7 +150,8 @@ class KafkaMeasurementsTest {
                 List.of(partition(1, SECONDS)),
                 List.of(),
                 100,
-                true));
+                true,
+                false));
 
     assertThat(text(result))
         .contains("no leader: 0 s; a leader counts even if producers cannot reach it");
@@ -180,6 +182,7 @@ class KafkaMeasurementsTest {
                     new PartitionTimeline("__transaction_state-0", true, 3, 2, states, 0)),
                 List.of(),
                 100,
+                false,
                 false));
 
     assertThat(text(result)).contains("internal loss: 5 committed records of __consumer_offsets");

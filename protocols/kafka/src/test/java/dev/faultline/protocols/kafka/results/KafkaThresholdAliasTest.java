@@ -60,6 +60,7 @@ class KafkaThresholdAliasTest {
               group("late", 90, span(0, 30, 36), span(1, 59, 61)),
               group("idle", 0)),
           100,
+          false,
           false);
 
   /** The in-sync replicas change during the span, which must not split it. */
@@ -225,7 +226,7 @@ class KafkaThresholdAliasTest {
             0,
             EndToEndLatency.NONE);
     KafkaRunMetrics figures =
-        new KafkaRunMetrics(List.of(), List.of(), List.of(), List.of(group), 100, false);
+        new KafkaRunMetrics(List.of(), List.of(), List.of(), List.of(group), 100, false, false);
     MetricThreshold gate = gate(KafkaMetric.STALL, null, "< 5s");
 
     assertThat(gate.judge(ending(Optional.of(figures), 70)).verdict()).isEqualTo(verdict);
