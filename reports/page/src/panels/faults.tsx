@@ -25,7 +25,8 @@ export function Faults({ run, show }: Props) {
       <h2 id="faults">Faults</h2>
       {hasPhases && (
         <p class="faint">
-          In each phase, p50 and p99 leave out the operations that waited for an outage to end.
+          In each phase, availability counts operations by scheduled time, and throughput by
+          completion; p50 and p99 leave out those that waited for an outage to end.
         </p>
       )}
       {omitsPhases && <p class="faint">Phases are shown for the worst faults only.</p>}

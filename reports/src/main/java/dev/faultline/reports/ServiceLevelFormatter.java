@@ -74,25 +74,32 @@ public final class ServiceLevelFormatter {
     return notes;
   }
 
-  /** Returns the size of a budget, and the share of it that is used without faults, if any. */
+  /** Returns the size of a budget, and the share of it that a window without faults would use. */
   public static List<String> size(ErrorBudget budget) {
     double normal = budget.usedWithoutFaults();
     return normal > 0
-        ? List.of(budget.inWords(), ErrorBudget.percent(normal) + " is used without faults")
+        ? List.of(
+            budget.inWords(),
+            "this run's error rate without faults would use "
+                + ErrorBudget.percent(normal)
+                + " in that time")
         : List.of(budget.inWords());
   }
 
-  /** Returns {@code fits 86 times}; empty for a fault that used nothing. */
+  /** Returns {@code fits into it 86 times}; empty for a fault that used nothing. */
   public static Optional<String> fits(ErrorBudget budget, ErrorBudget.Usage fault) {
     String bound = fault.isLowerBound() ? "at most " : "";
-    String room = budget.usedWithoutFaults() > 0 ? " in the rest" : "";
+    String room = budget.usedWithoutFaults() > 0 ? " into the rest" : " into it";
     return budget
         .eventsThatFit(fault)
         .map(events ->
             events == 0
-                ? "does not fit"
-                : "fits " + bound + (events == 1 ? "once" : NumberFormats.count(events) + " times"))
-        .map(words -> words + room);
+                ? "does not fit" + room
+                : "fits"
+                    + room
+                    + " "
+                    + bound
+                    + (events == 1 ? "once" : NumberFormats.count(events) + " times"));
   }
 
   public static String didNotReturn(LatencyRise rise) {

@@ -11,6 +11,7 @@ import dev.faultline.metrics.FaultPhases.Phase;
 import dev.faultline.metrics.OutageExtent;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.ServiceLevelFormatter;
+import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
@@ -102,9 +103,16 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
       return "";
     }
     OutageExtent extent = OutageExtent.of(impact.outages(), levels);
+    boolean isOne =
+        OutageGroup.of(
+                    levels.outages(
+                        impact.outages().getFirst().from(), impact.outages().getLast().to()))
+                .size()
+            == 1;
+    String share = (isOne ? "" : "a mean of ") + extent.shareInWords();
     return NumberFormats.duration(extent.nanos())
         + " of outage"
-        + (extent.isPartial() ? " for " + extent.shareInWords() + " of the load" : "");
+        + (extent.isPartial() ? " for " + share + " of the load" : "");
   }
 
   private static Optional<String> budgetUse(ErrorBudget budget, FaultImpact impact) {

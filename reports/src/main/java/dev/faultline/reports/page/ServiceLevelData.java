@@ -10,6 +10,7 @@ import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.Latency;
 import dev.faultline.reports.ServiceLevelFormatter;
+import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.LatencyObjective;
 import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.OperationSubject;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a run's clients experienced, in the words and number format of the terminal; {@code
@@ -40,6 +42,7 @@ record ServiceLevelData(
   private static final int MAX_LANES = 20;
   private static final int MAX_OUTAGES_IN_LANE = 200;
   private static final int MAX_LISTED = 20;
+  private static final String OPEN_AT_END = "Open at the end";
 
   record Row(String name, List<String> items, boolean isList) {}
 
@@ -69,6 +72,8 @@ record ServiceLevelData(
     private final List<OutageGroup> groups;
     private final ServiceLevelFormatter texts;
     private final Optional<String> objective;
+    private final List<FailureReason.Count> failures;
+    private final long openAtEnd;
 
     Builder(RunResult result) {
       this.result = result;
@@ -79,6 +84,12 @@ record ServiceLevelData(
       this.groups = OutageGroup.of(outages.all());
       this.texts = new ServiceLevelFormatter(result);
       this.objective = texts.objective().map(NumberFormats::duration);
+      this.failures = levels.failures(warmUp, Long.MAX_VALUE);
+      this.openAtEnd =
+          failures.stream()
+              .filter(each -> each.reason().type() == OperationClass.OPEN_AT_END)
+              .mapToLong(FailureReason.Count::operations)
+              .sum();
     }
 
     ServiceLevelData build() {
@@ -97,6 +108,7 @@ record ServiceLevelData(
       return withItems(
           figures("Availability", List.of(percent(availability.share()))),
           figures("Operations", outcomes()),
+          list(OPEN_AT_END, 2 * openAtEnd > lost() ? whyOpenIsLost() : List.of()),
           figures(
               "Warm-up",
               warmUp == 0
@@ -120,7 +132,8 @@ record ServiceLevelData(
           figures("Latency objective", objective.map(this::withSource).stream().toList()),
           list("Outages", outages(MAX_LISTED)),
           list("Not measurable", resolution().stream().toList()),
-          list("Losses", losses()),
+          list("Losses", ServiceLevelFormatter.losses(failures, MAX_LISTED)),
+          list(OPEN_AT_END, whyOpenIsLost()),
           figures("Error budget", errorBudget()),
           list("Estimated", texts.estimates()));
     }
@@ -156,10 +169,7 @@ record ServiceLevelData(
 
     private List<String> outcomes() {
       long succeeded = availability.succeeded();
-      String lost =
-          NumberFormats.count(availability.due() - succeeded)
-              + " "
-              + result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS);
+      String lost = NumberFormats.count(lost()) + " " + lostWord();
       if (objective.isEmpty()) {
         return List.of(NumberFormats.count(succeeded) + " succeeded", lost);
       }
@@ -210,15 +220,19 @@ record ServiceLevelData(
       return items;
     }
 
-    /** Describes the worst outages, and counts the others. */
+    /** Describes the worst outages, always with the worst total one, and counts the others. */
     private List<String> outages(int shown) {
       if (groups.isEmpty()) {
         return List.of(levels.measuresOutages() ? "none" : "not measured for long operations");
       }
       List<String> items = new ArrayList<>();
-      groups.stream().limit(shown).forEach(group -> items.add(group.inWords()));
-      if (groups.size() > shown) {
-        items.add("and " + NumberFormats.count(groups.size() - (long) shown, "more outage"));
+      Stream.concat(
+              groups.stream().limit(shown), groups.stream().filter(OutageGroup::isTotal).limit(1))
+          .distinct()
+          .forEach(group -> items.add(group.inWords()));
+      long others = (long) groups.size() - items.size();
+      if (others > 0) {
+        items.add("and " + NumberFormats.count(others, "more outage"));
       }
       return items;
     }
@@ -235,8 +249,20 @@ record ServiceLevelData(
                       : ""));
     }
 
-    private List<String> losses() {
-      return ServiceLevelFormatter.losses(levels.failures(warmUp, Long.MAX_VALUE), MAX_LISTED);
+    private long lost() {
+      return availability.due() - availability.succeeded();
+    }
+
+    private String lostWord() {
+      return result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS);
+    }
+
+    private List<String> whyOpenIsLost() {
+      return unlessZero(
+          openAtEnd,
+          " had waited longer than normal when the load ended; such operations count as "
+              + lostWord()
+              + ", even if they finish once load and faults have stopped");
     }
 
     private List<String> errorBudget() {

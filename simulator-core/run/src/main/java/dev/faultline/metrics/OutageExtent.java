@@ -1,5 +1,6 @@
 package dev.faultline.metrics;
 
+import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.values.NumberFormats;
@@ -20,8 +21,6 @@ public record OutageExtent(long nanos, double share) {
   public static final String LEGEND =
       "a percentage marks partial outages, and is the mean share of the load that they affected";
 
-  private static final Rounding TWO_DIGITS = Rounding.significant(2);
-
   /** Measures outages that do not overlap, such as those of {@link Availability#outages}. */
   public static OutageExtent of(List<Availability.Outage> outages, ServiceLevels levels) {
     long nanos = 0;
@@ -36,7 +35,8 @@ public record OutageExtent(long nanos, double share) {
   /** Subjects can have operations in common, so their shares may add up to more than the load. */
   private static double weightedNanos(List<SubjectOutage> outages) {
     NavigableMap<Long, Double> changes = new TreeMap<>();
-    for (SubjectOutage outage : outages) {
+    // By group, so that an outage of several parts has the share with which it is named.
+    for (OutageGroup outage : OutageGroup.of(outages)) {
       changes.merge(outage.from(), outage.share(), Double::sum);
       changes.merge(outage.to(), -outage.share(), Double::sum);
     }
@@ -56,8 +56,11 @@ public record OutageExtent(long nanos, double share) {
     return share < 0.995;
   }
 
+  /** Rounds as {@link OutageGroup#inWords} does. */
   public String shareInWords() {
-    return NumberFormats.percent(share, TWO_DIGITS);
+    return share >= 0.01
+        ? Math.round(100 * share) + " %"
+        : NumberFormats.percent(share, Rounding.DOWN);
   }
 
   /** Returns {@code 80 s}, or {@code 80 s (33 %)} for partial outages. */

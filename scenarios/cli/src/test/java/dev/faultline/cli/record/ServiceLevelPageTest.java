@@ -58,7 +58,7 @@ class ServiceLevelPageTest {
     assertThat(impact.at("/lines/0").asString())
         .containsPattern("s of outage for 3\\d % of the load");
     assertThat(impact.at("/lines/1").asString())
-        .matches("used 0\\.\\d+ % of the error budget, and fits [\\d ]+ times");
+        .matches("used 0\\.\\d+ % of the error budget, and fits into it [\\d ]+ times");
     assertThat(details(run, "Latency objective")).containsExactly("400 ms, from slo.latency");
     assertThat(details(run, "Losses")).singleElement().asString().matches("\\d+ timed out");
     assertThat(details(run, "Error budget").getFirst()).endsWith("in 30 days at 99.9 %");
@@ -88,6 +88,47 @@ class ServiceLevelPageTest {
             """);
 
     assertThat(details(run, "Operations").getLast()).matches("[1-9]\\d* unserved");
+    assertThat(run.toString()).contains("sends that time out may be written later");
+  }
+
+  @Test
+  void theFirstScreenNamesATotalOutageBesideAWorsePartialOne() {
+    JsonNode run =
+        page(
+            TIMING_OUT.replace(
+                "faults: [", "faults: [{ at: 7s, for: 1s, pause: { target: [n1, n2, n3] } }, "));
+
+    assertThat(row(run, "summary", "Outages"))
+        .satisfiesExactly(
+            worst -> assertThat(worst).contains("for clients in west"),
+            total -> assertThat(total).startsWith("no operation succeeded from "));
+    assertThat(run.at("/faults/0/impact/lines/0").asString()).contains("outage for a mean of 4");
+  }
+
+  @Test
+  void anOutageOfSeveralPartsHasTheSameShareInTheLineOfItsFault() {
+    JsonNode run =
+        page(
+            """
+            duration: 12s
+            system: { protocol: two-phase-commit, nodes: 5 }
+            workload: { service: txn, clients: 4, rate: 40/s, open: unlimited, keys: { count: 2000 } }
+            faults: [{ at: 3s, for: 6s, crash: { target: n3 } }]
+            """);
+    String share = details(run, "Outages").getFirst().replaceAll(".*\\((.*)\\)", "$1");
+
+    assertThat(run.at("/faults/0/impact/lines/0").asString()).contains("outage for " + share);
+  }
+
+  @Test
+  void operationsThatAreLostForBeingOpenAtTheEndAreExplained() {
+    JsonNode run = page(WAITING.replace("for: 8s, ", ""));
+
+    assertThat(row(run, "summary", "Open at the end"))
+        .isEqualTo(details(run, "Open at the end"))
+        .singleElement()
+        .asString()
+        .matches("\\d+ had waited longer than normal when the load ended; .* count as lost.*");
   }
 
   @Test
@@ -105,7 +146,11 @@ class ServiceLevelPageTest {
   }
 
   private static List<String> details(JsonNode run, String name) {
-    return run.at("/serviceLevels/details")
+    return row(run, "details", name);
+  }
+
+  private static List<String> row(JsonNode run, String section, String name) {
+    return run.at("/serviceLevels/" + section)
         .valueStream()
         .filter(row -> row.get("name").asString().equals(name))
         .flatMap(row -> row.get("items").valueStream())
