@@ -78,7 +78,7 @@ class ErrorBudgetTest {
     assertThat(run())
         .startsWith("PASS")
         .containsPattern("lost +budget.*\n.* 100 +1.16 %")
-        .contains("8 640 errors in 1 day at 99.9 % · the worst fault fits 86 times");
+        .contains("8 640 errors in 1 day at 99.9 % · the worst fault fits into it 86 times");
     JsonNode result = json(HALF, "run");
     assertThat(result.at("/errorBudget/operations").asDouble()).isEqualTo(8640);
     assertThat(result.at("/faults/0/errorBudget/share").asDouble())
@@ -118,7 +118,9 @@ class ErrorBudgetTest {
   void aFaultThatStillCausesErrorsGivesALowerBound() {
     String forGood = "--set=faults=[{ at: 2s, crash: { target: s1 } }]";
 
-    assertThat(run(forGood)).startsWith("UNDECIDED").contains(">= 4.63 %", "fits at most 21 times");
+    assertThat(run(forGood))
+        .startsWith("UNDECIDED")
+        .contains(">= 4.63 %", "fits into it at most 21 times");
     assertThat(run(forGood, "--set=checks=[{ errorBudget: '< 4%' }]")).startsWith("VIOLATION");
   }
 
@@ -158,7 +160,8 @@ class ErrorBudgetTest {
     assertThat(budget.at("/worstFault/eventsThatFit").asDouble())
         .isCloseTo((1 - normal) / budget.at("/worstFault/share").asDouble(), within(2.0));
     assertThat(out(ROUTES, "run", "--no-files", lossy))
-        .contains("is used without faults", "the worst fault does not fit");
+        .containsPattern("this run's error rate without faults would use [\\d ]+ % in that time")
+        .contains("the worst fault does not fit into the rest");
   }
 
   @Test
@@ -167,7 +170,7 @@ class ErrorBudgetTest {
     String recording = folder.resolve("half/seed-1").toString();
 
     assertThat(Shell.in(folder).run("replay", recording, "--no-files").out())
-        .contains("fits 86 times");
+        .contains("fits into it 86 times");
   }
 
   @Test
@@ -183,6 +186,27 @@ class ErrorBudgetTest {
     assertThat(Files.readString(files.resolve("sweep.csv")))
         .contains("error_budget_percent", ",1.157407");
     assertThat(Files.readString(files.resolve("sweep.md"))).contains("| error budget |");
+  }
+
+  /**
+   * The worst case of the other tables has the lowest availability, which slowness leaves alone.
+   */
+  @Test
+  void aSweepShowsTheBudgetOfEveryPointThatUsedSome() {
+    String swept =
+        out(
+            HALF,
+            "sweep",
+            SLOW_SERVER,
+            "--set=slo.latency=3ms",
+            "--vary=faults[0].slow.by=1ms,4ms",
+            "--vary=slo.availability=99%,99.9%",
+            "--seeds=1",
+            "--jobs=1",
+            "--no-files");
+
+    assertThat(swept)
+        .containsPattern("error budget, by .*\n.*1ms +0 % +0 %\n.*4ms +0.116 % +1.16 %");
   }
 
   @Test

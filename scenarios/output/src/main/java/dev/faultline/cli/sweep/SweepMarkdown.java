@@ -49,6 +49,7 @@ final class SweepMarkdown {
     blocks.add(MEASURES);
     SweepSummaryTable.worstSpans(result).ifPresent(spans -> blocks.add(table(spans)));
     SweepSummaryTable.faultImpact(result).ifPresent(impact -> blocks.add(table(impact)));
+    SweepSummaryTable.errorBudget(result).ifPresent(budget -> blocks.add(table(budget)));
     SweepSummaryTable.sections(result).forEach(each -> blocks.add(table(each)));
     SweepMetricTables figures = SweepMetricTables.of(result);
     figures.tables().forEach(each -> blocks.add(table(each)));

@@ -44,6 +44,7 @@ public final class SweepSummary {
     table(overview, rows, ink);
     SweepSummaryTable.worstSpans(result).ifPresent(spans -> table(spans, rows, ink));
     SweepSummaryTable.faultImpact(result).ifPresent(impact -> table(impact, rows, ink));
+    SweepSummaryTable.errorBudget(result).ifPresent(budget -> table(budget, rows, ink));
     SweepSummaryTable.sections(result).forEach(each -> table(each, rows, ink));
     SweepMetricTables figures = SweepMetricTables.of(result);
     figures.tables().forEach(each -> table(each, rows, ink));

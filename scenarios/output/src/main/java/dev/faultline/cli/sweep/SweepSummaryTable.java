@@ -10,6 +10,7 @@ import dev.faultline.reports.TabulatedMetrics;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Grid;
+import dev.faultline.sweep.Point;
 import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.RunSummary;
 import dev.faultline.sweep.Series;
@@ -46,6 +47,9 @@ record SweepSummaryTable(List<List<String>> rows) {
       List.of("p50", "p99", "p99.9", "available", "outages");
   private static final String NONE = "-";
 
+  private static final Column ERROR_BUDGET =
+      new Column("error budget", point -> point.errorBudget().map(ErrorBudget.Usage::inWords));
+
   private static final List<Column> IMPACT =
       List.of(
           new Column(
@@ -56,7 +60,7 @@ record SweepSummaryTable(List<List<String>> rows) {
                       .share()
                       .map(fraction -> NumberFormats.percent(fraction, Rounding.DOWN))),
           new Column("lost", point -> point.harm().lost().map(NumberFormats::count)),
-          new Column("error budget", point -> point.errorBudget().map(ErrorBudget.Usage::inWords)),
+          ERROR_BUDGET,
           new Column("twice", point -> point.harm().executedTwice().map(NumberFormats::count)),
           new Column("writes lost", point -> point.harm().writesLost().map(NumberFormats::count)),
           new Column(
@@ -167,6 +171,28 @@ record SweepSummaryTable(List<List<String>> rows) {
                 name,
                 columns.stream().map(column -> column.of(point)).toList(),
                 point.harm().recover().inWords(NumberFormats::duration))));
+    return Optional.of(new SweepSummaryTable(rows));
+  }
+
+  /**
+   * Returns the worst fault's share of the error budget at every point, if {@link #faultImpact}
+   * leaves out a point that used some.
+   */
+  static Optional<SweepSummaryTable> errorBudget(SweepResult result) {
+    List<Point> shown = overviewPoints(result).values().stream().map(PointResult::point).toList();
+    if (result
+        .points()
+        .filter(point -> point.errorBudget().filter(used -> used.operations() > 0).isPresent())
+        .allMatch(point -> shown.contains(point.point()))) {
+      return Optional.empty();
+    }
+    Grid grid = result.sweep().grid();
+    Axis along = grid.along().orElseThrow();
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(row("error budget, by " + grid.name(along), along.values(), ""));
+    for (Series line : result.lines()) {
+      rows.add(row(line.name(), line.points().stream().map(ERROR_BUDGET::of).toList(), ""));
+    }
     return Optional.of(new SweepSummaryTable(rows));
   }
 
