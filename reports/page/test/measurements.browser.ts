@@ -10,6 +10,7 @@ const measurements: MeasurementsData = {
   rows: [],
   until: 0,
   leadership: 'leads term',
+  lostOperations: 'lost',
   values: [
     { name: 'move time', text: '>= 2 s', caveat: 'unfinished' },
     { name: 'skew', text: '-', caveat: 'one shard' },

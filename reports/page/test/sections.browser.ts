@@ -42,6 +42,7 @@ const measurements: MeasurementsData = {
   plots: [],
   until: END,
   leadership: 'leads the first partition in epoch',
+  lostOperations: 'unserved',
 };
 
 test('the overview has the first series and the first short state timeline', () => {

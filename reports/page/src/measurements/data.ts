@@ -17,6 +17,8 @@ export interface MeasurementsData {
   until: number;
   /** What a leader does, before the number of its term. */
   leadership: string;
+  /** The word for operations that did not succeed. */
+  lostOperations: string;
 }
 
 export interface SeriesData {

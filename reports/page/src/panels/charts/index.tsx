@@ -78,11 +78,12 @@ function chartsByTopic(run: Run) {
   const { window = 1, traffic = [], curves = [], maps = [], attempts } = run.data.load ?? {};
   const { success, latencyLimits, outcomes = [] } = run.data.load ?? {};
   const steps = new Steps(window, run.data.measured);
+  const lostWord = run.data.measurements?.lostOperations ?? 'lost';
   const counted =
     traffic.length > 0
       ? [
           quantilesChart(traffic, steps, latencyLimits),
-          goodputChart(traffic, success?.good ?? [], steps, attempts),
+          goodputChart(traffic, success?.good ?? [], steps, lostWord, attempts),
         ]
       : [];
   const lanes = lanesChart(run);

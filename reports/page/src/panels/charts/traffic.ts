@@ -52,6 +52,7 @@ export function goodputChart(
   traffic: TrafficData[],
   good: number[],
   steps: Steps,
+  lostWord: string,
   attempts: AttemptsData = { values: [], height: 0 },
 ): Chart {
   const due = traffic.map((window, index) => steps.perSecond(window.due, index));
@@ -64,7 +65,7 @@ export function goodputChart(
     key: [
       { text: hasSlow ? 'good' : 'succeeded', colour: gradeCss(GOOD) },
       ...(hasSlow ? [{ text: 'slow', colour: gradeCss(SLOW) }] : []),
-      { text: 'lost', colour: `var(--value-${LOST})` },
+      { text: lostWord, colour: `var(--value-${LOST})` },
       ...(attempts.values.length > 0
         ? [{ text: 'attempts at servers', colour: 'var(--faint)' }]
         : []),

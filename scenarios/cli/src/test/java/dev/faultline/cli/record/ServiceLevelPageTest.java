@@ -88,6 +88,7 @@ class ServiceLevelPageTest {
             """);
 
     assertThat(details(run, "Operations").getLast()).matches("[1-9]\\d* unserved");
+    assertThat(run.at("/measurements/lostOperations").asString()).isEqualTo("unserved");
     assertThat(run.toString()).contains("sends that time out may be written later");
   }
 
