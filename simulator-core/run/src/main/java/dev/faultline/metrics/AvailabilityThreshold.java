@@ -67,7 +67,8 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
                   : ""));
     }
     SloGateMeasurement reading = read(served.get(), stats, traffic.serviceLevels());
-    if (of.isEmpty()) {
+    // Finding outages may take a second run, which the passing seeds of a campaign must not need.
+    if (of.isEmpty() && reading.verdict() == Verdict.VIOLATION) {
       reading = reading.withText(reading.words() + longestOutage(traffic, ending));
     }
     reading = reading.onAppliedLoad(stats, ending.readings());

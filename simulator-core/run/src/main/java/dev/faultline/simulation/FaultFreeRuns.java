@@ -2,10 +2,14 @@ package dev.faultline.simulation;
 
 import dev.faultline.random.Choices;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.Workload;
+import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +31,15 @@ final class FaultFreeRuns {
 
   /** Returns a new run at time 0. */
   Simulation start() {
+    return start(settings, Retention.SUMMARY);
+  }
+
+  private Simulation start(RunSettings inputs, Retention history) {
     Options unchecked = Options.DEFAULT.checking(Optional.of(List.of()), List.of());
     Simulation run =
         new Simulation(
             deployment,
-            settings
-                .withFaults(List.of(), List.of())
-                .with(Retention.SUMMARY)
-                .withWarmUp(Duration.ZERO),
+            inputs.withFaults(List.of(), List.of()).with(history).withWarmUp(Duration.ZERO),
             choices.map(unchecked::choosing).orElse(unchecked),
             () -> steps++);
     latest = run;
@@ -44,17 +49,54 @@ final class FaultFreeRuns {
   /** Simulates the fault phase, or its part before a time, and returns what its clients saw. */
   ServiceLevels serviceLevelsUntil(long time) {
     long end = Math.min(time, settings.duration().toNanos());
-    Simulation run = start();
     try {
+      Simulation run =
+          start(replaysClosedLoop() ? settings.generatingLoad() : settings, Retention.SUMMARY);
       run.runTo(end - 1);
       if (!run.isStopped()) {
         run.engine().advanceTo(end);
       }
-      Optional.ofNullable(run.workload()).ifPresent(Workload::end);
+      Workload workload = run.workload();
+      if (workload != null) {
+        if (end == settings.duration().toNanos() && settings.recovery() != Healing.NONE) {
+          drain(run, workload);
+        }
+        workload.end();
+      }
       return run.metrics().serviceLevels(end);
     } finally {
       release();
     }
+  }
+
+  /**
+   * The faults shaped the recorded operations of a closed loop, so its baseline generates its own.
+   * Operations that were written by hand or shrunk do not begin as the generated ones do.
+   */
+  private boolean replaysClosedLoop() {
+    List<PlannedOperation> recorded = settings.operations();
+    if (!settings.replayed()
+        || recorded.isEmpty()
+        || settings.workload().filter(WorkloadSettings::isClosedLoop).isEmpty()) {
+      return false;
+    }
+    Simulation run = start(settings.generatingLoad(), Retention.FULL);
+    run.runTo(recorded.getFirst().at().toNanos());
+    List<PlannedOperation> generated = Objects.requireNonNull(run.workload()).recording();
+    release();
+    return !generated.isEmpty() && Set.copyOf(recorded).containsAll(generated);
+  }
+
+  /** Lets operations end as a recovery phase does; cutting them off would count them as lost. */
+  private void drain(Simulation run, Workload workload) {
+    workload.endFaultPhase(run.metrics().isSaturated(run.cluster()));
+    boolean dropsQueues =
+        deployment.recovery(settings.semantics()).proof() == Recovery.Proof.PROBES;
+    if (dropsQueues) {
+      workload.rest();
+    }
+    long dropped = dropsQueues ? workload.ledger().owed() - workload.openOperations() : 0;
+    run.runWhile(() -> workload.ledger().owed() > dropped);
   }
 
   /** Returns a number that grows while one of the runs advances. Any thread may call it. */

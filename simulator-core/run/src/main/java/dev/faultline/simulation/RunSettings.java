@@ -264,6 +264,14 @@ public record RunSettings(
     });
   }
 
+  /** Returns a copy that generates its operations, even if this one is a recording. */
+  RunSettings generatingLoad() {
+    return edited(draft -> {
+      draft.operations = List.of();
+      draft.replayed = false;
+    });
+  }
+
   /** Returns a copy with these overrides of the seed's random draws. */
   public RunSettings with(Chance other) {
     return edited(draft -> draft.chance = other);

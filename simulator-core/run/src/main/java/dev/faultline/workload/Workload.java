@@ -161,6 +161,10 @@ public final class Workload {
         .collect(Collectors.toSet());
   }
 
+  public long openOperations() {
+    return drivers.stream().flatMapToLong(ClientDriver::openScheduledTimes).count();
+  }
+
   /** Stops scheduling operations; queued ones still start. */
   public void endLoad() {
     drivers.forEach(ClientDriver::endLoad);

@@ -3,6 +3,8 @@ package dev.faultline.campaign.tolerance;
 import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.check.Violation;
+import dev.faultline.history.ClassCounts;
+import dev.faultline.history.OperationClass;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Healing;
@@ -43,8 +45,16 @@ public record Cell(
         unsafe.size(),
         unserved.size(),
         runs.stream().filter(run -> run.outcome() == SeedOutcome.UNDECIDED).count(),
-        runs.stream().mapToDouble(run -> run.result().availability().share()).average().orElse(1),
+        runs.stream().mapToDouble(Cell::availabilityOf).average().orElse(1),
         example);
+  }
+
+  /** Takes the counts, because {@code availability()} may need a second run for its outages. */
+  private static double availabilityOf(SeedRun run) {
+    ClassCounts counts = run.result().traffic().measured().counts();
+    return counts.counted() == 0
+        ? 1
+        : (double) counts.of(OperationClass.SUCCEEDED) / (double) counts.counted();
   }
 
   /**

@@ -111,7 +111,13 @@ public record CliEnvironment(
   public CompletedRun runWatched(String task, Execution execution, Duration hangTimeout) {
     try (DelayedProgressBar bar = startTask(task)) {
       return WatchdogTaskRunner.call(
-          hangTimeout, listener -> execution.withListener(listener).run(bar));
+          hangTimeout,
+          listener -> {
+            CompletedRun run = execution.withListener(listener).run(bar);
+            // The summary needs the run without faults, which can hang too.
+            run.result().traffic().serviceLevels().baseline();
+            return run;
+          });
     }
   }
 
