@@ -10,16 +10,14 @@ import java.util.function.ToLongFunction;
 import org.apiguardian.api.API;
 
 /**
- * The outages and per-second losses of a run, from which the impact of each fault is computed.
- * Times are virtual nanoseconds.
+ * The outages and per-second losses of a run. Times are virtual nanoseconds.
  *
- * @param outageThreshold the minimum time without a success that counts as an outage, or {@link
+ * @param outageThreshold the latency objective, above which a success is slow, or {@link
  *     #NO_THRESHOLD}
- * @param steadilySlow whether no operation succeeded before the first fault, the fastest success
- *     took at least the outage threshold, and no success or cut-off operation took twice as long.
- *     That may be the normal latency of the system
+ * @param steadilySlow whether no operation succeeded before the first fault, and the only losses
+ *     were cut off by the end of the run before they were slow
  * @param lastSuccess when the last operation of the fault phase succeeded
- * @param outages in time order, the warm-up included
+ * @param outages those of all subjects, merged and in time order, the warm-up included
  * @param buckets the operation counts per time bucket, in order, without buckets in which nothing
  *     was scheduled
  * @param servedAfter for the end time of each outage, how many successful operations were scheduled
@@ -38,8 +36,8 @@ public record Disruptions(
     BlockedTime blocked,
     Optional<Tally.Span> onlyRefusals) {
   /**
-   * A service dip counts for a fault only if it begins less than this many nanoseconds after the
-   * end of the fault or of the fault's previous dip.
+   * A dip without an outage counts for a fault that has ended only if it begins less than this many
+   * nanoseconds after that end or after the previous dip.
    */
   public static final long QUIET = 5_000_000_000L;
 
@@ -72,12 +70,6 @@ public record Disruptions(
         Optional.empty());
   }
 
-  /** Returns whether outages and recovery times are defined for the run's service. */
-  @API(status = API.Status.INTERNAL)
-  public boolean measuresOutages() {
-    return outageThreshold != NO_THRESHOLD;
-  }
-
   /** Returns the latency from which an operation counts as hung, given the outage threshold. */
   public static long hang(long outageThreshold) {
     return Math.max(SHORTEST_HANG, outageThreshold);
@@ -91,11 +83,11 @@ public record Disruptions(
    * @param firstLost when the first lost one was scheduled
    * @param lastLost when the last lost one was scheduled
    * @param briefErrorNanos the total latency of errors that were too brief to block a client
-   * @param slow those of {@code succeeded} whose latency, after a fault, was the outage threshold
-   *     or more
+   * @param slow those of {@code succeeded} that were scheduled from the first fault on and missed
+   *     the latency objective
    * @param slowNanos their latencies together
    * @param slowest the longest time from start to success
-   * @param waitedUntil when the last slow success that took half the timeout ended; 0 for none
+   * @param waitedUntil when the last of the slow ones ended; 0 for none
    */
   public record Bucket(
       long from,

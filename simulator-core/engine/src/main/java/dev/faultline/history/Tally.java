@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A summary of the operations of a fault phase, for runs that keep no history.
@@ -57,6 +58,17 @@ public record Tally(
       OperationStats measured,
       List<Map<BusinessOutcome, Long>> business,
       Disruptions disruptions) {
+    private static final Disruptions DEFERRED = new Disruptions(0, 0, List.of());
+
+    /** A copy keeps the source of its original, unless it is given other disruptions. */
+    public Breakdown {
+      if (business instanceof WithSource list
+          && disruptions != DEFERRED
+          && !disruptions.equals(list.source.get())) {
+        business = list.elements;
+      }
+    }
+
     /** Creates counts whose disruptions are computed on first use, which may take a second run. */
     @API(status = API.Status.INTERNAL)
     public static Breakdown deferred(
@@ -76,7 +88,7 @@ public record Tally(
           anyAnswered,
           measured,
           new WithSource(business, source),
-          new Disruptions(0, 0, List.of()));
+          DEFERRED);
     }
 
     /** Returns what computes the disruptions, if they are deferred. */
@@ -89,6 +101,22 @@ public record Tally(
     @Override
     public Disruptions disruptions() {
       return source().map(Supplier::get).orElse(disruptions);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Breakdown that
+          && counts().equals(that.counts())
+          && disruptions().equals(that.disruptions());
+    }
+
+    @Override
+    public int hashCode() {
+      return counts().hashCode();
+    }
+
+    private List<Object> counts() {
+      return List.of(classes, outcomes, answers, clientBusy, anyAnswered, measured, business);
     }
   }
 
@@ -110,6 +138,24 @@ public record Tally(
     @Override
     public int size() {
       return elements.size();
+    }
+  }
+
+  private static final class DeferredOutages extends AbstractList<Span> {
+    private final Breakdown breakdown;
+
+    DeferredOutages(Breakdown breakdown) {
+      this.breakdown = breakdown;
+    }
+
+    @Override
+    public Span get(int index) {
+      return breakdown.disruptions().outages().get(index);
+    }
+
+    @Override
+    public int size() {
+      return breakdown.disruptions().outages().size();
     }
   }
 
@@ -150,13 +196,8 @@ public record Tally(
     answers = Collections.unmodifiableSortedMap(new TreeMap<>(answers));
     windows = List.copyOf(windows);
     byClass = Collections.unmodifiableSortedMap(new TreeMap<>(byClass));
-    outages = List.copyOf(outages);
-  }
-
-  /** Returns the outages in time order. */
-  @Override
-  public List<Span> outages() {
-    return breakdown.source().isPresent() ? breakdown.disruptions().outages() : outages;
+    boolean isDeferred = outages.isEmpty() && breakdown.source().isPresent();
+    outages = isDeferred ? new DeferredOutages(breakdown) : List.copyOf(outages);
   }
 
   /**
