@@ -6,11 +6,15 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
-import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** Assigns the dips of a run to its faults, which are given by index, and times their recovery. */
@@ -26,6 +30,11 @@ final class DipAttribution {
   private final NavigableMap<Long, List<Integer>> byEnd = new TreeMap<>();
   private final List<List<Dip>> dipsByFault = new ArrayList<>();
   private final List<Dip> unexplained = new ArrayList<>();
+
+  /** The faults that are active at {@link #now}, the start of the dip that is being assigned. */
+  private final NavigableSet<Integer> active = new TreeSet<>();
+
+  private long now = -1;
 
   /**
    * Assigns dips, given in time order.
@@ -44,16 +53,16 @@ final class DipAttribution {
     }
     long lastEnd = 0;
     for (Dip dip : dips) {
+      advanceTo(dip.from());
       List<Integer> causes = causes(dip, lastEnd);
-      List<Integer> owners = new ArrayList<>(causes);
+      Set<Integer> owners = new LinkedHashSet<>(causes);
       byStart.subMap(dip.from(), false, dip.to(), false).values().forEach(owners::addAll);
       boolean isNear = dip.from() - timeline.changeUpTo(dip.from()) < NEAR;
-      if (!owners.isEmpty() && (outlasts(dip, owners) || (!causes.isEmpty() && !isNear))) {
-        owners.addAll(
-            active(dip.from())
-                .filter(fault -> !owners.contains(fault) && !dipsOf(fault).isEmpty())
-                .boxed()
-                .toList());
+      boolean isShared = outlasts(dip, owners) || (!causes.isEmpty() && !isNear);
+      if (!owners.isEmpty()) {
+        active.stream()
+            .filter(fault -> !dipsOf(fault).isEmpty() && (isShared || resumes(dip, fault)))
+            .forEach(owners::add);
       }
       owners.forEach(fault -> dipsByFault.get(fault).add(dip));
       if (!owners.isEmpty()) {
@@ -76,11 +85,10 @@ final class DipAttribution {
     if (dip.from() < timeline.first() || precedesItsFault) {
       return List.of();
     }
-    if (byStart.containsKey(change) && isActive(byStart.get(change), dip.from())) {
+    if (byStart.containsKey(change) && byStart.get(change).stream().anyMatch(active::contains)) {
       return byStart.get(change);
     }
     List<Integer> latest = byStart.getOrDefault(change, byEnd.getOrDefault(change, List.of()));
-    List<Integer> active = active(dip.from()).boxed().toList();
     boolean followsClosely = dip.from() - Math.max(change, previousDip) < Disruptions.QUIET;
     if (active.isEmpty()) {
       return followsClosely || dip.hasOutage() ? latest : List.of();
@@ -90,23 +98,25 @@ final class DipAttribution {
     if (followsClosely && endedIsNewer && !outlasts(dip, latest)) {
       return latest;
     }
-    return active.stream().filter(fault -> faults.get(fault).from() == newest).toList();
+    return byStart.getOrDefault(newest, List.of()).stream().filter(active::contains).toList();
   }
 
-  private IntStream active(long time) {
-    int started = BinarySearch.countWhile(faults, fault -> fault.from() <= time);
-    return IntStream.range(0, timeline.isAnyActiveAt(time) ? started : 0)
-        .filter(fault -> faults.get(fault).spent() > time);
+  /** Chance can interrupt the errors of a fault just before another one starts. */
+  private boolean resumes(Dip dip, int fault) {
+    Dip last = dipsOf(fault).getLast();
+    return !last.hasOutage() && dip.from() - last.to() < NEAR;
+  }
+
+  private void advanceTo(long time) {
+    byStart.subMap(now, false, time, true).values().forEach(active::addAll);
+    byEnd.subMap(now, false, time, true).values().forEach(ended -> ended.forEach(active::remove));
+    now = time;
   }
 
   /** Returns whether a dip goes on long after these faults have ended. */
-  private boolean outlasts(Dip dip, List<Integer> some) {
+  private boolean outlasts(Dip dip, Collection<Integer> some) {
     long end = Math.min(dip.to(), timeline.until());
     return some.stream().allMatch(fault -> end - faults.get(fault).spent() >= Disruptions.QUIET);
-  }
-
-  private boolean isActive(List<Integer> started, long time) {
-    return started.stream().anyMatch(fault -> faults.get(fault).spent() > time);
   }
 
   List<Dip> dipsOf(int fault) {

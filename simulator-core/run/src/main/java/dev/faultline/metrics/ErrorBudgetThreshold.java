@@ -32,15 +32,7 @@ public record ErrorBudgetThreshold(Threshold threshold) implements WorstCaseThre
 
   @Override
   public Optional<String> assumption(Ending ending) {
-    return Optional.of(unattributedLosses(FaultImpactAnalysis.of(ending)))
-        .filter(lost -> lost > 0)
-        .map(lost ->
-            NumberFormats.count(lost)
-                + " lost operations that no fault explains were attributed to the worst fault");
-  }
-
-  private static long unattributedLosses(Optional<FaultImpactAnalysis> analysis) {
-    return analysis.map(FaultImpactAnalysis::unattributedLosses).orElse(0L);
+    return FaultImpactAnalysis.assumption(ending);
   }
 
   @Override
@@ -82,7 +74,8 @@ public record ErrorBudgetThreshold(Threshold threshold) implements WorstCaseThre
     Judgement judgement =
         ThresholdResultBuilder.judgement(
             name(), !misses(usage), faults.size(), words, threshold.toString(), ending);
-    long worstCase = usage.operations() + unattributedLosses(analysis);
+    long worstCase =
+        usage.operations() + analysis.map(FaultImpactAnalysis::unattributedLosses).orElse(0L);
     return threshold.admits((double) worstCase / budget.operations())
         ? PassVerdictDowngrader.ifOnlyRefusals(judgement, ending)
         : PassVerdictDowngrader.ifUnattributedLosses(judgement, analysis, ending);

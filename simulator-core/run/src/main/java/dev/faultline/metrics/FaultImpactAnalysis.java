@@ -11,6 +11,7 @@ import dev.faultline.servicelevel.OperationSubject;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -141,14 +142,13 @@ final class FaultImpactAnalysis {
   private List<Availability.Outage> outagesIn(List<Dip> own, long from, long to) {
     List<Availability.Outage> found = new ArrayList<>();
     for (Dip dip : own) {
-      for (Tally.Span outage : BinarySearch.since(dip.from(), outages, Tally.Span::from)) {
-        if (outage.from() >= Math.min(to, dip.to())) {
-          break;
-        }
-        if (Math.max(from, outage.from()) < Math.min(to, outage.to())) {
-          found.add(
-              new Availability.Outage(Math.max(from, outage.from()), Math.min(to, outage.to())));
-        }
+      long start = Math.max(from, dip.from());
+      long end = Math.min(to, dip.to());
+      int i = BinarySearch.countWhile(outages, outage -> outage.to() <= start);
+      for (; start < end && i < outages.size() && outages.get(i).from() < end; i++) {
+        Tally.Span outage = outages.get(i);
+        found.add(
+            new Availability.Outage(Math.max(start, outage.from()), Math.min(end, outage.to())));
       }
     }
     return found;
@@ -194,9 +194,19 @@ final class FaultImpactAnalysis {
         isSignificant ? excess : 0, unexplained().stream().mapToLong(UnexplainedLoss::lost).sum());
   }
 
+  /** Returns the assumption under which a gate on the worst fault holds, if it needs one. */
+  static Optional<String> assumption(Ending ending) {
+    return of(ending)
+        .map(FaultImpactAnalysis::unattributedLosses)
+        .filter(lost -> lost > 0)
+        .map(lost ->
+            NumberFormats.count(lost)
+                + " lost operations that no fault explains were attributed to the worst fault");
+  }
+
   private long lostOutsidePeriods(ServiceLevels run) {
     long lost = 0;
-    long covered = byStart.firstKey();
+    long covered = faults.getFirst().from();
     for (FaultImpact impact : perFault) {
       long from = impact.fault().from();
       lost +=

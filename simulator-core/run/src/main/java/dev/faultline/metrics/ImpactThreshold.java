@@ -11,7 +11,6 @@ import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LazyMeasurements.WriteMetrics;
 import dev.faultline.figures.Metric;
 import dev.faultline.values.About;
-import dev.faultline.values.NumberFormats;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -110,12 +109,7 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Optional<String> assumption(Ending ending) {
-      return FaultImpactAnalysis.of(ending)
-          .map(FaultImpactAnalysis::unattributedLosses)
-          .filter(lost -> lost > 0)
-          .map(lost ->
-              NumberFormats.count(lost)
-                  + " lost operations that no fault explains were attributed to the worst fault");
+      return FaultImpactAnalysis.assumption(ending);
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -58,8 +57,10 @@ final class ElevatedRateFinder {
   /** The bad rows. */
   private final int[] bad;
 
-  /** For each bad row, and for the end, the number of good operations before it. */
+  /** For each bad row, and for the end, the good and the bad operations before it. */
   private final double[] goodBefore;
+
+  private final double[] badBefore;
 
   private final OperationTable baseline;
 
@@ -68,26 +69,20 @@ final class ElevatedRateFinder {
 
   private final double[] baselineAll;
 
-  private ElevatedRateFinder(
-      OperationTable table,
-      OperationTable baseline,
-      LatencyObjective objective,
-      FaultTimeline faults,
-      OutageFinder outages,
-      Rule rule,
-      int[] bad,
-      IntPredicate isJudged) {
-    this.table = table;
-    this.baseline = baseline;
-    this.objective = objective;
-    this.faults = faults;
-    outages.outages().forEach(outage -> outageEnds.add(outage.to()));
+  private ElevatedRateFinder(ServiceLevels levels, Rule rule, int[] bad, IntPredicate isJudged) {
+    this.table = levels.table();
+    this.baseline = levels.baseline().table();
+    this.objective = levels.objective();
+    this.faults = levels.faults();
+    levels.outages().forEach(outage -> outageEnds.add(outage.to()));
     this.rule = rule;
     this.bad = bad;
     this.goodBefore = new double[bad.length + 1];
+    this.badBefore = new double[bad.length + 1];
     double good = 0;
     for (int row = bad[0], next = 0; row < table.size(); row++) {
       if (next < bad.length && row == bad[next]) {
+        badBefore[next + 1] = badBefore[next] + table.weight(row);
         goodBefore[next++] = good;
       } else if (isJudged.test(row) && !table.isLost(row)) {
         good += table.weight(row);
@@ -105,18 +100,14 @@ final class ElevatedRateFinder {
   }
 
   /** Returns the periods in time order. The baseline is needed only if an operation was bad. */
-  static List<Dip> find(
-      OperationTable table,
-      Supplier<OperationTable> baseline,
-      LatencyObjective objective,
-      FaultTimeline faults,
-      OutageFinder outages,
-      Rule rule) {
+  static List<Dip> find(ServiceLevels levels, OutageFinder outages, Rule rule) {
+    OperationTable table = levels.table();
+    FaultTimeline faults = levels.faults();
     long usual = longestRecentLatency(table);
     IntPredicate isJudged =
         row ->
             !outages.isUnserved(row)
-                && !isInterrupted(table, row, objective, faults)
+                && !isInterrupted(table, row, levels.objective(), faults)
                 && !isCutOffWithin(table, row, usual);
     int[] bad =
         IntStream.range(table.rowAt(faults.first()), table.size())
@@ -124,9 +115,7 @@ final class ElevatedRateFinder {
             .toArray();
     return bad.length < rule.minOperations()
         ? List.of()
-        : new ElevatedRateFinder(
-                table, baseline.get(), objective, faults, outages, rule, bad, isJudged)
-            .periods();
+        : new ElevatedRateFinder(levels, rule, bad, isJudged).periods();
   }
 
   private static boolean isCutOffWithin(OperationTable table, int row, long nanos) {
@@ -238,7 +227,7 @@ final class ElevatedRateFinder {
   }
 
   private double count(int first, int last) {
-    return (last - first + 1) * table.weight(bad[last]);
+    return badBefore[last + 1] - badBefore[first];
   }
 
   private double rate(int first, int last) {
@@ -274,8 +263,13 @@ final class ElevatedRateFinder {
   private int mostLikelyEnd(int first, int limit) {
     double normal = expectedRate(first, limit);
     int best = first;
-    for (int last = first + 1; last <= limit; last++) {
-      best = evidence(first, last, normal) >= evidence(first, best, normal) ? last : best;
+    double strongest = 0;
+    for (int last = first; last <= limit; last++) {
+      double evidence = evidence(first, last, normal);
+      if (evidence >= strongest) {
+        strongest = evidence;
+        best = last;
+      }
     }
     return best;
   }
@@ -288,15 +282,30 @@ final class ElevatedRateFinder {
   }
 
   private double evidence(int first, int last, double normal) {
-    double rate = rate(first, last);
-    return rate <= normal ? 0 : logLikelihoodRatio(count(first, last) / rate, rate, normal);
+    return rate(first, last) <= normal
+        ? 0
+        : logLikelihoodRatio(
+            last - first + 1,
+            goodBefore[last] - goodBefore[first],
+            meanWeight(first, last),
+            normal);
   }
 
-  /** Returns how much better its own rate explains a sample than another rate does. */
-  private static double logLikelihoodRatio(double operations, double rate, double other) {
+  private double meanWeight(int first, int last) {
+    return count(first, last) / (last - first + 1);
+  }
+
+  /**
+   * Returns how much better their own rate explains operations than another rate does. In a sampled
+   * log only the rows are evidence, so that rate is converted to a share of the rows.
+   */
+  private double logLikelihoodRatio(int badRows, double good, double badWeight, double otherRate) {
+    double rows = badRows + good / table.successWeight();
+    double rate = badRows / rows;
+    double other = otherRate / (otherRate + (1 - otherRate) * badWeight / table.successWeight());
     double ofBad = rate == 0 ? 0 : rate * StrictMath.log(rate / other);
     double ofGood = rate == 1 ? 0 : (1 - rate) * StrictMath.log((1 - rate) / (1 - other));
-    return operations * (ofBad + ofGood);
+    return rows * (ofBad + ofGood);
   }
 
   /** Tests the Chernoff bound on the binomial tail, for each place since the last cause. */
@@ -318,10 +327,11 @@ final class ElevatedRateFinder {
   private boolean improvesBy(int first, int last, int limit) {
     double rate = Math.min(rate(first, last), MAX_RATE);
     for (int next = last + 1; next <= limit; next++) {
-      double badAfter = (next - last - 1) * table.weight(bad[last]);
-      double after = badAfter + goodBefore[next] - goodBefore[last];
-      if (badAfter < rate * after
-          && logLikelihoodRatio(after, badAfter / after, rate) >= CONCLUSIVE) {
+      double badAfter = count(last + 1, next - 1);
+      double good = goodBefore[next] - goodBefore[last];
+      if (badAfter < rate * (badAfter + good)
+          && logLikelihoodRatio(next - last - 1, good, meanWeight(first, last), rate)
+              >= CONCLUSIVE) {
         return true;
       }
     }

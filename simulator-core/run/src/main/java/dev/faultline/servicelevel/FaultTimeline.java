@@ -1,6 +1,7 @@
 package dev.faultline.servicelevel;
 
 import dev.faultline.fault.FaultSpan;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -17,7 +18,7 @@ public final class FaultTimeline {
   /** For each start, the latest end of the faults that had started by then. */
   private final NavigableMap<Long, Long> latestEnds = new TreeMap<>();
 
-  /** Creates the timeline of faults, in order, in a fault phase that ended at {@code until}. */
+  /** Creates the timeline of faults in a fault phase that ended at {@code until}. */
   public FaultTimeline(List<FaultSpan> faults, long until) {
     this.until = until;
     for (FaultSpan fault : effective(faults, until)) {
@@ -30,10 +31,11 @@ public final class FaultTimeline {
     changes.tailSet(until).clear();
   }
 
-  /** Returns the faults that had an effect in a fault phase that ended at {@code until}. */
+  /** Returns the faults that had an effect before {@code until}, in order of their start. */
   public static List<FaultSpan> effective(List<FaultSpan> faults, long until) {
     return faults.stream()
         .filter(fault -> fault.skipped().isEmpty() && fault.from() < until)
+        .sorted(Comparator.comparingLong(FaultSpan::from))
         .toList();
   }
 

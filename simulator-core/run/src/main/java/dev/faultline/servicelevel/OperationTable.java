@@ -2,6 +2,7 @@ package dev.faultline.servicelevel;
 
 import dev.faultline.servicelevel.OperationDictionary.Loss;
 import dev.faultline.values.BinarySearch;
+import java.util.BitSet;
 import java.util.function.IntPredicate;
 
 /** The rows of an {@link OperationLog}, in order of their scheduled time. */
@@ -21,6 +22,7 @@ final class OperationTable {
   /** For each row, and for the end, how many earlier rows were lost. */
   private final int[] lostBefore;
 
+  private final BitSet unsent = new BitSet();
   private long firstSuccess = NEVER;
   private long lastSuccess;
   private long longestLatency;
@@ -45,6 +47,7 @@ final class OperationTable {
     this.lostBefore = new int[size() + 1];
     for (int row = 0; row < size(); row++) {
       lostBefore[row + 1] = lostBefore[row] + (isLost(row) ? 1 : 0);
+      unsent.set(row, !wasSent(row));
       longestLatency = Math.max(longestLatency, latency(row));
       if (!isLost(row)) {
         firstSuccess = Math.min(firstSuccess, ended[row]);
@@ -100,9 +103,19 @@ final class OperationTable {
     return !isLost(row) || loss(row).wasSent();
   }
 
+  /** Returns whether an operation that was scheduled in a period was never sent. */
+  boolean hasUnsent(long from, long to) {
+    int row = unsent.nextSetBit(rowAt(from));
+    return row >= 0 && scheduled[row] < to;
+  }
+
   /** Returns how many operations a row stands for: 1 unless the log is a sample. */
   double weight(int row) {
     return isLost(row) ? lossWeight : successWeight;
+  }
+
+  double successWeight() {
+    return successWeight;
   }
 
   boolean isSample() {

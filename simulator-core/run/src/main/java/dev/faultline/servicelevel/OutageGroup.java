@@ -5,10 +5,12 @@ import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Outages that read as one: those of several parts of the same kind at about the same time, such as
@@ -77,7 +79,13 @@ public record OutageGroup(List<SubjectOutage> outages) {
 
   /** Returns the share of the load that its subjects have together. */
   public double share() {
-    return Math.min(1, outages.stream().mapToDouble(SubjectOutage::share).sum());
+    return Math.min(1, oneOfEachSubject().stream().mapToDouble(SubjectOutage::share).sum());
+  }
+
+  /** A subject with few operations can have several outages that fit the same group. */
+  private List<SubjectOutage> oneOfEachSubject() {
+    Set<OperationSubject> seen = new HashSet<>();
+    return outages.stream().filter(outage -> seen.add(outage.subject())).toList();
   }
 
   public boolean isTotal() {
@@ -118,17 +126,18 @@ public record OutageGroup(List<SubjectOutage> outages) {
   }
 
   private String parts(MetricSubject longest) {
-    if (outages.size() == 1) {
+    List<SubjectOutage> distinct = oneOfEachSubject();
+    if (distinct.size() == 1) {
       return OperationSubject.name(longest);
     }
     String kinds = longest.kind() + "s";
-    return outages.size() > MAX_NAMED
-        ? NumberFormats.count(outages.size()) + " " + kinds
+    return distinct.size() > MAX_NAMED
+        ? NumberFormats.count(distinct.size()) + " " + kinds
         : kinds
             + " "
             + String.join(
                 ", ",
-                outages.stream()
+                distinct.stream()
                     .map(outage -> outage.subject().part().orElseThrow().toString())
                     .sorted()
                     .toList());

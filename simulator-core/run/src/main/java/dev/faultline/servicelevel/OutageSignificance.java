@@ -169,9 +169,7 @@ final class OutageSignificance {
 
   /** An open loop omits none, but those that are never sent have no labels. */
   private boolean omitsOperations(SuccessGap gap) {
-    return isClosedLoop
-        || IntStream.range(table.rowAt(gap.from()), table.rowAt(gap.to()))
-            .anyMatch(row -> !table.wasSent(row));
+    return isClosedLoop || table.hasUnsent(gap.from(), gap.to());
   }
 
   /** Operations that are merely in progress during a gap do not show that the subject is down. */

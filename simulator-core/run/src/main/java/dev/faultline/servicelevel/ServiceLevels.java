@@ -3,36 +3,22 @@ package dev.faultline.servicelevel;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Latencies;
 import dev.faultline.history.Tally;
-import dev.faultline.servicelevel.ElevatedRateFinder.Rule;
-import java.util.ArrayList;
+import dev.faultline.values.BinarySearch;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * What the clients of one run experienced. Each part is computed on first use; like the rest of a
- * run, that is not thread-safe. Periods select operations by their scheduled time.
+ * What the clients of one run experienced. Each part is computed on first use. Periods select
+ * operations by their scheduled time.
  */
 public final class ServiceLevels implements Supplier<Disruptions> {
-  /**
-   * A dip needs this much more of the load to be lost: one dead server in 100, but no stray error.
-   */
-  private static final double MIN_EXCESS_LOSS = 0.005;
-
-  /** An outage is not due to faults if the baseline has this share of it too. */
-  private static final double SAME_OUTAGE = 0.8;
-
-  /** Under the default objective, service is slow if this many operations in a period are. */
-  private static final int MIN_SLOW = 3;
-
   private final Settings settings;
   private final FaultTimeline faults;
   private final Optional<Tally.Span> onlyRefusals;
@@ -40,7 +26,10 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   private final Lazy<OperationTable> table;
   private final Lazy<ServiceLevels> baseline;
   private final Lazy<OutageFinder> outages = new Lazy<>(this::findOutages);
-  private final Lazy<List<Dip>> dips = new Lazy<>(this::findDips);
+  private final Lazy<List<Tally.Span>> outageSpans = new Lazy<>(this::mergeOutages);
+  private final Lazy<List<Dip>> dips = new Lazy<>(() -> dipFinder().dips());
+  private final Lazy<List<String>> clientRegions = new Lazy<>(this::findClientRegions);
+  private final Map<OperationSubject, IntPredicate> selectors = new ConcurrentHashMap<>();
   private final Lazy<BlockedClients> blocked = new Lazy<>(this::findBlocked);
   private final Lazy<Disruptions> disruptions =
       new Lazy<>(() -> new DisruptionsBuilder(this, table()).build());
@@ -52,24 +41,6 @@ public final class ServiceLevels implements Supplier<Disruptions> {
    */
   public record Settings(
       ServiceLevelObjective slo, long warmUp, boolean isClosedLoop, boolean measuresOutages) {}
-
-  private static final class Lazy<T> {
-    private final Supplier<T> compute;
-    private @Nullable T value;
-
-    Lazy(Supplier<T> compute) {
-      this.compute = compute;
-    }
-
-    T get() {
-      T known = value;
-      if (known == null) {
-        known = compute.get();
-        value = known;
-      }
-      return known;
-    }
-  }
 
   /**
    * Creates the service levels of a finished run.
@@ -89,15 +60,16 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     this.table = new Lazy<>(log::sorted);
     this.baseline = new Lazy<>(withoutFaults.filter(run -> !faults.isEmpty()).orElse(() -> this));
     this.objective =
-        new LatencyObjective(settings.slo().latency(), this::baselineTable, settings.warmUp());
+        new LatencyObjective(settings.slo().latency(), () -> baseline().table(), settings.warmUp());
   }
 
-  private OperationTable table() {
+  OperationTable table() {
     return table.get();
   }
 
-  private OperationTable baselineTable() {
-    return baseline().table();
+  private IntPredicate selector(OperationSubject subject) {
+    return selectors.computeIfAbsent(
+        subject, absent -> SubjectPartition.selector(table(), subject));
   }
 
   /** Returns the service levels of the same seed without faults; the first call simulates it. */
@@ -165,13 +137,12 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   public long lostWhileOpenAt(OperationSubject subject, long since, long time) {
     OperationTable all = table();
     int first = all.firstOpenAt(time);
-    IntPredicate belongs = SubjectPartition.selector(all, subject);
     return first == all.size()
         ? 0
         : all.count(
             Math.max(since, all.scheduled(first)),
             time,
-            belongs.and(row -> all.isLost(row) && all.ended(row) >= time));
+            selector(subject).and(row -> all.isLost(row) && all.ended(row) >= time));
   }
 
   /** Returns when the first of the operations scheduled from a time on succeeded, if one did. */
@@ -217,14 +188,22 @@ public final class ServiceLevels implements Supplier<Disruptions> {
 
   /** Returns the parts of the outages that lie in a period. */
   public List<SubjectOutage> outages(long from, long to) {
-    return outages().stream()
-        .filter(outage -> outage.from() < to && outage.to() > from)
+    List<Tally.Span> spans = outageSpans();
+    int first = BinarySearch.countWhile(spans, span -> span.to() <= from);
+    long earliest = first < spans.size() ? spans.get(first).from() : to;
+    return BinarySearch.since(earliest, outages(), SubjectOutage::from).stream()
+        .takeWhile(outage -> outage.from() < to)
+        .filter(outage -> outage.to() > from)
         .map(outage -> outage.within(from, to))
         .toList();
   }
 
   /** Returns the periods in which any subject had an outage, in order and without overlap. */
   public List<Tally.Span> outageSpans() {
+    return outageSpans.get();
+  }
+
+  private List<Tally.Span> mergeOutages() {
     List<Dip> all =
         outages().stream().map(each -> new Dip(each.from(), each.to(), true, 0)).toList();
     return Dip.merged(all).stream().map(dip -> new Tally.Span(dip.from(), dip.to())).toList();
@@ -240,44 +219,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
    * Slow successes count like losses if the scenario states the latency objective.
    */
   public List<Dip> dips() {
-    return dips.get();
-  }
-
-  private List<Dip> findDips() {
-    if (!measuresOutages()) {
-      return List.of();
-    }
-    List<Dip> all = new ArrayList<>();
-    for (SubjectOutage outage : withoutThoseOfBaseline(outages())) {
-      all.add(
-          new Dip(outage.from(), outage.isOver() ? outage.to() : Dip.NO_END, true, outage.lost()));
-    }
-    all.addAll(
-        elevated(
-            new Rule(
-                (run, row) ->
-                    objective.isLoss(run, row)
-                        || (objective.isStated() && objective.isMissedBy(run.latency(row))),
-                MIN_EXCESS_LOSS,
-                1)));
-    return Dip.merged(all);
-  }
-
-  /** Leaves out the outages that the same seed has without faults, as under overload. */
-  private List<SubjectOutage> withoutThoseOfBaseline(List<SubjectOutage> own) {
-    if (own.isEmpty()) {
-      return own;
-    }
-    Map<OperationSubject, List<SubjectOutage>> usual =
-        baseline().outages().stream().collect(Collectors.groupingBy(SubjectOutage::subject));
-    return own.stream()
-        .filter(outage ->
-            (double)
-                    usual.getOrDefault(outage.subject(), List.of()).stream()
-                        .mapToLong(outage::overlap)
-                        .sum()
-                < SAME_OUTAGE * (double) outage.length())
-        .toList();
+    return measuresOutages() ? dips.get() : List.of();
   }
 
   /**
@@ -289,21 +231,11 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     if (!measuresOutages() || objective.isStated()) {
       return dips();
     }
-    Rule slow =
-        new Rule(
-            (run, row) ->
-                !run.isLost(row)
-                    && objective.isMissedBy(
-                        includesQueueing ? run.latency(row) : run.responseTime(row)),
-            // A closed loop sends few slow operations, because it waits for each.
-            settings.isClosedLoop() ? MIN_EXCESS_LOSS : Disruptions.SLOW_SHARE,
-            MIN_SLOW);
-    return Dip.merged(Stream.concat(dips().stream(), elevated(slow).stream()).toList());
+    return dipFinder().withSlowdowns(dips(), includesQueueing);
   }
 
-  private List<Dip> elevated(Rule rule) {
-    return ElevatedRateFinder.find(
-        table(), this::baselineTable, objective, faults, outages.get(), rule);
+  private DipFinder dipFinder() {
+    return new DipFinder(this, outages.get(), settings.isClosedLoop());
   }
 
   public BlockedClients blockedClients() {
@@ -327,6 +259,10 @@ public final class ServiceLevels implements Supplier<Disruptions> {
 
   /** Returns the regions of the clients in alphabetical order; none unless there are several. */
   public List<String> clientRegions() {
+    return clientRegions.get();
+  }
+
+  private List<String> findClientRegions() {
     List<String> regions =
         table().dictionary().attributes().stream()
             .map(operation -> operation.client().region())
@@ -340,7 +276,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   /** Returns the figures of a subject in a period. */
   public PhaseFigures figures(OperationSubject subject, long from, long to) {
     OperationTable all = table();
-    IntPredicate belongs = SubjectPartition.selector(all, subject);
+    IntPredicate belongs = selector(subject);
     Latencies latencies = Latencies.fine();
     double completed = 0;
     int end = all.rowAt(to);

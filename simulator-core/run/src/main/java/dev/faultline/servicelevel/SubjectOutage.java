@@ -24,7 +24,7 @@ public record SubjectOutage(
     return Math.max(0, Math.min(to, other.to) - Math.max(from, other.from));
   }
 
-  /** Returns its part in a period that it overlaps. */
+  /** Returns its part in a period that it overlaps; {@link #lost} stays that of the whole. */
   SubjectOutage within(long start, long end) {
     return new SubjectOutage(
         subject, Math.max(start, from), Math.min(end, to), isOver || end < to, share, lost, margin);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,7 +70,37 @@ class OperationLogTest {
     assertThat(levels.lost(0, END)).isCloseTo(600L * percent, withinPercentage(10));
   }
 
+  /** Sampling leaves more losses in a row than the run had, and each stands for several. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 10, 30})
+  void aSampleShowsNoDipAtTheErrorRateOfTheBaseline(int percent) {
+    SplittableRandom random = new SplittableRandom(percent);
+    IntPredicate fails = millis -> random.nextInt(100) < percent;
+
+    assertThat(run(fails, Optional.of(() -> run(fails))).dips()).isEmpty();
+  }
+
+  @Test
+  void aSampleShowsADipAboveTheErrorRateOfTheBaseline() {
+    SplittableRandom random = new SplittableRandom(1);
+    IntPredicate usual = millis -> random.nextInt(100) < 10;
+    IntPredicate raised =
+        millis -> random.nextInt(100) < (millis >= 20_000 && millis < 80_000 ? 30 : 10);
+
+    assertThat(run(raised, Optional.of(() -> run(usual))).dips())
+        .singleElement()
+        .satisfies(dip -> {
+          assertThat(dip.from()).isBetween(20 * SECOND, 21 * SECOND);
+          assertThat(dip.to()).isBetween(79 * SECOND, 81 * SECOND);
+        });
+  }
+
   private static ServiceLevels run(IntPredicate failsAtMillis) {
+    return run(failsAtMillis, Optional.empty());
+  }
+
+  private static ServiceLevels run(
+      IntPredicate failsAtMillis, Optional<Supplier<ServiceLevels>> baseline) {
     OperationLog log = new OperationLog(OperationDictionary.plain(), CAPACITY);
     for (int i = 0; i < END / MILLI; i++) {
       long time = i * MILLI;
@@ -92,6 +123,6 @@ class OperationLogTest {
         new ServiceLevels.Settings(ServiceLevelObjective.DEFAULT, 0, false, true),
         new FaultTimeline(List.of(fault), END),
         Optional.empty(),
-        Optional.empty());
+        baseline);
   }
 }

@@ -1,0 +1,178 @@
+package dev.faultline.cli;
+
+import static dev.faultline.testkit.ProbeProtocol.Behaviour.LOOPING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.check.Verdict;
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.Tally;
+import dev.faultline.metrics.ErrorBudget;
+import dev.faultline.scenario.PreparedRun;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.simulation.Retention;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Simulation;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The run of the same seed without faults, and the figures that depend on it. */
+@Tag("system")
+class BaselineRunTest {
+  private static final String CLOSED_LOOP =
+      """
+      duration: 10s
+      system: { protocol: raft, nodes: 3 }
+      network: { latency: 20ms..60ms }
+      workload: { clients: 4 }
+      faults: [{ at: 3s, for: 4s, crash: { target: leader } }]
+      checks: [raft]
+      """;
+
+  private static final String ONE_OF_MANY =
+      """
+      duration: 30s
+      system: { protocol: balancer, nodes: 50, config: { policy: random } }
+      workload: { clients: 1, rate: 200/s, work: 2ms, timeout: 30s }
+      faults: [{ at: 10s, for: 10s, pause: { target: s1 } }]
+      """;
+
+  private final PreparedRun closedLoop = prepare(CLOSED_LOOP);
+
+  private static PreparedRun prepare(String yaml, String... settings) {
+    Protocols protocols = Protocols.installed();
+    return new ScenarioLoader(protocols).parse(yaml, "test", List.of(settings)).prepare(protocols);
+  }
+
+  private static Simulation simulation(String yaml, String... settings) {
+    PreparedRun run = prepare(yaml, settings);
+    return new Simulation(run.deployment(), run.settings(), run.options());
+  }
+
+  private RunResult run(RunSettings settings) {
+    return new Simulation(closedLoop.deployment(), settings, prepare(CLOSED_LOOP).options()).run();
+  }
+
+  private static long succeededWithoutFaults(RunResult result) {
+    return result.traffic().serviceLevels().baseline().succeeded(0, Long.MAX_VALUE);
+  }
+
+  @Test
+  void aReplayOfAClosedLoopHasTheBaselineOfTheOriginalRun() {
+    RunResult original = run(closedLoop.settings());
+    RunResult replayed =
+        run(closedLoop.settings().replaying(original.actions(), original.operations()));
+
+    assertThat(succeededWithoutFaults(replayed)).isEqualTo(succeededWithoutFaults(original));
+    assertThat(replayed.traffic().disruptions()).isEqualTo(original.traffic().disruptions());
+  }
+
+  @Test
+  void theBaselineOfAShrunkRecordingHasOnlyItsOperations() {
+    RunResult original = run(closedLoop.settings());
+    RunResult shrunk =
+        run(
+            closedLoop
+                .settings()
+                .replaying(original.actions(), original.operations().subList(20, 23)));
+
+    assertThat(succeededWithoutFaults(shrunk)).isEqualTo(3);
+  }
+
+  @Test
+  void operationsThatAreOpenAtTheEndOfTheBaselineUseNoErrorBudget() {
+    RunResult result =
+        simulation(
+                ONE_OF_MANY,
+                "slo={ availability: 99.9% }",
+                "system.config.policy=least-requests",
+                "system.nodes=200",
+                "workload.rate=50/s",
+                "workload.work={ exponential: { mean: 1s } }")
+            .run();
+    ServiceLevels baseline = result.traffic().serviceLevels().baseline();
+
+    assertThat(baseline.lost(0, Long.MAX_VALUE)).isZero();
+    assertThat(ErrorBudget.of(result.ending()).orElseThrow().usedWithoutFaults()).isZero();
+  }
+
+  @Test
+  void fewOperationsThatHangBeyondTheLimitLeaveTheTimeToRecoverUndecided() {
+    assertThat(verdictOfRecovery("< 2s")).isEqualTo(Verdict.UNDECIDED);
+    assertThat(verdictOfRecovery("< 11s")).isEqualTo(Verdict.PASS);
+  }
+
+  private static Verdict verdictOfRecovery(String limit) {
+    String checks = "checks=[{ timeToRecover: '" + limit + "' }]";
+    return simulation(ONE_OF_MANY, checks).run().verdict();
+  }
+
+  @Test
+  void briefFaultsDoNotTakeOverTheErrorsOfALastingOne() {
+    String yaml =
+        """
+        duration: 20s
+        system: { protocol: balancer, nodes: 4, config: { policy: random } }
+        network: { latency: 100us }
+        workload: { clients: 2, rate: 300/s, work: 100us, timeout: 20ms }
+        faults:
+          - { at: 1s, crash: { target: s1 } }
+          - { every: 100ms, for: 50ms, crash: { target: s2 } }
+        """;
+
+    assertThat(simulation(yaml).run().impacts())
+        .filteredOn(impact -> impact.fault().label().equals("crash s1"))
+        .singleElement()
+        .satisfies(impact -> assertThat(impact.recover().nanos()).isGreaterThan(18_000_000_000L));
+  }
+
+  @Test
+  void aPassingAvailabilityGateStartsNoBaseline() {
+    Simulation gated =
+        simulation(ONE_OF_MANY, "checks=[balancer, { availability: { atLeast: 99% } }]");
+    Simulation plain = simulation(ONE_OF_MANY, "checks=[balancer]");
+
+    assertThat(gated.run().verdict()).isEqualTo(plain.run().verdict());
+    assertThat(gated.progress()).isEqualTo(plain.progress());
+  }
+
+  @Test
+  void aHandlerThatHangsOnlyWithoutFaultsIsReported(@TempDir Path folder) {
+    Shell shell = Shell.in(folder);
+    Path scenario =
+        shell.scenario(LOOPING, "recovery: false", "faults: [{ at: 0s, crash: { target: n1 } }]");
+
+    assertThat(shell.probe("run", scenario, "--no-files", "--hang-after", "200ms").toString())
+        .contains("never returned");
+  }
+
+  @Test
+  void aCopyOfATallyIsEqualUnlessItIsGivenOtherDisruptions() {
+    Tally tally =
+        run(closedLoop.settings().with(Retention.SUMMARY)).readings().tally().orElseThrow();
+    Tally.Breakdown original = tally.breakdown();
+    Disruptions other = new Disruptions(1, 2, List.of());
+
+    assertThat(tally.toString()).contains(tally.outages().getFirst().toString());
+    assertThat(with(original, original.disruptions())).isEqualTo(original);
+    assertThat(with(original, other)).isNotEqualTo(original);
+    assertThat(with(original, other).disruptions()).isEqualTo(other);
+  }
+
+  private static Tally.Breakdown with(Tally.Breakdown counts, Disruptions disruptions) {
+    return new Tally.Breakdown(
+        counts.classes(),
+        counts.outcomes(),
+        counts.answers(),
+        counts.clientBusy(),
+        counts.anyAnswered(),
+        counts.measured(),
+        counts.business(),
+        disruptions);
+  }
+}

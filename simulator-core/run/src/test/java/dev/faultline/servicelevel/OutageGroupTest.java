@@ -1,0 +1,30 @@
+package dev.faultline.servicelevel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.figures.MetricSubject;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class OutageGroupTest {
+  private static final long SECOND = 1_000_000_000;
+
+  @Test
+  void aSubjectWithTwoOutagesInAGroupCountsOnce() {
+    List<SubjectOutage> outages =
+        List.of(outage("1", 10, 20), outage("2", 10, 14), outage("2", 16, 20));
+
+    assertThat(OutageGroup.of(outages))
+        .map(OutageGroup::inWords)
+        .containsExactly(
+            "no operation succeeded on shards 1, 2 from 10 s to 20 s (50 % of the load)");
+  }
+
+  private static SubjectOutage outage(String shard, int from, int to) {
+    OperationSubject subject =
+        new OperationSubject(
+            Optional.empty(), Optional.of(MetricSubject.of("shard", shard)), Optional.empty());
+    return new SubjectOutage(subject, from * SECOND, to * SECOND, true, 0.25, 10, 2 * SECOND);
+  }
+}
