@@ -147,7 +147,7 @@ class AvailabilityChartTest {
     assertThat(legend(Drawn.availability(SampleRun.typical(), "x")))
         .containsExactly(
             "success share (1 s windows)",
-            "slow (over 840 ms)",
+            "slow (over 100 ms)",
             "throughput (1 s windows)",
             "outage",
             "fault active",

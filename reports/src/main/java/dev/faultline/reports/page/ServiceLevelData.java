@@ -1,5 +1,6 @@
 package dev.faultline.reports.page;
 
+import dev.faultline.servicelevel.DegradedPeriod;
 import static dev.faultline.reports.page.ReportPageData.micros;
 
 import dev.faultline.consistency.Staleness;
@@ -117,6 +118,7 @@ record ServiceLevelData(
           figures("Refused", unlessZero(refused, " more, by the business")),
           figures("Latency", result.latency().map(this::latency).orElse(List.of())),
           list("Outages", levels.measuresOutages() ? outages(1) : List.of()),
+          list("Degraded", DegradedPeriod.of(levels, warmUp).map(DegradedPeriod::inWords).stream().toList()),
           figures(
               "Stale reads",
               result.measurements().details(Staleness.class).map(Builder::stale).orElse(List.of())),

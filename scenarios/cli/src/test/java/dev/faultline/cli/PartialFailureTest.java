@@ -252,6 +252,46 @@ class PartialFailureTest {
   }
 
   @Test
+  void aPeakOfLoadWithoutAFaultIsDatedAndNoOutage() {
+    assertThat(run(SPIKE_THEN_CRASH, "faults=[]", "checks=[]"))
+        .containsPattern("degraded +5(\\.0\\d)?–(5\\.9\\d|6) s, without a fault: 7\\d(\\.\\d+)? % lost")
+        .contains("no outage");
+  }
+
+  @Test
+  void aStallIsAnOutageThoughItsBacklogKeepsLatencyAsHigh() {
+    assertThat(
+            run(
+                HEALTHY,
+                "system={ protocol: balancer, nodes: 1, config: { workers: 1, queue: 10000 } }",
+                "workload={ clients: 2, rate: 98/s, arrivals: constant, work: 10ms, timeout: 20s }",
+                "faults=[{ at: 5s, for: 4s, pause: { target: s1 } }]"))
+        .containsPattern("outage (4\\.99|5)–9(\\.0\\d)? s");
+  }
+
+  @Test
+  void aBacklogThatDrainsIsSaidToHaveReturned() {
+    assertThat(
+            run(
+                HEALTHY,
+                "system={ protocol: balancer, nodes: 1, config: { workers: 1, queue: 10000 } }",
+                "workload={ clients: 2, rate: 50/s, arrivals: constant, work: 10ms, timeout: 20s }",
+                "faults=[{ at: 5s, for: 4s, slow: { target: s1, factor: 4x } }]"))
+        .containsPattern("it then\\s+returned\\s+to\\s+1\\d(\\.\\d)?\\s+ms");
+  }
+
+  @Test
+  void anOutageAtALowRateLastsUntilTheNextSuccess() {
+    assertThat(
+            run(
+                HEALTHY,
+                "duration=100s",
+                "workload={ clients: 1, rate: 0.25/s, arrivals: constant, work: 10ms, timeout: 1s }",
+                "faults=[{ at: 19s, for: 40s, pause: { target: all } }]"))
+        .containsPattern("outage 20–60\\.\\d+ s");
+  }
+
+  @Test
   void retriesThatSteadilySucceedAreSlowAndNotLostAtTheEnd() {
     assertThat(
             run(

@@ -110,9 +110,22 @@ public final class FaultPhases {
    * That half must not be under another fault, which may be the cause.
    */
   public Optional<LatencyRise> lastingRise() {
-    Span after = span(Phase.AFTER);
-    Span late = new Span(after.from() + (after.to() - after.from()) / 2, after.to());
+    Span late = late();
     return levels.faults().isAnyActiveAt(late.from()) ? Optional.empty() : rise(late, LASTING_RISE);
+  }
+
+  private Span late() {
+    Span after = span(Phase.AFTER);
+    return new Span(after.from() + (after.to() - after.from()) / 2, after.to());
+  }
+
+  /** Returns a percentile in the second half of the time after the fault, if it had halved by then. */
+  public Optional<Long> settledAt(int percent) {
+    Latencies after = latencies(levels, span(Phase.AFTER));
+    Latencies late = latencies(levels, late());
+    return late.count() > 0 && isHigher(percent, after, late, NOTABLE_RISE)
+        ? Optional.of(late.percentile(percent))
+        : Optional.empty();
   }
 
   /** A latency that was as high before the fault is due to an earlier one. */

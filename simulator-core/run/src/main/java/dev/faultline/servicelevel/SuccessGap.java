@@ -20,6 +20,9 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
   /** After this long without an operation, an outage is no longer assumed to continue. */
   private static final long MAX_IDLE = 1_000_000_000;
 
+  /** For all operations, it also takes this many mean gaps between arrivals. */
+  private static final int MAX_IDLE_ARRIVALS = 7;
+
   /**
    * Returns the gaps between successes that are at least this long.
    *
@@ -60,7 +63,8 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
     for (; end < rows.length && (end == first || table.scheduled(rows[end]) < next); end++) {
       int row = rows[end];
       if (!table.isLost(row) && table.ended(row) == next && table.latency(row) < shortest) {
-        wasIdle = table.scheduled(row) - lastEnd > MAX_IDLE;
+        long usualGap = rows.length == table.size() ? until / rows.length : 0;
+        wasIdle = table.scheduled(row) - lastEnd > Math.max(MAX_IDLE, MAX_IDLE_ARRIVALS * usualGap);
       } else if (!wasIdle) {
         lastEnd = Math.max(lastEnd, table.ended(row));
       }

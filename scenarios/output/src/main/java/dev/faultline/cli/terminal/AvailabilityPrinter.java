@@ -1,5 +1,6 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.servicelevel.DegradedPeriod;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.Availability;
@@ -59,6 +60,7 @@ final class AvailabilityPrinter {
     rows.row("availability", String.join(" · ", items));
     kinds(result.traffic().byKind());
     partialOutages().ifPresent(words -> rows.row("outage", words));
+    DegradedPeriod.of(levels, warmUp).ifPresent(period -> rows.row("degraded", period.inWords()));
     losses();
     rows.sentences("estimated", texts.estimates());
   }
@@ -96,7 +98,8 @@ final class AvailabilityPrinter {
     return total.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            NumberFormats.plural(total.size(), "outage ", "outages ")
+            (outages.partial().isEmpty() ? "" : "total ")
+                + NumberFormats.plural(total.size(), "outage ", "outages ")
                 + total.stream().map(AvailabilityPrinter::span).collect(Collectors.joining(", ")));
   }
 

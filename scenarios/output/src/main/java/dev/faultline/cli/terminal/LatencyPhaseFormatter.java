@@ -50,6 +50,8 @@ final class LatencyPhaseFormatter {
         + byPhase
         + " the fault at "
         + NumberFormats.since(found.impact().fault().from())
-        + (found.lasts() ? "; " + ServiceLevelFormatter.didNotReturn(found.rise()) : "");
+        + (found.lasts()
+            ? "; " + ServiceLevelFormatter.didNotReturn(found.rise())
+            : found.phases().settledAt(percent).map(nanos -> "; it then returned to " + NumberFormats.duration(nanos)).orElse(""));
   }
 }

@@ -1,0 +1,59 @@
+package dev.faultline.servicelevel;
+
+import dev.faultline.values.BinarySearch;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The part of a run without faults in which nearly all of its bad operations were scheduled, as
+ * during a peak of load.
+ *
+ * @param lost the share of its operations that were lost, from 0 to 1
+ * @param slow the share that were slow
+ */
+public record DegradedPeriod(long from, long to, double lost, double slow) {
+  private static final int MIN_BAD = 20;
+  private static final int STEPS = 1000;
+
+  /** One in this many bad operations may lie before the period, and as many after it. */
+  private static final int OUTLIERS = 100;
+
+  /** Bad operations that spread over more of the run than this are no period. */
+  private static final double MAX_SHARE_OF_RUN = 0.8;
+
+  /** Returns the period after the warm-up and the start-up; empty if the run has faults. */
+  public static Optional<DegradedPeriod> of(ServiceLevels levels, long warmUp) {
+    long start = Math.max(warmUp, levels.firstSuccessFrom(0).orElse(0L));
+    long end = levels.faults().until();
+    long bad = levels.faults().isEmpty() && start < end ? bad(levels, start, end) : 0;
+    if (bad < MIN_BAD) {
+      return Optional.empty();
+    }
+    long step = Math.ceilDiv(end - start, STEPS);
+    long outliers = bad / OUTLIERS;
+    long from = start + step * BinarySearch.countWhile(STEPS, i -> bad(levels, start, start + step * (i + 1)) <= outliers);
+    long to = end - step * BinarySearch.countWhile(STEPS, i -> bad(levels, end - step * (i + 1), end) <= outliers);
+    double all = (double) (levels.succeeded(from, to) + levels.lost(from, to));
+    return (double) (to - from) > MAX_SHARE_OF_RUN * (double) (end - start) || all == 0
+        ? Optional.empty()
+        : Optional.of(new DegradedPeriod(from, to, (double) levels.lost(from, to) / all, (double) levels.slow(from, to) / all));
+  }
+
+  private static long bad(ServiceLevels levels, long from, long to) {
+    return levels.lost(from, to) + levels.slow(from, to);
+  }
+
+  /** Returns {@code 10.2–20 s, without a fault: 30 % lost, 5 % slow}. */
+  public String inWords() {
+    return NumberFormats.stretch(from, to)
+        + ", without a fault: "
+        + Stream.concat(share(lost, " lost"), share(slow, " slow")).collect(Collectors.joining(", "));
+  }
+
+  private static Stream<String> share(double share, String fate) {
+    return share == 0 ? Stream.empty() : Stream.of(NumberFormats.percent(share, Rounding.DOWN) + fate);
+  }
+}
