@@ -1,6 +1,5 @@
 package dev.faultline.reports.page;
 
-import dev.faultline.servicelevel.DegradedPeriod;
 import static dev.faultline.reports.page.ReportPageData.micros;
 
 import dev.faultline.consistency.Staleness;
@@ -11,6 +10,7 @@ import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.Latency;
 import dev.faultline.reports.ServiceLevelFormatter;
+import dev.faultline.servicelevel.DegradedPeriod;
 import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.LatencyObjective;
 import dev.faultline.servicelevel.MeasuredOutages;
@@ -118,7 +118,9 @@ record ServiceLevelData(
           figures("Refused", unlessZero(refused, " more, by the business")),
           figures("Latency", result.latency().map(this::latency).orElse(List.of())),
           list("Outages", levels.measuresOutages() ? outages(1) : List.of()),
-          list("Degraded", DegradedPeriod.of(levels, warmUp).map(DegradedPeriod::inWords).stream().toList()),
+          list(
+              "Degraded",
+              DegradedPeriod.of(levels, warmUp).map(DegradedPeriod::inWords).stream().toList()),
           figures(
               "Stale reads",
               result.measurements().details(Staleness.class).map(Builder::stale).orElse(List.of())),

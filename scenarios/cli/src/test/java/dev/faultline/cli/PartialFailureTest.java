@@ -254,7 +254,8 @@ class PartialFailureTest {
   @Test
   void aPeakOfLoadWithoutAFaultIsDatedAndNoOutage() {
     assertThat(run(SPIKE_THEN_CRASH, "faults=[]", "checks=[]"))
-        .containsPattern("degraded +5(\\.0\\d)?–(5\\.9\\d|6) s, without a fault: 7\\d(\\.\\d+)? % lost")
+        .containsPattern(
+            "degraded +5(\\.0\\d)?–(5\\.9\\d|6) s, without a fault: 7\\d(\\.\\d+)? % lost")
         .contains("no outage");
   }
 

@@ -105,7 +105,7 @@ final class FaultImpactAnalysis {
     FaultSpan fault = faults.get(index);
     long from = fault.from();
     long next = dips.nextFault(index);
-    long until = levels.measuresOutages() ? periodEnd(index) : next;
+    long until = Math.min(measured, levels.measuresOutages() ? periodEnd(index) : next);
     long served = levels.succeeded(from, until);
     boolean isUnknown = !levels.measuresOutages() || (served == 0 && dips.dipsOf(index).isEmpty());
     TimeTo recovery = isUnknown ? TimeTo.UNTOLD : dips.recovery(index);

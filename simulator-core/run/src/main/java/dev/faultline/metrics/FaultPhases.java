@@ -119,7 +119,9 @@ public final class FaultPhases {
     return new Span(after.from() + (after.to() - after.from()) / 2, after.to());
   }
 
-  /** Returns a percentile in the second half of the time after the fault, if it had halved by then. */
+  /**
+   * Returns a percentile in the second half of the time after the fault, if it had halved by then.
+   */
   public Optional<Long> settledAt(int percent) {
     Latencies after = latencies(levels, span(Phase.AFTER));
     Latencies late = latencies(levels, late());

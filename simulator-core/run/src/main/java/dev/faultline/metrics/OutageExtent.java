@@ -4,7 +4,6 @@ import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.values.NumberFormats;
-import dev.faultline.values.Rounding;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -56,11 +55,8 @@ public record OutageExtent(long nanos, double share) {
     return share < 0.995;
   }
 
-  /** Rounds as {@link OutageGroup#inWords} does. */
   public String shareInWords() {
-    return share >= 0.01
-        ? Math.round(100 * share) + " %"
-        : NumberFormats.percent(share, Rounding.DOWN);
+    return OutageGroup.percent(share);
   }
 
   /** Returns {@code 80 s}, or {@code 80 s (33 %)} for partial outages. */

@@ -34,12 +34,25 @@ public record DegradedPeriod(long from, long to, double lost, double slow) {
     }
     long step = Math.ceilDiv(end - start, STEPS);
     long outliers = bad / OUTLIERS;
-    long from = start + step * BinarySearch.countWhile(STEPS, i -> bad(levels, start, start + step * (i + 1)) <= outliers);
-    long to = end - step * BinarySearch.countWhile(STEPS, i -> bad(levels, end - step * (i + 1), end) <= outliers);
+    long from =
+        start
+            + step
+                * BinarySearch.countWhile(
+                    STEPS, i -> bad(levels, start, start + step * (i + 1)) <= outliers);
+    long to =
+        end
+            - step
+                * BinarySearch.countWhile(
+                    STEPS, i -> bad(levels, end - step * (i + 1), end) <= outliers);
     double all = (double) (levels.succeeded(from, to) + levels.lost(from, to));
     return (double) (to - from) > MAX_SHARE_OF_RUN * (double) (end - start) || all == 0
         ? Optional.empty()
-        : Optional.of(new DegradedPeriod(from, to, (double) levels.lost(from, to) / all, (double) levels.slow(from, to) / all));
+        : Optional.of(
+            new DegradedPeriod(
+                from,
+                to,
+                (double) levels.lost(from, to) / all,
+                (double) levels.slow(from, to) / all));
   }
 
   private static long bad(ServiceLevels levels, long from, long to) {
@@ -50,10 +63,13 @@ public record DegradedPeriod(long from, long to, double lost, double slow) {
   public String inWords() {
     return NumberFormats.stretch(from, to)
         + ", without a fault: "
-        + Stream.concat(share(lost, " lost"), share(slow, " slow")).collect(Collectors.joining(", "));
+        + Stream.concat(share(lost, " lost"), share(slow, " slow"))
+            .collect(Collectors.joining(", "));
   }
 
   private static Stream<String> share(double share, String fate) {
-    return share == 0 ? Stream.empty() : Stream.of(NumberFormats.percent(share, Rounding.DOWN) + fate);
+    return share == 0
+        ? Stream.empty()
+        : Stream.of(NumberFormats.percent(share, Rounding.DOWN) + fate);
   }
 }

@@ -23,7 +23,9 @@ public final class OperationLabels {
   /**
    * Names a part of the system that the operation needs, such as {@code MetricSubject.of("shard",
    * "2")}, so that an outage of only that part is reported. It replaces a subject of the same kind.
-   * Name a larger part, such as a topic, before a smaller one, such as its partition.
+   * Name a larger part, such as a topic, before a smaller one, such as its partition. If a name
+   * lists members, as {@code n1+n3} does, reports name the members that several affected parts
+   * share.
    */
   public void subject(MetricSubject subject) {
     if (hasEnded || subject.isSystem()) {

@@ -132,7 +132,7 @@ public record OutageGroup(List<SubjectOutage> outages) {
     }
     String kinds = longest.kind() + "s";
     return distinct.size() > MAX_NAMED
-        ? NumberFormats.count(distinct.size()) + " " + kinds
+        ? NumberFormats.count(distinct.size()) + " " + kinds + commonMembers(distinct)
         : kinds
             + " "
             + String.join(
@@ -143,11 +143,23 @@ public record OutageGroup(List<SubjectOutage> outages) {
                     .toList());
   }
 
+  /** Names the members that all parts have, if their names list them like {@code n1+n3}. */
+  private static String commonMembers(List<SubjectOutage> outages) {
+    List<String> common = new ArrayList<>(members(outages.getFirst()));
+    outages.forEach(outage -> common.retainAll(members(outage)));
+    return common.isEmpty() ? "" : " with " + String.join(" and ", common);
+  }
+
+  private static List<String> members(SubjectOutage outage) {
+    return List.of(outage.subject().part().orElseThrow().toString().split("\\+", -1));
+  }
+
   private static String time(long nanos) {
     return NumberFormats.since(nanos - nanos % 10_000_000);
   }
 
-  private static String percent(double share) {
+  /** Formats a share of the load, in whole percent unless it is near 0 or 1. */
+  public static String percent(double share) {
     return share >= 0.01 && share <= 0.99
         ? Math.round(100 * share) + " %"
         : NumberFormats.percent(share, Rounding.DOWN);

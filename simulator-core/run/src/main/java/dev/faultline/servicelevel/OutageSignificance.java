@@ -259,7 +259,9 @@ final class OutageSignificance {
         continue;
       }
       boolean isLost = isLostAlike(row, streak);
-      if (isLost || isSlowAlike(row, streak)) {
+      // Waits that outlast the fault are the backlog of its outage, and no slowdown.
+      boolean isBacklog = table.scheduled(row) >= to && !faults.startsAt(to);
+      if (isLost || (isSlowAlike(row, streak) && !isBacklog)) {
         // A long outage nearby must not hide a short one.
         if (++consecutive <= streak.length()) {
           sample.lost += isLost ? 1 : 0;

@@ -12,11 +12,13 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.ProbeProtocol;
 import dev.faultline.workload.Client;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -66,7 +68,16 @@ class BreachTest {
           : Proxy.newProxyInstance(
               BreachTest.class.getClassLoader(),
               roles,
-              (proxy, called, arguments) -> answer(sound, called, arguments));
+              (proxy, called, arguments) ->
+                  isCalledByDefaultOf(called)
+                      ? InvocationHandler.invokeDefault(proxy, called, arguments)
+                      : answer(sound, called, arguments));
+    }
+
+    /** Only the client's own {@code invoke} calls {@code subjects}. */
+    private boolean isCalledByDefaultOf(Method called) {
+      return method.getName().equals("subjects")
+          && List.of(called.getParameterTypes()).contains(OperationLabels.class);
     }
 
     private Object answer(Object sound, Method called, Object[] arguments) throws Throwable {

@@ -1,10 +1,10 @@
 package dev.faultline.cli.terminal;
 
-import dev.faultline.servicelevel.DegradedPeriod;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.Availability;
 import dev.faultline.reports.ServiceLevelFormatter;
+import dev.faultline.servicelevel.DegradedPeriod;
 import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.OutageGroup;

@@ -52,6 +52,10 @@ final class LatencyPhaseFormatter {
         + NumberFormats.since(found.impact().fault().from())
         + (found.lasts()
             ? "; " + ServiceLevelFormatter.didNotReturn(found.rise())
-            : found.phases().settledAt(percent).map(nanos -> "; it then returned to " + NumberFormats.duration(nanos)).orElse(""));
+            : found
+                .phases()
+                .settledAt(percent)
+                .map(nanos -> "; it then returned to " + NumberFormats.duration(nanos))
+                .orElse(""));
   }
 }
