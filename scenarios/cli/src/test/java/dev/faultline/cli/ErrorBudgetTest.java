@@ -132,7 +132,8 @@ class ErrorBudgetTest {
                 HALF,
                 "run",
                 "--set=system.nodes=400",
-                "--set=system.config.errors={ s2: 100% }",
+                "--set=duration=40s",
+                "--set=system.config.errors={ s2: 10% }",
                 "--set=workload.rate=400/s",
                 "--set=faults=[{ at: 1200ms, crash: { target: s1 } }]")
             .at("/faults/0");

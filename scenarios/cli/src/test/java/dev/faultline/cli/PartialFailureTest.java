@@ -253,7 +253,7 @@ class PartialFailureTest {
 
   @Test
   void aPeakOfLoadWithoutAFaultIsDatedAndNoOutage() {
-    assertThat(run(SPIKE_THEN_CRASH, "faults=[]", "checks=[]"))
+    assertThat(run(SPIKE_THEN_CRASH, "faults=[]", "checks=[balancer]"))
         .containsPattern(
             "degraded +5(\\.0\\d)?–(5\\.9\\d|6) s, without a fault: 7\\d(\\.\\d+)? % lost")
         .contains("no outage");

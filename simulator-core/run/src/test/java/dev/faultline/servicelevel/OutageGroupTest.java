@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.figures.MetricSubject;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OutageGroupTest {
@@ -19,6 +20,14 @@ class OutageGroupTest {
         .map(OutageGroup::inWords)
         .containsExactly(
             "no operation succeeded on shards 1, 2 from 10 s to 20 s (50 % of the load)");
+  }
+
+  @Test
+  void manyPartsAreNamedByTheMemberThatTheyShare() {
+    List<SubjectOutage> outages =
+        Stream.of("n1+n3", "n2+n3", "n3", "n3+n4").map(name -> outage(name, 10, 20)).toList();
+
+    assertThat(OutageGroup.of(outages).getFirst().inWords()).contains("on 4 shards with n3 from");
   }
 
   private static SubjectOutage outage(String shard, int from, int to) {
