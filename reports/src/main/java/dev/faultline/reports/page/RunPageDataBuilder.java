@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -216,12 +217,15 @@ final class RunPageDataBuilder {
   }
 
   private List<ReportPageData.Fault> faults(Map<FaultSpan, FaultImpactData> impacts) {
+    Set<FaultSpan> pictured = Set.copyOf(story.picture().faults());
     return result.faults().stream()
-        .map(fault -> fault(fault, Optional.ofNullable(impacts.get(fault))))
+        .map(fault ->
+            fault(fault, pictured.contains(fault), Optional.ofNullable(impacts.get(fault))))
         .toList();
   }
 
-  private ReportPageData.Fault fault(FaultSpan fault, Optional<FaultImpactData> impact) {
+  private ReportPageData.Fault fault(
+      FaultSpan fault, boolean isPictured, Optional<FaultImpactData> impact) {
     return new ReportPageData.Fault(
         fault.kind(),
         run.names().in(fault.label()),
@@ -231,7 +235,7 @@ final class RunPageDataBuilder {
         micros(end(fault)),
         exits(fault),
         FaultStartEventFinder.of(recording, fault),
-        story.picture().faults().contains(fault),
+        isPictured,
         effects(fault),
         fault.skipped(),
         impact);
