@@ -103,8 +103,8 @@ final class DipAttribution {
 
   /** Chance can interrupt the errors of a fault just before another one starts. */
   private boolean resumes(Dip dip, int fault) {
-    Dip last = dipsOf(fault).getLast();
-    return !last.hasOutage() && dip.from() - last.to() < NEAR;
+    long end = dipsOf(fault).getLast().to();
+    return dip.from() - end < NEAR && levels.outages(end - 1, end).isEmpty();
   }
 
   private void advanceTo(long time) {

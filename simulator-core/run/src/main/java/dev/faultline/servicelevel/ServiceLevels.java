@@ -4,12 +4,13 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.history.Latencies;
 import dev.faultline.history.Tally;
 import dev.faultline.values.BinarySearch;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -29,7 +30,8 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   private final Lazy<List<Tally.Span>> outageSpans = new Lazy<>(this::mergeOutages);
   private final Lazy<List<Dip>> dips = new Lazy<>(() -> dipFinder().dips());
   private final Lazy<List<String>> clientRegions = new Lazy<>(this::findClientRegions);
-  private final Map<OperationSubject, IntPredicate> selectors = new ConcurrentHashMap<>();
+  private final Map<OperationSubject, IntPredicate> selectors =
+      Collections.synchronizedMap(new HashMap<>());
   private final Lazy<BlockedClients> blocked = new Lazy<>(this::findBlocked);
   private final Lazy<Disruptions> disruptions =
       new Lazy<>(() -> new DisruptionsBuilder(this, table()).build());
