@@ -4,7 +4,6 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.history.Latencies;
 import dev.faultline.history.Tally;
 import dev.faultline.values.BinarySearch;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * What the clients of one run experienced. Each part is computed on first use. Periods select
- * operations by their scheduled time.
+ * What the clients of one run experienced. Each part is computed on first use; like the rest of a
+ * run, that is not thread-safe. Periods select operations by their scheduled time.
  */
 public final class ServiceLevels implements Supplier<Disruptions> {
   private final Settings settings;
@@ -30,8 +29,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   private final Lazy<List<Tally.Span>> outageSpans = new Lazy<>(this::mergeOutages);
   private final Lazy<List<Dip>> dips = new Lazy<>(() -> dipFinder().dips());
   private final Lazy<List<String>> clientRegions = new Lazy<>(this::findClientRegions);
-  private final Map<OperationSubject, IntPredicate> selectors =
-      Collections.synchronizedMap(new HashMap<>());
+  private final Map<OperationSubject, IntPredicate> selectors = new HashMap<>();
   private final Lazy<BlockedClients> blocked = new Lazy<>(this::findBlocked);
   private final Lazy<Disruptions> disruptions =
       new Lazy<>(() -> new DisruptionsBuilder(this, table()).build());
