@@ -102,7 +102,7 @@ public final class FaultPhases {
 
   /** Returns how latency rose while the fault was active, if it doubled. */
   public Optional<LatencyRise> riseDuring() {
-    return rise(span(Phase.DURING), NOTABLE_RISE);
+    return rise(span(Phase.DURING), span(Phase.BEFORE), NOTABLE_RISE);
   }
 
   /**
@@ -111,7 +111,13 @@ public final class FaultPhases {
    */
   public Optional<LatencyRise> lastingRise() {
     Span late = late();
-    return levels.faults().isAnyActiveAt(late.from()) ? Optional.empty() : rise(late, LASTING_RISE);
+    FaultTimeline faults = levels.faults();
+    // An earlier fault that was still active has no time after it in which to report its rise.
+    Span before = span(Phase.BEFORE);
+    Span reference = faults.isAnyActiveAt(before.from()) ? new Span(0, 0) : before;
+    return faults.isAnyActiveAt(late.from())
+        ? Optional.empty()
+        : rise(late, reference, LASTING_RISE);
   }
 
   private Span late() {
@@ -131,9 +137,9 @@ public final class FaultPhases {
   }
 
   /** A latency that was as high before the fault is due to an earlier one. */
-  private Optional<LatencyRise> rise(Span span, double factor) {
+  private Optional<LatencyRise> rise(Span span, Span earlier, double factor) {
     Latencies actual = latencies(levels, span);
-    Latencies before = latencies(levels, span(Phase.BEFORE));
+    Latencies before = latencies(levels, earlier);
     return IntStream.of(99, 50)
         .filter(percent -> actual.count() * (100 - percent) >= 100)
         .filter(percent -> before.count() == 0 || isHigher(percent, actual, before, factor))

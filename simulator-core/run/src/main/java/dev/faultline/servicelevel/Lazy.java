@@ -1,23 +1,26 @@
 package dev.faultline.servicelevel;
 
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A value that is computed on first use. */
+/** A value that is computed on first use. Threads that race for it each compute an equal one. */
 final class Lazy<T> {
-  private final Supplier<T> compute;
-  private @Nullable T value;
+  /** Is cleared after its use, to release the inputs. */
+  private volatile @Nullable Supplier<T> compute;
+
+  private volatile @Nullable T value;
 
   Lazy(Supplier<T> compute) {
     this.compute = compute;
   }
 
   T get() {
-    T known = value;
-    if (known == null) {
-      known = compute.get();
-      value = known;
+    Supplier<T> pending = compute;
+    if (pending != null) {
+      value = pending.get();
+      compute = null;
     }
-    return known;
+    return Objects.requireNonNull(value);
   }
 }

@@ -118,7 +118,7 @@ public final class OperationLog {
     outcomes[to] = outcomes[from];
   }
 
-  /** Orders the operations by their scheduled time, and returns a view of them. */
+  /** Returns a copy of the operations in order of their scheduled time. */
   OperationTable sorted() {
     long[] times = Arrays.copyOf(scheduled, size);
     Arrays.sort(times);
@@ -129,24 +129,19 @@ public final class OperationLog {
       int first = BinarySearch.countWhile(size, row -> times[row] < time);
       targets[i] = first + ties[first]++;
     }
-    scheduled = times;
-    started = permuted(started, targets);
-    ended = permuted(ended, targets);
     int[] sortedAttributes = new int[size];
     short[] sortedOutcomes = new short[size];
     for (int i = 0; i < size; i++) {
       sortedAttributes[targets[i]] = attributes[i];
       sortedOutcomes[targets[i]] = outcomes[i];
     }
-    attributes = sortedAttributes;
-    outcomes = sortedOutcomes;
     return new OperationTable(
         dictionary,
-        scheduled,
-        started,
-        ended,
-        attributes,
-        outcomes,
+        times,
+        permuted(started, targets),
+        permuted(ended, targets),
+        sortedAttributes,
+        sortedOutcomes,
         successes.weight(),
         losses.weight());
   }

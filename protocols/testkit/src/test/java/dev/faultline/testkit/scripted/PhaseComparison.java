@@ -56,7 +56,8 @@ final class PhaseComparison {
         compare(phase, period, clients, phases.of(phase, name));
       }
     }
-    compareLastingRise(period(fault, Phase.AFTER), phases.lastingRise().isPresent());
+    compareLastingRise(
+        period(fault, Phase.BEFORE), period(fault, Phase.AFTER), phases.lastingRise().isPresent());
   }
 
   /** The phases around a fault extend to the nearest start or end of another one. */
@@ -178,10 +179,10 @@ final class PhaseComparison {
   }
 
   /**
-   * Latency has not returned if a slowdown lasts through the phase, and has if no operation after
-   * its first third was delayed. Between these, either answer is defensible.
+   * Latency has not returned if a slowdown that is new lasts through the phase, and has if no
+   * operation after its first third was delayed. Between these, either answer is defensible.
    */
-  private void compareLastingRise(Interval after, boolean isReported) {
+  private void compareLastingRise(Interval before, Interval after, boolean isReported) {
     Interval late = new Interval(after.from() + after.length() / 3, after.to());
     List<ScriptedOperation> successes =
         truth
@@ -199,6 +200,7 @@ final class PhaseComparison {
         delayed >= 2 * GroundTruth.ENOUGH_OPERATIONS
             && faults().noneMatch(fault -> fault.from() < after.to() && fault.to() > after.from())
             && IntStream.range(0, script.incidents().size())
+                .filter(index -> script.incidents().get(index).start() >= before.from())
                 .anyMatch(index -> slowsDown(index, after, delayed * 1.0 / successes.size()))
             && script.incidents().stream()
                 .noneMatch(each -> each.isOutage() && each.period().overlaps(after));
