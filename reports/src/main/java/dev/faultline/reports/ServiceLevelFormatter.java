@@ -14,6 +14,8 @@ import java.util.Optional;
 
 /** The texts about service levels that the terminal, the charts and the page have in common. */
 public final class ServiceLevelFormatter {
+  private static final long LONG_OUTAGE = 1_000_000_000;
+
   private final RunResult result;
   private final ServiceLevels levels;
   private final long warmUp;
@@ -54,6 +56,17 @@ public final class ServiceLevelFormatter {
       items.add(NumberFormats.count(others) + " for other reasons");
     }
     return items;
+  }
+
+  /** Warns that few operations fall into a long outage of a closed loop, if the run had one. */
+  public Optional<String> closedLoop() {
+    boolean isUnderstated =
+        result.readings().ledger().closedLoops() > 0
+            && levels.outages(warmUp, Long.MAX_VALUE).stream()
+                .anyMatch(outage -> outage.length() >= LONG_OUTAGE);
+    return isUnderstated
+        ? Optional.of("a closed loop sends little during an outage, so the share understates it")
+        : Optional.empty();
   }
 
   /** Returns a sentence for each limit that the run exceeded. */

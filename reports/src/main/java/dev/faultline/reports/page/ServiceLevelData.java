@@ -118,6 +118,7 @@ record ServiceLevelData(
           figures("Refused", unlessZero(refused, " more, by the business")),
           figures("Latency", result.latency().map(this::latency).orElse(List.of())),
           list("Outages", levels.measuresOutages() ? outages(1) : List.of()),
+          list("Closed loop", new ServiceLevelFormatter(result).closedLoop().stream().toList()),
           list(
               "Degraded",
               DegradedPeriod.of(levels, warmUp).map(DegradedPeriod::inWords).stream().toList()),

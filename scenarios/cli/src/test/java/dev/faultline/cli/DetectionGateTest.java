@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When {@code timeToDetect} holds, and when it does not. */
@@ -62,8 +61,8 @@ class DetectionGateTest extends GateScenarios {
   }
 
   @ParameterizedTest
-  @CsvSource({"15s, VIOLATION", "0s, UNDECIDED"})
-  void aSlowStartDoesNotHideALaterStall(String warmUp, String verdict) {
+  @ValueSource(strings = {"15s", "0s"})
+  void aSlowStartDoesNotHideALaterStall(String warmUp) {
     assertThat(
             run(
                 FOUR_SERVERS,
@@ -72,7 +71,7 @@ class DetectionGateTest extends GateScenarios {
                 "measure.from=" + warmUp,
                 "faults=[{ at: 22s, for: 2s, pause: { target: servers } }]",
                 "checks=[{ timeToDetect: \"< 1s\" }]"))
-        .startsWith(verdict);
+        .startsWith("VIOLATION");
   }
 
   @Test

@@ -293,6 +293,28 @@ class PartialFailureTest {
   }
 
   @Test
+  void aClosedLoopSaysThatItUnderstatesAnOutage() {
+    String stall = "faults=[{ at: 1s, for: 2s, pause: { target: all } }]";
+
+    assertThat(run(CLIENTS_CUT_OFF, stall)).contains("a closed loop sends little");
+    assertThat(run(CLIENTS_CUT_OFF, stall, "workload.rate=50/s")).doesNotContain("closed loop");
+  }
+
+  @Test
+  void oneStallLongAfterAFaultIsNoLastingRiseOfLatency() {
+    assertThat(
+            run(
+                """
+                duration: 15s
+                system: { protocol: primary-backup, nodes: 6, config: { groups: 2, failureTimeout: 2s } }
+                workload: { clients: 4, rate: 100/s, open: unlimited, keys: { count: 400 }, timeout: 1s }
+                faults: [{ at: 5s, for: 7s, crash: { target: n1 } }]
+                """))
+        .contains("group 1")
+        .doesNotContain("phases");
+  }
+
+  @Test
   void retriesThatSteadilySucceedAreSlowAndNotLostAtTheEnd() {
     assertThat(
             run(

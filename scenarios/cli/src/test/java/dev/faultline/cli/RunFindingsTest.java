@@ -39,7 +39,7 @@ class RunFindingsTest {
         .contains("1 of 1 read stale, by p50 1.95 s");
     assertThat(
             Shell.read(shell.results("primary-backup-read-your-writes", 1).resolve("report.html")))
-        .contains("\"staleness\":{\"reads\":1,\"stale\":1,\"unmeasured\":0,\"p50\":194");
+        .containsPattern("\"Stale reads\",\"items\":\\[\"1 of 1[^]]*1\\.95 s");
   }
 
   @Test

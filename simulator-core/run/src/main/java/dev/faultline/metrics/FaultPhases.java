@@ -10,6 +10,7 @@ import dev.faultline.servicelevel.ServiceLevels;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The figures before, during and after one fault. Each phase is bounded by the warm-up and the end
@@ -117,7 +118,18 @@ public final class FaultPhases {
     Span reference = faults.isAnyActiveAt(before.from()) ? new Span(0, 0) : before;
     return faults.isAnyActiveAt(late.from())
         ? Optional.empty()
-        : rise(late, reference, LASTING_RISE);
+        : rise(late, reference, LASTING_RISE).filter(rise -> isThroughout(late, rise));
+  }
+
+  /** One brief stall, such as a failback, can raise the p99 of the whole time. */
+  private boolean isThroughout(Span span, LatencyRise rise) {
+    long middle = span.from() + (span.to() - span.from()) / 2;
+    return Stream.of(new Span(span.from(), middle), new Span(middle, span.to()))
+        .map(half -> latencies(levels, half))
+        .allMatch(half ->
+            half.count() == 0
+                || (double) half.percentile(rise.percent())
+                    >= LASTING_RISE * (double) rise.withoutFaults());
   }
 
   private Span late() {

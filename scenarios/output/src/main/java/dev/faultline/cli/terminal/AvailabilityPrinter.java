@@ -58,6 +58,7 @@ final class AvailabilityPrinter {
     slow().ifPresent(items::add);
     totalOutages().ifPresent(items::add);
     rows.row("availability", String.join(" · ", items));
+    texts.closedLoop().ifPresent(words -> rows.row("", words));
     kinds(result.traffic().byKind());
     partialOutages().ifPresent(words -> rows.row("outage", words));
     DegradedPeriod.of(levels, warmUp).ifPresent(period -> rows.row("degraded", period.inWords()));

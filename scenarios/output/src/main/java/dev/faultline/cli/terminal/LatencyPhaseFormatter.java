@@ -50,6 +50,7 @@ final class LatencyPhaseFormatter {
         + byPhase
         + " the fault at "
         + NumberFormats.since(found.impact().fault().from())
+        + (found.impact().outages().isEmpty() ? "" : ", apart from its outage")
         + (found.lasts()
             ? "; " + ServiceLevelFormatter.didNotReturn(found.rise())
             : found
