@@ -10,7 +10,7 @@ import dev.faultline.servicelevel.ServiceLevels;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 
 /**
  * The figures before, during and after one fault. Each phase is bounded by the warm-up and the end
@@ -123,13 +123,13 @@ public final class FaultPhases {
 
   /** One brief stall, such as a failback, can raise the p99 of the whole time. */
   private boolean isThroughout(Span span, LatencyRise rise) {
-    long middle = span.from() + (span.to() - span.from()) / 2;
-    return Stream.of(new Span(span.from(), middle), new Span(middle, span.to()))
-        .map(half -> latencies(levels, half))
-        .allMatch(half ->
-            half.count() == 0
-                || (double) half.percentile(rise.percent())
-                    >= LASTING_RISE * (double) rise.withoutFaults());
+    long third = (span.to() - span.from()) / 3;
+    return LongStream.of(span.from(), span.from() + third, span.to() - third)
+        .mapToObj(from -> latencies(levels, new Span(from, from + third)))
+        .filter(part -> part.count() > 0)
+        .allMatch(part ->
+            (double) part.percentile(rise.percent())
+                >= LASTING_RISE * (double) rise.withoutFaults());
   }
 
   private Span late() {
