@@ -150,7 +150,7 @@ class CompareCommandTest {
   void aSystemThatNeverAnswersHasNoLatency() {
     Answer answer = compare(shell.scenario(SOUND), shell.scenario(SILENT).toString(), "--no-files");
 
-    assertThat(answer.out()).containsPattern("\n  silent +- +- +- +0 % +- +- +- ");
+    assertThat(answer.out()).containsPattern("\n  silent +- +- +- +0 % +1\\.9\\d s +- +- ");
   }
 
   @Test

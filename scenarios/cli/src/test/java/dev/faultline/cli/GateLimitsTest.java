@@ -110,8 +110,8 @@ class GateLimitsTest {
   }
 
   @Test
-  void anOutageLongAfterAFaultIsStillItsOwn() {
-    String lateOutage =
+  void aRequestThatIsSlowWithoutTheFaultTooIsNoDip() {
+    String longRequest =
         """
         duration: 12s
         system: { protocol: balancer, nodes: { servers: 1, balancers: 0 } }
@@ -122,7 +122,6 @@ class GateLimitsTest {
         faults: [{ at: 500ms, for: 1s, slow: { target: s1, by: 1ms } }]
         """;
 
-    assertThat(result(lateOutage).at("/faults/0/recoverMillis").asDouble())
-        .isBetween(2000.0, 2100.0);
+    assertThat(result(longRequest).at("/faults/0/recover").asString()).isEqualTo("no dip");
   }
 }
