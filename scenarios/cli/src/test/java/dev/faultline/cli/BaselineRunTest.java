@@ -3,12 +3,20 @@ package dev.faultline.cli;
 import static dev.faultline.testkit.ProbeProtocol.Behaviour.LOOPING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.campaign.Campaign;
+import dev.faultline.campaign.CampaignSettings;
+import dev.faultline.campaign.Seeds;
+import dev.faultline.campaign.run.SeedOutcome;
+import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.search.Search;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.Retention;
@@ -16,6 +24,7 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -139,6 +148,28 @@ class BaselineRunTest {
 
     assertThat(gated.run().verdict()).isEqualTo(plain.run().verdict());
     assertThat(gated.progress()).isEqualTo(plain.progress());
+  }
+
+  /** The crash of the leader delays operations, so every figure of outages needs the baseline. */
+  @Test
+  void aPassingSeedOfACampaignStartsNoBaseline() {
+    Protocols protocols = Protocols.installed();
+    Scenario scenario = new ScenarioLoader(protocols).parse(CLOSED_LOOP, "test", List.of());
+    List<Simulation> started = new ArrayList<>();
+    List<SeedRun> runs = new ArrayList<>();
+
+    Campaign.runUntil(
+        CampaignSettings.of(new Seeds(scenario.seed(), 1)),
+        Search.RANDOM.over(seed -> scenario, changed -> true),
+        new SeedRunner(protocols).withListener((each, run) -> run.ifPresent(started::add)),
+        runs::add);
+    long afterCampaign = started.getFirst().progress();
+    runs.getFirst().result().traffic().serviceLevels().baseline();
+
+    assertThat(runs).extracting(SeedRun::outcome).containsExactly(SeedOutcome.PASSED);
+    assertThat(started.getFirst().progress())
+        .as("the baseline is simulated only once, so it advances only if the campaign left it out")
+        .isGreaterThan(afterCampaign);
   }
 
   @Test

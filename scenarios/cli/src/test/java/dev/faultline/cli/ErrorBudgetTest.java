@@ -104,6 +104,17 @@ class ErrorBudgetTest {
         .contains("the crash fault at 5s used 1.16% of the error budget");
   }
 
+  /** The first fault loses 100 requests. The second has lost 50 at the end, and goes on. */
+  @Test
+  void anUnfinishedFaultLeavesTheGateUndecidedEvenIfAnotherUsedMore() {
+    String twice =
+        "--set=faults=[{ at: 2s, for: 2s, crash: { target: s1 } }, { at: 9s, crash: { target: s2 } }]";
+
+    assertThat(run(twice))
+        .startsWith("UNDECIDED")
+        .contains("the crash fault at 9s used at least 0.579% of the error budget");
+  }
+
   @Test
   void slowSuccessesCountOnlyIfTheLatencyIsStated() {
     String used = "/faults/0/errorBudget/operations";

@@ -24,6 +24,7 @@ import dev.faultline.metrics.ImpactThreshold.TimeToDetect;
 import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
 import dev.faultline.service.ServiceRegistry;
+import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
@@ -73,6 +74,7 @@ class FaultImpactTest {
   private LongPredicate fails = time -> false;
   private LongPredicate failsWithoutFaults = time -> false;
   private LongUnaryOperator takes = time -> 2;
+  private Duration warmUp = Duration.ZERO;
 
   FaultImpactTest() {
     runs.operations(
@@ -110,7 +112,7 @@ class FaultImpactTest {
     });
     return new Simulation(
             stage,
-            runs.settings().with(retention),
+            runs.settings().with(retention).withWarmUp(warmUp),
             Options.DEFAULT.checking(Optional.empty(), List.of(checks)))
         .run();
   }
@@ -205,6 +207,19 @@ class FaultImpactTest {
   }
 
   @Test
+  void thePhaseBeforeAFaultLeavesOutTheWarmUp() {
+    fails = during(200, 700);
+    warmUp = Duration.ofSeconds(1);
+    FaultImpact impact = crashFrom2To6();
+
+    FaultPhases phases = new FaultPhases(impact, run(Retention.SUMMARY).ending());
+
+    assertThat(phases.of(FaultPhases.Phase.BEFORE).orElseThrow())
+        .returns(100L, PhaseFigures::succeeded)
+        .returns(0L, PhaseFigures::lost);
+  }
+
+  @Test
   void theAftermathBelongsToTheFaultAndAStrayFailureDoesNot() {
     fails = during(2000, 4000).or(time -> time == 9500);
     assertThat(impacts(fault("a", 2000, 1000, crash("n1"))).getFirst())
@@ -283,6 +298,21 @@ class FaultImpactTest {
         .extracting(FaultImpact::lost)
         .containsExactly(150L, 100L);
     assertThat(both).extracting(FaultImpact::recover).containsExactly(took(502), took(1002));
+  }
+
+  @Test
+  void aLateDipBelongsToTheNewestActiveFault() {
+    fails = during(8000, 8500);
+
+    List<FaultImpact> all =
+        impacts(
+            fault("older", 500, crash("n1")),
+            fault("newer", 1000, crash("n2")),
+            fault("ended", 1500, 100, crash("n3")));
+
+    assertThat(all)
+        .extracting(FaultImpact::recover)
+        .containsExactly(TimeTo.NO_DIP, took(7502), TimeTo.NO_DIP);
   }
 
   @Test

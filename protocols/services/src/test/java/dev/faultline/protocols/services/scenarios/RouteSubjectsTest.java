@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.servicelevel.ServiceLevels;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,6 +47,19 @@ class RouteSubjectsTest {
           assertThat(outage.from() / 1e9).isCloseTo(10, within(0.3));
           assertThat(outage.to() / 1e9).isCloseTo(20, within(0.3));
         });
+  }
+
+  /** Callers come first in the call graph, so its order now differs from that of the routes. */
+  @Test
+  void aServiceKeepsItsNameIfItCallsAnotherOneThatHasARoute() {
+    ServiceLevels levels =
+        levels(
+            "system.config.services.shop.endpoints.list={ calls: [search] }",
+            "faults=[{ at: 10s, for: 10s, errors: { target: shop } }]");
+
+    assertThat(levels.outages())
+        .map(outage -> outage.subject().name())
+        .containsExactly("service shop");
   }
 
   @ParameterizedTest

@@ -1,0 +1,109 @@
+package dev.faultline.servicelevel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.LedgerEntry;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import dev.faultline.network.Locality;
+import dev.faultline.service.KvOperation;
+import dev.faultline.service.KvResult;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A minute with a fault from 10 s to 20 s. Three clients are in two regions, and each in its own
+ * zone. A success takes 50 ms, and an error 5 ms.
+ */
+class ServiceLevelsTest {
+  private static final long MILLI = 1_000_000;
+  private static final long SECOND = 1_000 * MILLI;
+  private static final NodeId EAST_A = NodeId.of("east-a");
+  private static final NodeId EAST_B = NodeId.of("east-b");
+  private static final NodeId WEST_A = NodeId.of("west-a");
+
+  private final OperationLog log =
+      new OperationLog(new OperationDictionary(List.of(), ServiceLevelsTest::locality));
+  private int operations;
+
+  @Test
+  void anOutageOfOneZoneIsNotThatOfItsRegion() {
+    succeed(EAST_A, 0, 60);
+    succeed(WEST_A, 0, 60);
+    succeed(EAST_B, 0, 10);
+    fail(EAST_B, 10, 20, 50 * MILLI, "unreachable");
+    succeed(EAST_B, 20, 60);
+
+    assertThat(openLoop().outages())
+        .extracting(outage -> outage.subject().name(), SubjectOutage::from, SubjectOutage::to)
+        .containsExactly(tuple("clients in east-b", 10 * SECOND, 20 * SECOND + 50 * MILLI));
+  }
+
+  /** With its quick errors, the client in the west sends 3 000 of the 5 400 operations. */
+  @Test
+  void theShareOfAClosedLoopIsThatOutsideTheOutage() {
+    succeed(EAST_A, 0, 60);
+    succeed(EAST_B, 0, 60);
+    succeed(WEST_A, 0, 10);
+    fail(WEST_A, 10, 20, 5 * MILLI, "unreachable");
+    succeed(WEST_A, 20, 60);
+
+    assertThat(levels(true).outages())
+        .singleElement()
+        .satisfies(outage -> assertThat(outage.share()).isCloseTo(1.0 / 3, within(0.001)));
+  }
+
+  @Test
+  void theReasonsOfAPeriodAreThoseOfItsOperationsWithTheMostFrequentFirst() {
+    fail(EAST_A, 0, 5, 50 * MILLI, "starting");
+    fail(EAST_A, 5, 12, 50 * MILLI, "not leader");
+    fail(EAST_A, 12, 30, 50 * MILLI, "no quorum");
+
+    assertThat(openLoop().failures(10 * SECOND, 20 * SECOND))
+        .extracting(count -> count.reason().inWords(), FailureReason.Count::operations)
+        .containsExactly(tuple("failed: no quorum", 160L), tuple("failed: not leader", 40L));
+  }
+
+  private static Locality locality(NodeId client) {
+    return new Locality(client.equals(WEST_A) ? "west" : "east", client.name(), "");
+  }
+
+  private void succeed(NodeId client, int fromSecond, int toSecond) {
+    for (long time = fromSecond * SECOND; time < toSecond * SECOND; time += 50 * MILLI) {
+      add(client, new Outcome.Ok<>(new KvResult.Written()), time, 50 * MILLI);
+    }
+  }
+
+  private void fail(NodeId client, int fromSecond, int toSecond, long interval, String error) {
+    for (long time = fromSecond * SECOND; time < toSecond * SECOND; time += interval) {
+      add(client, new Outcome.Failed<>(error), time, 5 * MILLI);
+    }
+  }
+
+  private void add(NodeId client, Outcome<?> outcome, long time, long latency) {
+    Record put = new KvOperation.Put("k", "v");
+    Operation operation =
+        new Operation(operations++, client, 0, put, outcome, time, time, time + latency);
+    log.add(LedgerEntry.of(operation), true, new OperationLabels());
+  }
+
+  private ServiceLevels openLoop() {
+    return levels(false);
+  }
+
+  private ServiceLevels levels(boolean isClosedLoop) {
+    FaultSpan fault =
+        new FaultSpan("f", "crash", "crash n1", List.of(), 10 * SECOND, 20 * SECOND, "");
+    return new ServiceLevels(
+        log,
+        new ServiceLevels.Settings(ServiceLevelObjective.DEFAULT, 0, isClosedLoop, true),
+        new FaultTimeline(List.of(fault), 60 * SECOND),
+        Optional.empty(),
+        Optional.empty());
+  }
+}
