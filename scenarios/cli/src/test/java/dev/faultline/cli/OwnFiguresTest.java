@@ -183,7 +183,7 @@ class OwnFiguresTest {
         "--out=" + folder.resolve("out"));
 
     assertThat(written("sweep.csv"))
-        .contains("figure_n1_crashes,figure_n2_crashes,figure_c1_n1_hops\n", ",1,0,1\n");
+        .contains("figure_n1_crashes,figure_n2_crashes,figure_c1_n1_hops,", ",1,0,1,");
   }
 
   @ParameterizedTest

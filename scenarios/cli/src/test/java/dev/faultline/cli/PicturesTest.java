@@ -155,11 +155,11 @@ class PicturesTest {
 
     assertThat(find("availability.svg")).content().contains(">completed<", ">refused by a step<");
     assertThat(find("latency.svg")).content().contains(">refused<", ">timed out<");
-    JsonNode ledger = JsonMapper.shared().readTree(find("result.json")).get("ledger");
+    JsonNode result = JsonMapper.shared().readTree(find("result.json"));
+    JsonNode ledger = result.get("ledger");
     JsonNode page = WrittenPage.read(find("report.html")).run();
-    assertThat(page.at("/figures/refused").asLong())
-        .isPositive()
-        .isEqualTo(ledger.get("refused").asLong());
+    assertThat(ledger.get("refused").asLong()).isPositive();
+    assertThat(page.toString()).contains("\"" + ledger.get("refused") + " more, by the business\"");
     Map<String, Long> totals = new HashMap<>();
     for (JsonNode curve : page.at("/load/outcomes")) {
       curve
@@ -170,7 +170,7 @@ class PicturesTest {
         .containsEntry("completed", ledger.get("succeeded").asLong())
         .containsEntry("refused", ledger.get("refused").asLong());
     assertThat(totals.values().stream().mapToLong(Long::longValue).sum())
-        .isEqualTo(page.at("/figures/due").asLong() + ledger.get("refused").asLong());
+        .isEqualTo(result.at("/availability/counted").asLong() + ledger.get("refused").asLong());
   }
 
   @Test

@@ -55,7 +55,7 @@ class RunCommandTest {
     assertThat(answer.out())
         .containsPattern("operations +[0-9]+ ok · 0 failed · 0 timed out\n")
         .containsPattern("latency +p50 .* ms · p90 .* ms · p99 .* ms · max .* ms\n")
-        .containsPattern("availability +100 % · no outage\n")
+        .containsPattern("availability +100 % · none slow \\(over 100 ms\\) · no outage\n")
         .containsPattern("checks +held +.*probe")
         .containsPattern("faults +none\n")
         .containsPattern("fingerprint +[0-9a-f]{16}\n")
@@ -226,7 +226,19 @@ class RunCommandTest {
         .containsExactly("p50", "p90", "p99", "max", "mean");
     assertThat(keys(result.get("availability")))
         .containsExactly(
-            "share", "counted", "succeeded", "outageThresholdMillis", "outages", "byKind");
+            "share",
+            "counted",
+            "succeeded",
+            "outageThresholdMillis",
+            "outages",
+            "latencyObjectiveMillis",
+            "slow",
+            "outagesBySubject",
+            "outageResolutionMillis",
+            "partialOutageResolutionMillis",
+            "losses",
+            "sampled",
+            "byKind");
     assertThat(keys(result.get("violations").get(0)))
         .containsExactly("check", "message", "timeMillis", "event");
     assertThat(keys(result.get("checks").get(0))).containsExactly("name", "verdict", "evaluations");
