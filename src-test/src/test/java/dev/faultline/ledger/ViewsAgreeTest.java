@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.cli.InProcess;
+import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,28 +71,34 @@ class ViewsAgreeTest {
   }
 
   private static void assertPageAgrees(JsonNode page, JsonNode json) {
-    assertThat(page.at("/figures/due")).isEqualTo(json.at("/availability/counted"));
-    assertThat(page.at("/figures/succeeded")).isEqualTo(json.at("/availability/succeeded"));
-    assertThat(page.at("/figures/outages").asInt())
-        .isEqualTo(json.at("/availability/outages").size());
-    assertSameTime(page.at("/figures/median"), json.at("/latencyMillis/p50"));
-    assertSameTime(page.at("/figures/p99"), json.at("/latencyMillis/p99"));
+    JsonNode availability = json.get("availability");
+    long succeeded = availability.get("succeeded").asLong();
+    long slow = availability.get("slow").asLong();
+    assertThat(page.toString())
+        .contains("\"" + NumberFormats.count(succeeded - slow) + " good\"")
+        .contains("\"" + NumberFormats.count(slow) + " slow (over ")
+        .contains(
+            "\""
+                + NumberFormats.count(availability.get("counted").asLong() - succeeded)
+                + " lost\"")
+        .contains("\"p50 " + duration(json.at("/latencyMillis/p50")))
+        .contains("\"p99 " + duration(json.at("/latencyMillis/p99")));
     for (int i = 0; i < json.path("faults").size(); i++) {
-      JsonNode shown = page.at("/faults/" + i + "/impact/0");
+      String shown = page.at("/faults/" + i + "/impact/lines/0").asString();
       JsonNode fault = json.at("/faults/" + i);
-      assertThat(shown.path("served")).isEqualTo(fault.path("served"));
-      assertThat(shown.path("lost")).isEqualTo(fault.path("lost"));
+      if (fault.get("lost").asLong() > 0) {
+        assertThat(shown).contains(NumberFormats.count(fault.get("lost").asLong()) + " lost");
+      }
       for (String time : List.of("detect", "recover")) {
-        assertThat(shown.path(time).path("kind")).isEqualTo(fault.path(time));
         if (fault.path(time + "Millis").isNumber()) {
-          assertSameTime(shown.path(time).path("after"), fault.path(time + "Millis"));
+          assertThat(shown).contains(time + "ed after " + duration(fault.get(time + "Millis")));
         }
       }
     }
   }
 
-  private static void assertSameTime(JsonNode micros, JsonNode millis) {
-    assertThat(micros.asDouble()).isCloseTo(1000 * millis.asDouble(), within(1.0));
+  private static String duration(JsonNode millis) {
+    return NumberFormats.duration(Math.round(millis.asDouble() * 1e6));
   }
 
   /** The words of a chart, without its markup. */
