@@ -74,7 +74,8 @@ final class OutageFinder {
       int[] rows = rowsBySubject[index];
       OperationSubject subject = partition.subject(index);
       for (SuccessGap whole :
-          SuccessGap.all(table, rows, objective.shortestOutage(), faults.until())) {
+          SuccessGap.all(
+              table, rows, objective.shortestOutage(), idleTime(subject), faults.until())) {
         SuccessGap gap = withoutStartUp(rows, whole, subject);
         if (gap.length() > 0
             && significance.isOutage(rows, gap)
@@ -109,6 +110,12 @@ final class OutageFinder {
 
   private long timeBetweenSuccesses(SuccessGap gap) {
     return Math.min(gap.nextSuccess(), faults.until()) - Math.max(0, gap.previousSuccess());
+  }
+
+  /** At a low rate, an ordinary gap between arrivals does not end a total outage. */
+  private long idleTime(OperationSubject subject) {
+    long meanGap = subject.isAll() ? faults.until() / Math.max(1, table.size()) : 0;
+    return Math.max(SuccessGap.MIN_IDLE, MAX_MISSING_ARRIVALS * meanGap);
   }
 
   private int[][] rows(SubjectPartition partition) {

@@ -17,19 +17,18 @@ import java.util.List;
  * @param to that success, or the end of the last operation if nobody tried for a while after it
  */
 record SuccessGap(int first, int end, long previousSuccess, long from, long nextSuccess, long to) {
-  /** After this long without an operation, an outage is no longer assumed to continue. */
-  private static final long MAX_IDLE = 1_000_000_000;
-
-  /** For all operations, it also takes this many mean gaps between arrivals. */
-  private static final int MAX_IDLE_ARRIVALS = 7;
+  /** The least time without an operation after which an outage is not assumed to continue. */
+  static final long MIN_IDLE = 1_000_000_000;
 
   /**
    * Returns the gaps between successes that are at least this long.
    *
    * @param rows the operations of a subject, in order
+   * @param idle a gap ends with its last operation if no other comes for longer than this
    * @param until the end of the fault phase
    */
-  static List<SuccessGap> all(OperationTable table, int[] rows, long shortest, long until) {
+  static List<SuccessGap> all(
+      OperationTable table, int[] rows, long shortest, long idle, long until) {
     long[] nextSuccess = new long[rows.length + 1];
     nextSuccess[rows.length] = NEVER;
     for (int i = rows.length - 1; i >= 0; i--) {
@@ -42,7 +41,7 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
     for (int i = 0; i < rows.length; i++) {
       long previous = i == 0 ? -1 : nextSuccess[i - 1];
       if (Math.min(nextSuccess[i], until) - Math.max(0, previous) >= shortest) {
-        gaps.add(startingAt(table, rows, i, previous, nextSuccess[i], until, shortest));
+        gaps.add(startingAt(table, rows, i, previous, nextSuccess[i], until, shortest, idle));
       }
     }
     return gaps;
@@ -55,7 +54,8 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
       long previous,
       long next,
       long until,
-      long shortest) {
+      long shortest,
+      long idle) {
     long from = Math.max(previous, table.scheduled(rows[first]));
     long lastEnd = from;
     boolean wasIdle = false;
@@ -63,8 +63,7 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
     for (; end < rows.length && (end == first || table.scheduled(rows[end]) < next); end++) {
       int row = rows[end];
       if (!table.isLost(row) && table.ended(row) == next && table.latency(row) < shortest) {
-        long usualGap = rows.length == table.size() ? until / rows.length : 0;
-        wasIdle = table.scheduled(row) - lastEnd > Math.max(MAX_IDLE, MAX_IDLE_ARRIVALS * usualGap);
+        wasIdle = table.scheduled(row) - lastEnd > idle;
       } else if (!wasIdle) {
         lastEnd = Math.max(lastEnd, table.ended(row));
       }
