@@ -44,8 +44,13 @@ final class SloSectionValidator {
         .filter(stated -> stated.value() < MIN_AVAILABILITY.value())
         .ifPresent(stated -> {
           throw section.refusal(
-              "availability: must be at least %s, got %s; did you mean %s?"
-                  .formatted(MIN_AVAILABILITY, stated, likelyMeaning(stated)));
+              "availability: must be at least "
+                  + MIN_AVAILABILITY
+                  + ", got "
+                  + stated
+                  + "; did you mean "
+                  + likelyMeaning(stated)
+                  + "?");
         });
     ServiceLevelObjective slo = effective(scenario, system);
     if (slo.availability().isEmpty() && slo.window().isPresent()) {
