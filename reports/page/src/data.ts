@@ -70,6 +70,7 @@ export interface RunData {
   /** Sentences that describe what the page omits. */
   notes: string[];
   figures: FiguresData;
+  summary?: SummaryData;
   /** Null without measured operations, and for a campaign's failure that they do not explain. */
   serviceLevels?: ServiceLevelData | null;
   nodes: NodeData[];
@@ -101,6 +102,14 @@ export interface RunData {
   operations: Packed;
   /** JSON of `Details`, deflated (zlib), in base64. */
   details: string;
+}
+
+/** The summary that the terminal prints; empty if the page omits the service levels. */
+export interface SummaryData {
+  /** The rows below the verdict. */
+  text: string;
+  /** The rows that the first screen repeats, such as warnings. */
+  highlights: { name: string; text: string }[];
 }
 
 /** Counts of the operations that were scheduled in the fault phase, after the warm-up. */
@@ -285,7 +294,7 @@ export interface FaultData {
   event: number;
   /** Whether the fault is relevant to the story. */
   inStory: boolean;
-  /** Sentences on what it destroyed: "n2 lost 3 writes that were not yet durable". */
+  /** Sentences on what it destroyed: "n2 discarded 3 unsynced disk writes". */
   effects: string[];
   /** The reason why it was skipped; usually empty. */
   skipped: string;

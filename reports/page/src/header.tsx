@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { ProblemsData, RunData, Verdict } from './data.ts';
 import { expectation } from './expectation.ts';
+import { sentence } from './panels/words.ts';
 
 export const VERDICTS: Record<Verdict, string> = {
   pass: '✓ Passed',
@@ -59,10 +60,6 @@ export function Problems({ problems }: { problems: ProblemsData }) {
       <pre>{problems.yaml}</pre>
     </details>
   );
-}
-
-function sentence(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** Copies the command, or selects it if the page may not write to the clipboard. */

@@ -3,6 +3,7 @@ import { FaultList } from './fault-list.tsx';
 import { MeasuredRows } from './measurements/rows.tsx';
 import { MeasuredValues } from './measurements/values.tsx';
 import { Stacks } from './node-logs/stacks.tsx';
+import { sentence } from './panels/words.ts';
 import { Rows } from './service-levels/rows.tsx';
 import { duration, unbroken } from './time.ts';
 import type { View } from './view.ts';
@@ -16,12 +17,17 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
   const headline = data.anomalies
     ? `The history violates the model “${data.anomalies.model}”`
     : data.headline;
+  const highlights = (data.summary?.highlights ?? []).map(({ name, text }) => ({
+    name: sentence(name),
+    items: [text],
+    isList: true,
+  }));
   return (
     <section class="story" aria-label="What happened">
       <h1 class={headline.length > 90 ? 'long' : ''}>{highlighted(unbroken(headline))}</h1>
       {data.opening === 'faults' ? (
         <>
-          {data.serviceLevels && <Rows of={data.serviceLevels.summary} />}
+          <Rows of={[...(data.serviceLevels?.summary ?? []), ...highlights]} />
           {data.measurements && <MeasuredRows of={data.measurements} />}
           {data.measurements && <MeasuredValues of={data.measurements} />}
           <FaultList data={data} view={view} />
@@ -34,6 +40,7 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
           <b>Why it matters.</b> {highlighted(data.reason)}
         </p>
       )}
+      {(data.opening === 'load' || data.opening === 'outage') && <Rows of={highlights} />}
       {data.stack &&
         (data.nodeLogs ? <Stacks text={data.stack} /> : <pre class="stack">{data.stack}</pre>)}
       {data.notes.map((note) => (

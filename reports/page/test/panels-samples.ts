@@ -110,7 +110,7 @@ export function sampleRun(operations: number, change: Partial<RunData> = {}): Ru
     faults: [
       fault('crash', 'crash n1', [all.node('n1')], half, half + 60_000, {
         event: crash.event,
-        effects: ['n1 lost 3 writes that were not yet durable', 'n1 restarted after 60 ms'],
+        effects: ['n1 discarded 3 unsynced disk writes', 'n1 restarted after 60 ms'],
       }),
       fault('drop', 'drop AppendEntries all → all', [], half * 1.7, half * 1.8, {
         event: drop.event,

@@ -377,7 +377,7 @@ function outage(): RunData {
         },
       ),
       fault('crash', 'crash n5', [node('n5')], 9 * SECOND, 11 * SECOND, {
-        effects: ['n5 lost 3 writes that were not yet durable'],
+        effects: ['n5 discarded 3 unsynced disk writes'],
       }),
     ],
     story: {

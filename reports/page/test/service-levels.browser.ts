@@ -17,6 +17,10 @@ test('service levels and phases are shown as text, and fit a phone', async (t) =
     p99: '443 ms',
   };
   run.serviceLevels = sampleLevels(2);
+  run.summary = {
+    text: `impact  <img> ${'wide '.repeat(20)}`,
+    highlights: [{ name: 'saturated', text: 's1 is 100 % busy' }],
+  };
   run.faults[0] = {
     ...run.faults[0],
     impact: {
@@ -31,6 +35,8 @@ test('service levels and phases are shown as text, and fit a phone', async (t) =
   const text = (selector: string) => page.locator(selector).innerText();
 
   assert.match(await text('.story .levels'), /Latency\s+p50 3.1 ms · p99 12.7 ms/);
+  assert.match(await text('.story .levels'), /Saturated\s+s1 is 100.% busy/);
+  assert.match(await text('.summary-text'), /^impact {2}<img> wide/);
   assert.match(await text('.story .faults'), /latency did not return/);
   assert.match(await text('.panels .levels'), /Losses\s+2 failed: <img>\n1 timed out/);
   assert.match(

@@ -2,6 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { RunData } from '../src/data.ts';
 import { GOOD, SLOW } from '../src/panels/charts/grades.ts';
+import { lanesChart } from '../src/panels/charts/lanes.ts';
+import { latencyChart } from '../src/panels/charts/latency.ts';
+import { statusChart } from '../src/panels/charts/statuses.ts';
 import { windowsOf } from '../src/panels/charts/windows.ts';
 import type { Run } from '../src/run.ts';
 import { outageCharts } from '../src/service-levels/charts.ts';
@@ -26,6 +29,40 @@ test('an operation counts at its scheduled time, and is slow if it took long sin
     [...counts[grade].keys()].filter((at) => counts[grade][at] > 0).map((at) => at * length);
   assert.deepEqual(starts(GOOD), [0]);
   assert.deepEqual(starts(SLOW), [50_000, 500_000]);
+});
+
+/** Runs 200 operations a second for 10 s, and one that is cut off in the recovery phase. */
+function steadyRun(): Run {
+  const from = Array.from({ length: 2_001 }, (_, row) => row * 5_000);
+  return {
+    data: { figures: { warmUp: 1e6 }, measured: 10e6, end: 12e6, leaders: [], faults: [] },
+    operations: {
+      rows: from.length,
+      from,
+      waited: from.map(() => 0),
+      took: from.map(() => 100),
+      state: from.map((time) => (time < 10e6 ? 0 : 5)),
+    },
+  } as unknown as Run;
+}
+
+test('the chart of operations shows the same rate at every zoom', () => {
+  const chart = statusChart(steadyRun());
+  for (const to of [1e6, 10e6, 50e6]) assert.equal(Math.round(chart.range(0, to)[1]), 216);
+});
+
+test('operations that occur only outside the measured time are counted with their phase', () => {
+  assert.deepEqual(
+    latencyChart(steadyRun()).marks?.map(({ text }) => text),
+    ['1\u202f800 ok', '1 cut off in the recovery phase'],
+  );
+});
+
+test('the warm-up and the recovery phase are labelled, and named in the title of their lane', () => {
+  const chart = lanesChart(steadyRun());
+  assert.equal(chart?.title, 'Phases');
+  assert.equal(chart?.describe(500_000, 0), 'warm-up');
+  assert.equal(chart?.describe(11e6, 0), 'recovery phase');
 });
 
 test('the chart of outages has the worst subjects, and counts the others', () => {

@@ -1,4 +1,5 @@
 import { Fragment } from 'preact';
+import { sentence } from '../panels/words.ts';
 import type { MeasurementsData } from './data.ts';
 
 /** The rows that a system words itself: its figures, and then those that consist of sentences. */
@@ -10,7 +11,7 @@ export function MeasuredRows({ of }: { of: MeasurementsData }) {
     <dl class="figures measured-rows">
       {rows.map(({ name, items, hasSentences }, index) => (
         <Fragment key={index}>
-          <dt>{name[0].toUpperCase() + name.slice(1)}</dt>
+          <dt>{sentence(name)}</dt>
           {hasSentences ? (
             items.map((sentence) => (
               <dd key={sentence} class="remark">

@@ -1,6 +1,6 @@
 import type { CheckData, RunData, Verdict } from '../data.ts';
 import { expectation } from '../expectation.ts';
-import { counted } from './words.ts';
+import { counted, sentence } from './words.ts';
 
 const MARKS: Record<Verdict, string> = { violation: '✗', undecided: '?', pass: '✓' };
 const ORDER = Object.keys(MARKS);
@@ -16,7 +16,7 @@ export function Checks({ data }: { data: RunData }) {
   return (
     <section aria-labelledby="checks">
       <h2 id="checks">Checks</h2>
-      {expected !== '' && <p>{`${expected[0].toUpperCase()}${expected.slice(1)}.`}</p>}
+      {expected !== '' && <p>{`${sentence(expected)}.`}</p>}
       <ul class="checks">
         {sorted.map((check) => (
           <Check

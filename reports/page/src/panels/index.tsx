@@ -14,6 +14,7 @@ import { Faults } from './faults.tsx';
 import { Parts } from './parts.tsx';
 import { Scenario } from './scenario.tsx';
 import { type Filter, NO_FILTER } from './search.ts';
+import { Summary } from './summary.tsx';
 
 interface Props {
   run: Run;
@@ -100,6 +101,7 @@ function All({ run, view, program = '' }: Props) {
         };
         return (
           <>
+            <Summary text={run.data.summary?.text} />
             {run.data.serviceLevels && <Availability levels={run.data.serviceLevels} />}
             <Faults run={run} show={show} />
             <div class="columns">

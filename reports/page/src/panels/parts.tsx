@@ -9,6 +9,7 @@ export function Parts({ data, charts }: { data: RunData; charts: number }) {
     ['chosen', 'Chosen event', true],
     ['events', 'All events', true],
     ['charts', 'Charts', charts > 0],
+    ['summary', 'Summary', Boolean(data.summary?.text)],
     ['availability', 'Availability', Boolean(data.serviceLevels)],
     ['faults', 'Faults', data.faults.length > 0],
     ['checks', 'Checks', data.checks.length > 0],

@@ -104,3 +104,8 @@ const WHY_LOST: Record<string, string> = {
 export function whyLost(why: string): string {
   return WHY_LOST[why] ?? why;
 }
+
+/** Capitalises the first letter. */
+export function sentence(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}

@@ -5,10 +5,11 @@ import type { RowData, ServiceLevelData } from './data.ts';
 
 /** Named rows of figures or sentences. */
 export function Rows({ of: rows }: { of: RowData[] }) {
+  if (rows.length === 0) return null;
   return (
     <dl class="figures levels">
-      {rows.map(({ name, items, isList }) => (
-        <Fragment key={name}>
+      {rows.map(({ name, items, isList }, row) => (
+        <Fragment key={row}>
           <dt>{name}</dt>
           <dd>
             {items.map((item, index) =>

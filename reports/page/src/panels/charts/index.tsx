@@ -16,6 +16,7 @@ import { lanesChart } from './lanes.ts';
 import { latencyChart } from './latency.ts';
 import { outcomesChart } from './outcomes.ts';
 import { Plot } from './plot.tsx';
+import { withRecoveryNote } from './recovery-note.ts';
 import { curveChart, heatChart } from './servers.ts';
 import { statusChart } from './statuses.ts';
 import { Steps } from './steps.ts';
@@ -87,17 +88,20 @@ function chartsByTopic(run: Run) {
         ]
       : [];
   const lanes = lanesChart(run);
+  const noted = (chart: Chart) => withRecoveryNote(chart, run.data.measured);
   return {
     success: success?.due.some((due) => due > 0)
-      ? [successChart(success, run.data.measured, run.data.serviceLevels?.objective?.text)]
+      ? [successChart(success, run.data.measured, run.data.serviceLevels?.objective?.text)].map(
+          noted,
+        )
       : [],
     business:
       success && outcomes.length > 0
-        ? [outcomesChart(outcomes, new Steps(success.window, run.data.measured))]
+        ? [outcomesChart(outcomes, new Steps(success.window, run.data.measured))].map(noted)
         : [],
-    clients: run.operations.rows > 0 ? [latencyChart(run), statusChart(run)] : counted,
-    curves: curves.map((curve) => curveChart(curve, steps)),
-    maps: maps.map((map) => heatChart(map, steps)),
+    clients: run.operations.rows > 0 ? [latencyChart(run), statusChart(run)] : counted.map(noted),
+    curves: curves.map((curve) => noted(curveChart(curve, steps))),
+    maps: maps.map((map) => noted(heatChart(map, steps))),
     lanes: lanes ? [lanes] : [],
   };
 }

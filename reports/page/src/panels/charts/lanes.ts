@@ -1,7 +1,7 @@
 import { faultText } from '../../event-text.ts';
 import type { Run } from '../../run.ts';
 import { tracksOf } from '../../tracks.ts';
-import { nodeName } from '../words.ts';
+import { nodeName, sentence } from '../words.ts';
 import type { Chart } from './chart.ts';
 import type { PlotArea } from './plot-area.ts';
 
@@ -21,7 +21,7 @@ const MAX_LABELLED_LANES = 9;
 const HIGH = 19;
 const LOW = 7;
 
-/** Charts the leaders and the active faults as lanes. */
+/** Charts the leaders, the active faults, the warm-up and the recovery phase as lanes. */
 export function lanesChart(run: Run): Chart | null {
   const leaders = run.data.leaders.map(({ node, term, from, to }): Span => {
     const short = nodeName(run, node);
@@ -35,17 +35,15 @@ export function lanesChart(run: Run): Chart | null {
       const to = Math.min(fault.to, run.data.end);
       return { from, to, text: faultText(fault).slice(0, 200), short: kind, event, light: false };
     });
-  const lanes = [...tracksOf(leaders), ...tracksOf([...warmUpOf(run), ...faults])];
+  const phases = phasesOf(run);
+  const lanes = [...tracksOf(leaders), ...tracksOf([...phases, ...faults])];
   if (lanes.length === 0) return null;
-  const withoutLeaders = faults.length === 0 ? 'Warm-up' : 'Faults';
+  const topics = Object.entries({ leaders, faults, phases })
+    .filter(([, spans]) => spans.length > 0)
+    .map(([topic]) => topic);
   const high = lanes.length > MAX_LABELLED_LANES ? LOW : HIGH;
   return {
-    title:
-      leaders.length === 0
-        ? withoutLeaders
-        : faults.length === 0
-          ? 'Leaders'
-          : 'Leaders and faults',
+    title: sentence(new Intl.ListFormat('en-GB').format(topics)),
     height: lanes.length * high + 2,
     fixedHeight: true,
     range: () => [0, 1],
@@ -75,9 +73,14 @@ function leadership({ data }: Run, term: number): string {
   return term === 0 && words === LEADS_TERM ? 'leads' : `${words} ${term}`;
 }
 
-function warmUpOf({ data }: Run): Span[] {
-  const to = data.figures.warmUp;
-  return to ? [{ from: 0, to, text: 'warm-up', short: '', event: 0, light: true }] : [];
+/** Returns the warm-up and the recovery phase, unless they are too short to be seen. */
+function phasesOf({ data: { figures, measured, end } }: Run): Span[] {
+  return [
+    { from: 0, to: figures.warmUp ?? 0, text: 'warm-up', short: '' },
+    { from: measured, to: end, text: 'recovery phase', short: 'recovery' },
+  ]
+    .filter(({ from, to }) => to - from > measured / 100)
+    .map((phase) => ({ ...phase, event: 0, light: true }));
 }
 
 function paint(area: PlotArea, span: Span, top: number, height: number): void {

@@ -23,20 +23,25 @@ export function latencyChart(run: Run): Chart {
   const most = took.reduce((one, other) => Math.max(one, other), 1);
   const limits = run.data.load?.latencyLimits ?? [];
   const range = decades(least, most, limits);
-  // The counts exclude the warm-up and the recovery phase, as availability does.
-  const counted = grades.filter(
-    (_, row) => due[row] >= (figures.warmUp ?? 0) && (due[row] < measured || measured === end),
-  );
+  // The counts exclude the warm-up and the recovery phase, as availability does, unless a grade
+  // occurs only there.
+  const inWarmUp = (row: number) => due[row] < (figures.warmUp ?? 0);
+  const inRecovery = (row: number) => due[row] >= measured && measured < end;
+  const legend = (grade: number) => {
+    const among = (test: (row: number) => boolean) =>
+      grades.reduce((sum, each, row) => sum + Number(each === grade && test(row)), 0);
+    const counted = among((row) => !inWarmUp(row) && !inRecovery(row));
+    if (counted > 0) return `${count(counted)} ${names[grade]}`;
+    const [early, late] = [among(inWarmUp), among(inRecovery)];
+    const phases = [early > 0 && 'warm-up', late > 0 && 'recovery phase'].filter(Boolean);
+    return `${count(early + late)} ${names[grade]} in the ${phases.join(' and ')}`;
+  };
   return {
     title: 'Latency',
     height: 170,
-    marks: names.flatMap((name, grade) => {
-      const times = counted.reduce((sum, each) => sum + Number(each === grade), 0);
-      const text = times > 0 ? `${count(times)} ${name}` : name;
-      return grades.includes(grade)
-        ? [{ colour: gradeCss(grade), symbol: SYMBOLS[grade], text }]
-        : [];
-    }),
+    marks: [...names.keys()]
+      .filter((grade) => grades.includes(grade))
+      .map((grade) => ({ colour: gradeCss(grade), symbol: SYMBOLS[grade], text: legend(grade) })),
     logarithmic: true,
     limits,
     range: () => range,

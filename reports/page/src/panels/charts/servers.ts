@@ -1,6 +1,7 @@
 import type { CurveData, HeatData, LoadMeasure } from '../../data.ts';
 import { colourOf } from '../../diagram/colours.ts';
 import { short } from '../../time.ts';
+import { sentence } from '../words.ts';
 import type { Chart } from './chart.ts';
 import type { Steps } from './steps.ts';
 
@@ -15,7 +16,7 @@ const DOWN = '#9a9a9a';
 export function curveChart({ measure, whose, values, worst }: CurveData, steps: Steps): Chart {
   const most = Math.max(1, ...values, ...worst.flatMap((server) => server.values));
   return {
-    title: capital(measure),
+    title: sentence(measure),
     height: 60,
     key: [
       { text: whose, colour: 'var(--leader)' },
@@ -46,7 +47,7 @@ export function heatChart({ measure, caption, bounds, rows }: HeatData, steps: S
   const words = (row: number, time: number) =>
     `${rows[row].name} ${steps.at(down[row], time) ? 'down' : print(measure, steps.at(rows[row].values, time))}`;
   return {
-    title: capital(caption),
+    title: sentence(caption),
     height: Math.min(200, rows.length * 18),
     key: [
       ...uppers.map((upper, shade) => ({
@@ -95,8 +96,4 @@ export function heatChart({ measure, caption, bounds, rows }: HeatData, steps: S
 function print(measure: LoadMeasure, value: number | undefined): string {
   if (value === undefined) return '–';
   return measure === 'utilisation' ? `${Math.round(100 * value)} %` : short(value);
-}
-
-function capital(text: string): string {
-  return text[0].toUpperCase() + text.slice(1);
 }

@@ -1,11 +1,11 @@
 import type { Run } from '../../run.ts';
-import { duration } from '../../time.ts';
+import { duration, short } from '../../time.ts';
 import { count } from '../words.ts';
 import type { Chart } from './chart.ts';
 import { gradeColour, gradeNames, gradesOf } from './grades.ts';
 import { type Windows, windowsOf } from './windows.ts';
 
-/** Charts the operations at their scheduled time, stacked by grade. */
+/** Charts the rate of operations at their scheduled time, stacked by grade. */
 export function statusChart(run: Run): Chart {
   const grades = gradesOf(run);
   let last: { from: number; to: number; windows: Windows } | undefined;
@@ -16,14 +16,14 @@ export function statusChart(run: Run): Chart {
     return last.windows;
   };
   return {
-    title: 'Outcomes, by scheduled time',
+    title: 'Operations per second, by scheduled time',
     height: 90,
     range(from, to) {
-      const { counts } = windows(from, to);
+      const { length, counts } = windows(from, to);
       const totals = counts[0].map((_, at) => counts.reduce((sum, each) => sum + each[at], 0));
-      return [0, Math.max(1, ...totals) * 1.08];
+      return [0, perSecond(Math.max(1, ...totals), length) * 1.08];
     },
-    label: (value) => (Number.isInteger(value) ? count(value) : ''),
+    label: short,
     paint(area) {
       const { length, from, counts } = windows(area.from, area.to);
       for (let window = 0; window < counts[0].length; window++) {
@@ -31,9 +31,15 @@ export function statusChart(run: Run): Chart {
         let below = 0;
         counts.forEach((each, grade) => {
           if (each[window] === 0) return;
-          const top = area.y(below + each[window]);
+          const top = area.y(perSecond(below + each[window], length));
           const colour = gradeColour(area.colours, grade);
-          area.box(start, start + length * 0.9, top, area.y(below) - top, colour);
+          area.box(
+            start,
+            start + length * 0.9,
+            top,
+            area.y(perSecond(below, length)) - top,
+            colour,
+          );
           below += each[window];
         });
       }
@@ -49,4 +55,8 @@ export function statusChart(run: Run): Chart {
       return `${parts.join(' · ') || 'none'} in ${duration(length)}`;
     },
   };
+}
+
+function perSecond(operations: number, micros: number): number {
+  return (operations * 1e6) / micros;
 }

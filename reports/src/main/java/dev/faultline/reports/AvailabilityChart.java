@@ -148,7 +148,11 @@ final class AvailabilityChart {
                 + NumberFormats.percent(result.availability().share(), Rounding.DOWN)
                 + ", "
                 + slowShare()
-                + worst.map(CheckedLimit::inWords).orElseGet(this::outagesInWords));
+                + worst.map(CheckedLimit::inWords).orElseGet(this::dipOrOutages));
+  }
+
+  private String dipOrOutages() {
+    return DominantDip.inWords(result).orElseGet(this::outagesInWords);
   }
 
   /** Keeps a title with a high availability from hiding that many successes were slow. */

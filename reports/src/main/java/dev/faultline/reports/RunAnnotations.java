@@ -182,7 +182,7 @@ record RunAnnotations(
     }
     spans.addAll(leaderSpans());
     for (SubjectOutage outage : outages.total()) {
-      String length = NumberFormats.scaledDuration(outage.length());
+      String length = NumberFormats.duration(outage.length());
       spans.add(span(SpanType.OUTAGE, "", length, outage.from(), outage.to()));
     }
     OutageGroup.of(outages.partial()).stream()

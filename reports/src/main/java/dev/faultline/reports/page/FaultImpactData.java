@@ -85,11 +85,13 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
                         time("detected", impact.detect()),
                         impact.sharesDip() ? "" : time("recovered", impact.recover()),
                         count(levels.slow(impact.fault().from(), impact.until()), "slow"),
-                        count(impact.lost(), lost),
-                        count(impact.executedTwice().orElse(0L), "executed twice"),
+                        NumberFormats.count(impact.lost()) + " " + lost,
+                        impact
+                            .executedTwice()
+                            .map(twice -> NumberFormats.count(twice) + " executed twice")
+                            .orElse(""),
                         impact
                             .writesLost()
-                            .filter(writes -> writes > 0)
                             .map(writes ->
                                 NumberFormats.count(writes, "acknowledged write") + " lost")
                             .orElse(""),
@@ -111,8 +113,24 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
             == 1;
     String share = (isOne ? "" : "a mean of ") + extent.shareInWords();
     return NumberFormats.duration(extent.nanos())
-        + " of outage"
+        + " of "
+        + wholeOutage(impact, extent, levels)
         + (extent.isPartial() ? " for " + share + " of the load" : "");
+  }
+
+  /** Names the length of an outage that extends beyond the fault's impact period. */
+  private static String wholeOutage(FaultImpact impact, OutageExtent extent, ServiceLevels levels) {
+    long from = impact.outages().getFirst().from();
+    long to = impact.outages().getLast().to();
+    List<Long> lengths =
+        levels.outageSpans().stream()
+            .filter(span -> span.from() < to && span.to() > from)
+            .map(span -> span.to() - span.from())
+            .toList();
+    String whole = NumberFormats.duration(lengths.stream().mapToLong(Long::longValue).sum());
+    return lengths.size() != 1 || whole.equals(NumberFormats.duration(extent.nanos()))
+        ? "outage"
+        : "the " + whole + " outage";
   }
 
   private static Optional<String> budgetUse(ErrorBudget budget, FaultImpact impact) {

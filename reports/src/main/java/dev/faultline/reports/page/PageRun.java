@@ -7,6 +7,7 @@ import dev.faultline.reports.story.Story;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * The input for one run on the report page.
@@ -21,6 +22,7 @@ import java.util.Map;
  * @param names the display names of its nodes
  * @param tiers the tier of each server, in a system that has several
  * @param problems what went wrong although no check was violated
+ * @param summary lazy, because it may need a second simulation
  */
 public record PageRun(
     String label,
@@ -34,8 +36,9 @@ public record PageRun(
     ChartThresholds limits,
     NodeNames names,
     Map<NodeId, String> tiers,
-    UncheckedProblems problems) {
-  /** Creates a run without threshold lines, display names of nodes, and server tiers. */
+    UncheckedProblems problems,
+    Supplier<TerminalSummary> summary) {
+  /** Creates a run without threshold lines, display names of nodes, server tiers and summary. */
   public PageRun(
       String label,
       String program,
@@ -57,7 +60,8 @@ public record PageRun(
         ChartThresholds.NONE,
         NodeNames.NONE,
         Map.of(),
-        UncheckedProblems.NONE);
+        UncheckedProblems.NONE,
+        () -> TerminalSummary.NONE);
   }
 
   /** Returns a copy with another label. */
@@ -74,6 +78,7 @@ public record PageRun(
         limits,
         names,
         tiers,
-        problems);
+        problems,
+        summary);
   }
 }

@@ -36,6 +36,7 @@ public record ReportPageData(int format, String program, String title) {
       String stack,
       List<String> notes,
       Figures figures,
+      TerminalSummary summary,
       Optional<ServiceLevelData> serviceLevels,
       List<Node> nodes,
       List<Fault> faults,

@@ -3,6 +3,7 @@ package dev.faultline.reports.page;
 import static dev.faultline.reports.page.ReportPageData.micros;
 
 import dev.faultline.check.CheckResult;
+import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultRule;
@@ -17,6 +18,7 @@ import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.CrashDataLossDescriber;
+import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.reports.story.FaultStartEventFinder;
 import dev.faultline.reports.story.NodeLogExcerpt;
 import dev.faultline.reports.story.PartitionSideFinder;
@@ -97,6 +99,7 @@ final class RunPageDataBuilder {
         story.stack(),
         notes(selection),
         figures(),
+        hasServiceLevels ? run.summary().get() : TerminalSummary.NONE,
         hasServiceLevels ? ServiceLevelData.ifAny(result) : Optional.empty(),
         nodes.nodes(),
         faults(hasServiceLevels ? FaultImpactData.of(result) : Map.of()),
@@ -281,9 +284,9 @@ final class RunPageDataBuilder {
 
   private String words(Recording.Stop stop) {
     return stop.node()
-        + " lost "
+        + " discarded "
         + Stream.of(
-                CrashDataLossDescriber.writes(recording, stop.writes()),
+                CrashDataLossDescriber.diskWrites(stop.writes()),
                 CrashDataLossDescriber.messages(stop.unhandled()))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(" and "));
@@ -308,6 +311,11 @@ final class RunPageDataBuilder {
 
   /** Returns the message of the check's first violation, or else the check's own explanation. */
   private String why(CheckResult check) {
+    if (check.verdict() == Verdict.PASS && check.name().equals(ExplanationBuilder.LIVENESS)) {
+      // The check's own time counts from the end of the fault phase, and reads like a fault's
+      // time to recover.
+      return "the system was making progress at the end of the run";
+    }
     return result.violations().stream()
         .filter(violation -> violation.check().equals(check.name()))
         .map(Violation::message)

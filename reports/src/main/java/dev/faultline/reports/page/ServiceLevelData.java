@@ -110,15 +110,10 @@ record ServiceLevelData(
           figures("Availability", List.of(percent(availability.share()))),
           figures("Operations", outcomes()),
           list(OPEN_AT_END, 2 * openAtEnd > lost() ? whyOpenIsLost() : List.of()),
-          figures(
-              "Warm-up",
-              warmUp == 0
-                  ? List.of()
-                  : List.of(NumberFormats.duration(warmUp) + ", not in the figures")),
           figures("Refused", unlessZero(refused, " more, by the business")),
           figures("Latency", result.latency().map(this::latency).orElse(List.of())),
           list("Outages", levels.measuresOutages() ? outages(1) : List.of()),
-          list("Closed loop", new ServiceLevelFormatter(result).closedLoop().stream().toList()),
+          list("Closed loop", texts.closedLoop().stream().toList()),
           list(
               "Degraded",
               DegradedPeriod.of(levels, warmUp).map(DegradedPeriod::inWords).stream().toList()),
@@ -234,12 +229,20 @@ record ServiceLevelData(
       Stream.concat(
               groups.stream().limit(shown), groups.stream().filter(OutageGroup::isTotal).limit(1))
           .distinct()
-          .forEach(group -> items.add(group.inWords()));
+          .forEach(group -> items.add(group.inWords() + waiting(group)));
       long others = (long) groups.size() - items.size();
       if (others > 0) {
         items.add("and " + NumberFormats.count(others, "more outage"));
       }
       return items;
+    }
+
+    /** Explains an outage that does not lower the availability. */
+    private String waiting(OutageGroup outage) {
+      return levels.lost(outage.from(), outage.to()) == 0
+              && levels.slow(outage.from(), outage.to()) > 0
+          ? "; operations waited, and succeeded late"
+          : "";
     }
 
     private Optional<String> resolution() {

@@ -2,7 +2,7 @@ package dev.faultline.reports.story;
 
 import dev.faultline.recording.Recording;
 
-/** Describes what a stopped server lost, as a phrase that follows the word "lost" or "losing". */
+/** Describes what a stopped server lost, as a phrase that follows a verb such as "lost". */
 public class CrashDataLossDescriber {
   CrashDataLossDescriber() {}
 
@@ -16,6 +16,14 @@ public class CrashDataLossDescriber {
     return recording.hasPrograms()
         ? counted(count, "a file write that was", " file writes that were", " not synced")
         : writes(count);
+  }
+
+  /**
+   * Returns {@code "3 unsynced disk writes"}, or an empty string for 0. Beside the figures of
+   * operations, a bare "write" would be taken for a client's.
+   */
+  public static String diskWrites(long count) {
+    return counted(count, "an unsynced disk write", " unsynced disk writes", "");
   }
 
   /** Returns {@code "3 messages that waited for it"}, or an empty string for 0. */

@@ -7,12 +7,15 @@ import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.metrics.Availability;
+import dev.faultline.reports.DominantDip;
+import dev.faultline.reports.ServiceLevelFormatter;
+import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -22,6 +25,9 @@ import java.util.stream.Stream;
 public class ExplanationBuilder {
   /** The check name that a violation has if a handler never returned. */
   public static final String HANG = "hang";
+
+  /** The name of the check that the system makes progress after the faults. */
+  public static final String LIVENESS = StallExplainer.LIVENESS;
 
   ExplanationBuilder() {}
 
@@ -95,21 +101,54 @@ public class ExplanationBuilder {
       return "No rule was broken, but " + lost.get() + "s were lost";
     }
     Availability availability = account.result().availability();
-    if (availability.due() == 0 || (account.faults().isEmpty() && availability.share() == 1)) {
+    if (availability.due() == 0) {
+      return "No rule was broken";
+    }
+    List<String> impairments = impairments(account);
+    if (impairments.isEmpty() && account.faults().isEmpty() && availability.share() == 1) {
       return "No rule was broken";
     }
     return "No rule was broken; availability was "
         + NumberFormats.percent(availability.share(), Rounding.DOWN)
-        + partialOutage(account).orElse("");
+        + (impairments.isEmpty() ? "" : ", with " + String.join(" and ", impairments));
   }
 
-  /** Mentions a partial outage that is longer than a failover, since availability may hide it. */
-  private static Optional<String> partialOutage(Account account) {
-    return account.outages().partial().stream()
-        .map(SubjectOutage::length)
-        .max(Comparator.naturalOrder())
-        .filter(nanos -> nanos > ProblemThresholds.BRIEF_NANOS)
-        .map(nanos -> ", with a partial outage of " + NumberFormats.duration(nanos));
+  /** Lists what the availability of the whole run may hide. */
+  private static List<String> impairments(Account account) {
+    MeasuredOutages outages = account.outages();
+    List<String> parts = new ArrayList<>();
+    int total = outages.total().size();
+    if (total > 0) {
+      parts.add(
+          (total == 1 ? "an outage of " : NumberFormats.count(total, "outage") + " of up to ")
+              + NumberFormats.duration(longest(outages.total())));
+    }
+    // A shorter one is a failover of one part.
+    if (longest(outages.partial()) > ProblemThresholds.BRIEF_NANOS) {
+      parts.add("a partial outage of " + NumberFormats.duration(longest(outages.partial())));
+    }
+    slowOperations(account, !parts.isEmpty())
+        .or(() -> DominantDip.inWords(account.result()))
+        .ifPresent(parts::add);
+    return parts;
+  }
+
+  private static long longest(List<SubjectOutage> outages) {
+    return outages.stream().mapToLong(SubjectOutage::length).max().orElse(0);
+  }
+
+  /** Counts the slow successes if they outnumber the losses, and explain an outage or are many. */
+  private static Optional<String> slowOperations(Account account, boolean hasOutage) {
+    RunResult result = account.result();
+    Availability availability = result.availability();
+    long slow = new ServiceLevelFormatter(result).slow();
+    // Without faults, only the start-up misses the default objective.
+    boolean areMany =
+        (!account.faults().isEmpty() || result.traffic().serviceLevels().objective().isStated())
+            && (double) slow > ProblemThresholds.NOTABLE_SHARE * (double) availability.due();
+    return slow > availability.due() - availability.succeeded() && (hasOutage || areMany)
+        ? Optional.of(NumberFormats.count(slow, "slow operation"))
+        : Optional.empty();
   }
 
   private static String whyUndecided(RunResult result) {

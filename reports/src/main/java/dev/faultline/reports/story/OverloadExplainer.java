@@ -6,6 +6,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.recording.Recording;
+import dev.faultline.reports.DominantDip;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
@@ -104,11 +105,17 @@ final class OverloadExplainer {
   private Story story(String reason) {
     return new Story(
         Story.Opening.LOAD,
-        ViolationMessageTimeEditor.rounded(violation.message()),
+        ViolationMessageTimeEditor.rounded(violation.message()) + dip(),
         reason,
         "",
         builder.steps(),
         Story.Picture.of(new TreeSet<>(), List.of(), account.faults()));
+  }
+
+  private String dip() {
+    return violation.check().startsWith(StallExplainer.LATENCY)
+        ? ""
+        : DominantDip.inWords(result).map("; "::concat).orElse("");
   }
 
   /** Describes the performance in the time window halfway to the first fault, as a baseline. */

@@ -21,6 +21,17 @@ public sealed interface Expectation {
     return false;
   }
 
+  /** Returns this expectation in scenario syntax. */
+  @API(status = API.Status.INTERNAL)
+  default String inWords() {
+    return switch (this) {
+      case Pass pass -> "pass";
+      case Undecided undecided -> "undecided";
+      case Broken(Optional<String> check) ->
+          check.map(name -> "violation: " + name).orElse("violation");
+    };
+  }
+
   /** All checks were evaluated and passed. */
   record Pass() implements Expectation {
     @Override

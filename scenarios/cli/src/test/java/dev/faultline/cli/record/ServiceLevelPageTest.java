@@ -2,6 +2,9 @@ package dev.faultline.cli.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.reports.DominantDip;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.story.Story;
 import java.util.List;
@@ -20,6 +23,23 @@ class ServiceLevelPageTest {
       network: { regions: { east: [n1, n2, n3, c1, c2], west: [c3] } }
       workload: { service: kv, clients: 3, rate: 30/s, open: unlimited, timeout: %s }
       faults: [{ at: 4s, for: 8s, partition: [[c3], [n1, n2, n3, c1, c2]] }]
+      """;
+
+  private static final String OVERLOADED =
+      """
+      duration: 5s
+      measure: { from: 1s }
+      system: { protocol: balancer, nodes: 1, config: { queue: 5 } }
+      workload: { clients: 2, rate: 150/s, work: 10ms }
+      """;
+
+  /** The coordinator is paused for less than the timeout. */
+  private static final String PAUSED =
+      """
+      duration: 8s
+      system: { protocol: two-phase-commit, nodes: 3 }
+      workload: { service: txn, clients: 2, rate: 30/s, open: unlimited, timeout: 10s, keys: { count: 2000 } }
+      faults: [{ at: 2s, for: 2s, pause: { target: n1 } }]
       """;
 
   private static final String WAITING = CUT_OFF.formatted("20s");
@@ -138,12 +158,94 @@ class ServiceLevelPageTest {
     JsonNode run = JsonMapper.shared().readTree(PackedRun.ofFinding(told.page(), 1).json());
 
     assertThat(run.get("serviceLevels").isNull()).isTrue();
+    assertThat(run.at("/summary/text").asString()).isEmpty();
     assertThat(run.get("faults")).isNotEmpty().allMatch(fault -> fault.get("impact").isNull());
     assertThat(run.at("/load/success/good")).isEqualTo(run.at("/load/success/succeeded"));
   }
 
+  @Test
+  void thePageHasEveryRowOfTheTerminalSummary() {
+    Told told = Told.text(OVERLOADED);
+    JsonNode summary = page(told).get("summary");
+    List<String> printed =
+        RunSummaryFormatter.of(told.run(), new Ink(false, true))
+            .lines()
+            .map(String::strip)
+            .dropWhile(line -> !line.isEmpty())
+            .skip(1)
+            .toList();
+
+    assertThat(summary.get("text").asString().lines().map(String::strip))
+        .containsExactlyElementsOf(printed);
+    assertThat(summary.get("highlights"))
+        .extracting(row -> row.get("name").asString())
+        .contains("saturated", "warm-up");
+  }
+
+  @Test
+  void aTotalOutageWithoutLossesIsInTheHeadlineWithItsSlowOperations() {
+    JsonNode run = page(PAUSED);
+
+    assertThat(run.get("headline").asString())
+        .matches(".*100 %, with an outage of [\\d.]+ s and \\d+ slow operations");
+    assertThat(row(run, "summary", "Outages").getFirst()).endsWith("waited, and succeeded late");
+  }
+
+  @Test
+  void aFailoverSaysThatItLostNoWrite() {
+    JsonNode run =
+        page(
+            """
+            duration: 10s
+            system: { protocol: primary-backup }
+            workload: { service: kv, clients: 2, rate: 20/s, open: unlimited }
+            faults: [{ at: 3s, crash: { target: n1 } }]
+            """);
+
+    assertThat(run.at("/faults/0/impact/lines/0").asString())
+        .contains(", 0 acknowledged writes lost");
+  }
+
+  @Test
+  void anErrorRateIsInTheHeadlineWithItsPeriod() {
+    Told told = Told.library("balancer/ejection-cascade");
+
+    assertThat(told.story().headline()).matches(".*; 7\\d[.\\d]* % lost from [78][.\\d]* s on");
+  }
+
+  @Test
+  void lossesThatAreSpreadOverTheRunOrBelongToAnOutageAreNoDip() {
+    assertThat(DominantDip.inWords(Told.text(OVERLOADED).run().result())).isEmpty();
+    assertThat(DominantDip.inWords(Told.text(TIMING_OUT).run().result())).isEmpty();
+  }
+
+  @Test
+  void aFaultThatHasPartOfAnOutageNamesItsWholeLength() {
+    JsonNode run =
+        page(
+            PAUSED.replace(
+                "faults: [", "faults: [{ at: 3s, for: 500ms, pause: { target: n2 } }, "));
+
+    assertThat(run.at("/faults/1/impact/lines/0").asString())
+        .containsPattern(" of the 2[.\\d]* s outage");
+  }
+
+  @Test
+  void aPassedLivenessCheckMentionsNoFaults() {
+    JsonNode run = page(PAUSED.replaceAll("faults:.*", ""));
+
+    assertThat(run.get("checks"))
+        .filteredOn(check -> check.get("name").asString().equals("liveness"))
+        .extracting(check -> check.get("why").asString())
+        .containsExactly("the system was making progress at the end of the run");
+  }
+
+  private static JsonNode page(Told told) {
+    return JsonMapper.shared().readTree(PackedRun.of(told.page(), 1).json());
+  }
+
   private static JsonNode page(String scenario) {
-    return JsonMapper.shared().readTree(PackedRun.of(Told.text(scenario).page(), 1).json());
+    return page(Told.text(scenario));
   }
 
   private static List<String> details(JsonNode run, String name) {

@@ -1,5 +1,6 @@
 package dev.faultline.cli.record;
 
+import dev.faultline.cli.terminal.RunSummaryFormatter;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.recording.Recording;
@@ -46,7 +47,8 @@ public class ReportPageDataAssembler {
         ChartThresholds.of(scenario.thresholds()),
         run.names(),
         tiers(recorded.prepared().deployment().groups()),
-        run.uncheckedProblems());
+        run.uncheckedProblems(),
+        () -> RunSummaryFormatter.forPage(run));
   }
 
   /** Returns the page of a run, preparing its scenario again. */

@@ -58,12 +58,7 @@ public final class ResultJson {
 
   /** Returns an expectation in scenario syntax. */
   public static String words(Expectation expectation) {
-    return switch (expectation) {
-      case Expectation.Pass pass -> "pass";
-      case Expectation.Undecided undecided -> "undecided";
-      case Expectation.Broken(Optional<String> check) ->
-          check.map(name -> "violation: " + name).orElse("violation");
-    };
+    return expectation.inWords();
   }
 
   private void write(String version, String replay) {

@@ -3,7 +3,6 @@ package dev.faultline.cli.terminal;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.terminal.RunSummaryPlugin.Position;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.FingerprintFormat;
@@ -15,6 +14,7 @@ import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.WindowedThreshold;
 import dev.faultline.reports.WorstSloGateMeasurement;
+import dev.faultline.reports.page.TerminalSummary;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.PluginLoader;
@@ -37,6 +37,7 @@ public final class RunSummaryFormatter {
   private final RunResult result;
   private final UncheckedProblems problems;
   private final Rows rows;
+  private final List<TerminalSummary.Highlight> highlights = new ArrayList<>();
 
   private RunSummaryFormatter(Ink ink, CompletedRun run) {
     this.ink = ink;
@@ -48,21 +49,35 @@ public final class RunSummaryFormatter {
 
   public static String of(CompletedRun run, Ink ink) {
     RunSummaryFormatter summary = new RunSummaryFormatter(ink, run);
+    new RunSummaryHeader(run, summary.problems, ink).write(summary.rows);
     summary.write();
     return summary.rows.toString();
   }
 
+  /** Returns the summary without its header, whose wall time would make pages of a seed differ. */
+  public static TerminalSummary forPage(CompletedRun run) {
+    RunSummaryFormatter summary = new RunSummaryFormatter(new Ink(false, true), run);
+    summary.write();
+    return new TerminalSummary(
+        summary.rows.toString().stripTrailing().stripIndent().stripLeading(), summary.highlights);
+  }
+
+  /** Adds a row that the report page repeats on its first screen. */
+  private void highlight(String name, String words) {
+    rows.row(name, words);
+    highlights.add(new TerminalSummary.Highlight(name, words));
+  }
+
   private void write() {
-    new RunSummaryHeader(run, problems, ink).write(rows);
     if (!(run.scenario().expect() instanceof Expectation.Pass)) {
-      rows.row("expected", ResultJson.words(run.scenario().expect()));
+      rows.row("expected", run.scenario().expect().inWords());
     }
     new ViolationPrinter(rows, result.violations()).write();
     rows.gap();
     UncheckedProblemPrinter.write(rows, problems);
     familyRows(Position.AFTER_PROBLEMS);
     undecided();
-    run.timeoutWarning().ifPresent(words -> rows.row("warning", words));
+    run.timeoutWarning().ifPresent(words -> highlight("warning", words));
     familyRows(Position.BEFORE_OPERATIONS);
     operations();
     if (!result.endedInWarmUp()) {
@@ -133,12 +148,12 @@ public final class RunSummaryFormatter {
         .ifPresent(writes -> total("data loss", symptoms.writesLost(), writes.noun(), " lost"));
     ClientLoadWarnings.saturation(run)
         .ifPresentOrElse(
-            words -> rows.row("saturated", words),
+            words -> highlight("saturated", words),
             () ->
-                ClientLoadWarnings.warning(result).ifPresent(words -> rows.row("clients", words)));
-    ClientLoadWarnings.closedLoop(result).ifPresent(words -> rows.row("clients", words));
+                ClientLoadWarnings.warning(result).ifPresent(words -> highlight("clients", words)));
+    ClientLoadWarnings.closedLoop(result).ifPresent(words -> highlight("clients", words));
     ClientSessionCountFormatter.of(result).ifPresent(words -> rows.row("sessions", words));
-    WarmUpFormatter.of(result).ifPresent(words -> rows.row("warm-up", words));
+    WarmUpFormatter.of(result).ifPresent(words -> highlight("warm-up", words));
     result
         .latency()
         .ifPresent(latency -> rows.row("latency", mean() + latency(latency) + ofSuccesses()));

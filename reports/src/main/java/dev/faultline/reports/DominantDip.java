@@ -1,0 +1,57 @@
+package dev.faultline.reports;
+
+import dev.faultline.figures.MetricReportSection;
+import dev.faultline.servicelevel.DegradedPeriod;
+import dev.faultline.servicelevel.Dip;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The period with a raised error rate that has most of a run's losses. A title needs it, because
+ * neither the availability of the whole run nor its outages show such a period.
+ */
+public final class DominantDip {
+  private DominantDip() {}
+
+  /**
+   * Returns {@code 76 % lost from 8 s on}; empty if the losses are spread over the run, or mostly
+   * belong to outages.
+   */
+  public static Optional<String> inWords(RunResult result) {
+    ServiceLevels levels = result.traffic().serviceLevels();
+    long warmUp = result.readings().period().from();
+    long all = levels.lost(warmUp, Long.MAX_VALUE);
+    Stream<Dip> withoutFaults =
+        DegradedPeriod.of(levels, warmUp).stream()
+            .map(period -> new Dip(period.from(), period.to(), false, 0));
+    return Stream.concat(withoutFaults, levels.dips().stream())
+        .filter(dip -> dip.to() > warmUp)
+        .filter(dip -> 2 * lostOutsideOutages(levels, Math.max(warmUp, dip.from()), dip.to()) > all)
+        .findFirst()
+        .map(dip -> inWords(result, Math.max(warmUp, dip.from()), dip.to()));
+  }
+
+  private static long lostOutsideOutages(ServiceLevels levels, long from, long to) {
+    return levels.lost(from, to)
+        - levels.outageSpans().stream()
+            .filter(outage -> outage.from() < to && outage.to() > from)
+            .mapToLong(
+                outage -> levels.lost(Math.max(from, outage.from()), Math.min(to, outage.to())))
+            .sum();
+  }
+
+  private static String inWords(RunResult result, long from, long to) {
+    ServiceLevels levels = result.traffic().serviceLevels();
+    double lost = (double) levels.lost(from, to);
+    return NumberFormats.percent(lost / (lost + (double) levels.succeeded(from, to)), Rounding.DOWN)
+        + " "
+        + result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS)
+        + (to == Dip.NO_END
+            ? " from " + NumberFormats.stretch(from, from) + " on"
+            : " in " + NumberFormats.stretch(from, to));
+  }
+}
