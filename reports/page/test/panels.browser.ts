@@ -192,7 +192,7 @@ test('a fault is a click away', () =>
   on(DESK, async (page) => {
     await page.locator('.fault-list').getByRole('button', { name: 'crash n1' }).click();
     assert.equal(await heading(page), 'crash n1');
-    assert.match(await page.locator('.chosen').innerText(), /n1 lost 3 writes/);
+    assert.match(await page.locator('.chosen').innerText(), /n1 discarded 3 unsynced/);
     assert.match(await page.locator('.chosen').innerText(), /It is down/);
     assert.match(await page.locator('.stretch span').innerText(), /^0.720 – 0.840 s$/);
     await page.locator('.chosen').getByRole('heading').waitFor();

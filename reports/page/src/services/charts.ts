@@ -18,13 +18,16 @@ export function serviceCharts({ families, end }: RunData, most: number): Chart[]
     .sort((one, other) => lowestShare(one) - lowestShare(other))
     .map((service) => podLane(service, end));
   return [
-    ...chart('Alerts', alertLanes(alerts ?? []), 'alert'),
-    ...chart('Ready pods', pods, 'service').map((each) => ({ ...each, key: POD_KEY })),
+    ...chart('Firing alerts', alertLanes(alerts ?? []), 'alert'),
+    ...chart('Ready pods, as the control plane sees them', pods, 'service').map((each) => ({
+      ...each,
+      key: POD_KEY,
+    })),
   ];
 }
 
 const POD_KEY = [
-  { text: 'ready', colour: 'color-mix(in srgb, var(--leader) 40%, transparent)' },
+  { text: 'ready', colour: 'color-mix(in srgb, var(--value-0) 40%, transparent)' },
   { text: 'not ready', colour: 'color-mix(in srgb, var(--alarm) 40%, transparent)' },
 ];
 
@@ -55,6 +58,7 @@ function podLane({ name, replicas }: ServiceData, end: number): Lane {
       from,
       to: replicas[index + 1]?.[0] ?? end,
       text: `${name}: ${ready} of ${desired} ready`,
+      label: `${ready} of ${desired}`,
       normal: ready / most,
       alarming: Math.max(0, desired - ready) / most,
     })),

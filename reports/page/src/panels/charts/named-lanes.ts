@@ -1,3 +1,4 @@
+import { colourOf } from '../../diagram/colours.ts';
 import type { Chart } from './chart.ts';
 import type { PlotArea } from './plot-area.ts';
 
@@ -11,9 +12,11 @@ export interface LaneBar {
   from: number;
   to: number;
   text: string;
-  /** The share of the lane's height that is grey, from the bottom. */
+  /** A short text that is written on the bar, if it fits. */
+  label?: string;
+  /** The share of the lane's height that is blue, from the bottom. */
   normal?: number;
-  /** The share of the lane's height that has the alarm colour, above the grey part. */
+  /** The share of the lane's height that has the alarm colour, above the blue part. */
   alarming: number;
 }
 
@@ -49,11 +52,13 @@ export function namedLanesChart(title: string, lanes: Lane[]): Chart {
 function paint(area: PlotArea, { name, bars }: Lane, top: number): void {
   const { pen, colours } = area;
   const visible = bars.filter(({ from, to }) => to >= area.from && from <= area.to);
-  // Pale enough for the name to be read on it.
-  pen.globalAlpha = 0.4;
   for (const { from, to, normal = 0, alarming } of visible) {
     const boundary = top + BAR * (1 - normal);
-    area.box(from, to, boundary, BAR * normal, colours.leader);
+    // The bands of faults must not show through, and the bar must be pale enough for its texts.
+    pen.globalAlpha = 1;
+    area.box(from, to, top, BAR, colours.back);
+    pen.globalAlpha = 0.4;
+    area.box(from, to, boundary, BAR * normal, colourOf(colours, 0));
     area.box(from, to, boundary - BAR * alarming, BAR * alarming, colours.alarm);
   }
   pen.globalAlpha = 1;
@@ -62,8 +67,14 @@ function paint(area: PlotArea, { name, bars }: Lane, top: number): void {
   pen.textAlign = 'left';
   pen.textBaseline = 'middle';
   const width = pen.measureText(name).width + 2 * PADDING;
-  const left = nameLeft(area, visible, width);
-  pen.fillText(name, Math.max(area.left, left) + PADDING, top + BAR / 2 + 0.5);
+  const left = Math.max(area.left, nameLeft(area, visible, width));
+  const middle = top + BAR / 2 + 0.5;
+  pen.fillText(name, left + PADDING, middle);
+  for (const { from, to, label = '' } of visible) {
+    const start = Math.max(area.x(from), left + width) + PADDING;
+    const end = Math.min(area.x(to), area.left + area.width);
+    if (start + pen.measureText(label).width < end) pen.fillText(label, start, middle);
+  }
 }
 
 /** Puts a name on the first bar if that is long enough, and otherwise beside it. */

@@ -16,7 +16,7 @@ export function statusChart(run: Run): Chart {
     return last.windows;
   };
   return {
-    title: 'Operations per second, by scheduled time',
+    title: 'Scheduled operations per second',
     height: 90,
     range(from, to) {
       const { length, counts } = windows(from, to);

@@ -3,10 +3,10 @@ package dev.faultline.reports;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.servicelevel.DegradedPeriod;
 import dev.faultline.servicelevel.Dip;
+import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
-import dev.faultline.values.Rounding;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -15,10 +15,13 @@ import java.util.stream.Stream;
  * neither the availability of the whole run nor its outages show such a period.
  */
 public final class DominantDip {
+  /** Times are as precise as those of outages. */
+  private static final long TEN_MILLIS = 10_000_000;
+
   private DominantDip() {}
 
   /**
-   * Returns {@code 76 % lost from 8 s on}; empty if the losses are spread over the run, or mostly
+   * Returns {@code 77 % lost from 8 s on}; empty if the losses are spread over the run, or mostly
    * belong to outages.
    */
   public static Optional<String> inWords(RunResult result) {
@@ -47,11 +50,11 @@ public final class DominantDip {
   private static String inWords(RunResult result, long from, long to) {
     ServiceLevels levels = result.traffic().serviceLevels();
     double lost = (double) levels.lost(from, to);
-    return NumberFormats.percent(lost / (lost + (double) levels.succeeded(from, to)), Rounding.DOWN)
+    return OutageGroup.percent(lost / (lost + (double) levels.succeeded(from, to)))
         + " "
         + result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS)
         + (to == Dip.NO_END
-            ? " from " + NumberFormats.stretch(from, from) + " on"
+            ? " from " + NumberFormats.since(from - from % TEN_MILLIS) + " on"
             : " in " + NumberFormats.stretch(from, to));
   }
 }

@@ -130,7 +130,7 @@ class AvailabilityChartTest {
   void theTitleShowsTheAvailabilityAndThePeriodOfTheLosses() {
     assertThat(texts(Drawn.availability(halfFails(), "raft-calm")))
         .containsExactly(
-            "raft-calm: availability 75 %, 50.1 % lost in 5.03–9.94 s",
+            "raft-calm: availability 75 %, 50 % lost in 5.03–9.94 s",
             "seed 1 · verdict: pass · availability 75 % · no outage");
   }
 
