@@ -110,6 +110,42 @@ class BaselineRunTest {
     assertThat(ErrorBudget.of(result.ending()).orElseThrow().usedWithoutFaults()).isZero();
   }
 
+  /** A last-in, first-out queue serves its oldest requests at once if the load stops. */
+  @Test
+  void theBaselineLosesWhatTheScenarioLosesWithoutFaults() {
+    String yaml =
+        """
+        duration: 20s
+        system: { protocol: balancer, nodes: 1, config: { workers: 1, queue: 40, queuePolicy: lifo } }
+        workload: { clients: 2, rate: 105/s, work: { exponential: { mean: 10ms } }, timeout: 4s }
+        faults: [{ at: 2s, for: 1s, pause: { target: s1 } }]
+        """;
+    ServiceLevels calm = simulation(yaml, "faults=[]").run().traffic().serviceLevels();
+
+    ServiceLevels baseline = simulation(yaml).run().traffic().serviceLevels().baseline();
+
+    assertThat(baseline.failures(0, Long.MAX_VALUE))
+        .isNotEmpty()
+        .isEqualTo(calm.failures(0, Long.MAX_VALUE));
+  }
+
+  @Test
+  void theBaselineEndsWithItsRunThoughOperationsStayOpen() {
+    Simulation run =
+        simulation(
+            CLOSED_LOOP,
+            "system.nodes=1",
+            "network.loss=100%",
+            "workload.timeout=100h",
+            "faults=[{ at: 2s, for: 1s, pause: { target: n1 } }]");
+    ServiceLevels levels = run.run().traffic().serviceLevels();
+    long own = run.progress();
+
+    levels.baseline();
+
+    assertThat(run.progress()).isBetween(own + 1, 3 * own);
+  }
+
   @Test
   void fewOperationsThatHangBeyondTheLimitLeaveTheTimeToRecoverUndecided() {
     assertThat(verdictOfRecovery("< 2s")).isEqualTo(Verdict.UNDECIDED);

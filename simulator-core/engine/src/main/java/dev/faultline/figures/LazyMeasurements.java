@@ -1,6 +1,8 @@
 package dev.faultline.figures;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +12,9 @@ public final class LazyMeasurements {
   private final List<Part> parts;
   private final Optional<WriteMetrics> writes;
   private @Nullable Measurements all;
-  private @Nullable Analysis lastAnalysis;
+
+  /** Never iterated. */
+  private final Map<Class<?>, Analysis> analyses = new HashMap<>();
 
   /**
    * The metrics that the gates {@code writesLost} and {@code executedTwice} limit.
@@ -74,16 +78,16 @@ public final class LazyMeasurements {
   }
 
   /**
-   * Returns an analysis of the run that several gates and outputs need. The last one is kept here,
-   * because the stable records that describe a run cannot get a component for it.
+   * Returns an analysis of the run that several gates and outputs need. The last of each type is
+   * kept here, because the stable records that describe a run cannot get a component for it.
    *
    * @param inputs what the analysis depends on, apart from the run's readings
    */
   public <T> T analysis(Class<T> type, Object inputs, Supplier<T> analyze) {
-    Analysis last = lastAnalysis;
-    if (last == null || !type.isInstance(last.result()) || !last.inputs().equals(inputs)) {
+    Analysis last = analyses.get(type);
+    if (last == null || !last.inputs().equals(inputs)) {
       last = new Analysis(inputs, analyze.get());
-      lastAnalysis = last;
+      analyses.put(type, last);
     }
     return type.cast(last.result());
   }

@@ -6,6 +6,7 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.Significance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -101,10 +102,19 @@ final class DipAttribution {
     return byStart.getOrDefault(newest, List.of()).stream().filter(active::contains).toList();
   }
 
-  /** Chance can interrupt the errors of a fault just before another one starts. */
+  /**
+   * Chance can interrupt the errors of a fault just before another one starts. The operations that
+   * are in progress then show no recovery, because their losses count for that other fault.
+   */
   private boolean resumes(Dip dip, int fault) {
-    long end = dipsOf(fault).getLast().to();
-    return dip.from() - end < NEAR && levels.outages(end - 1, end).isEmpty();
+    Dip last = dipsOf(fault).getLast();
+    if (dip.from() - last.to() >= NEAR || !levels.outages(last.to() - 1, last.to()).isEmpty()) {
+      return false;
+    }
+    long succeeded = levels.succeeded(last.to(), dip.from() - levels.objective().nanos());
+    long all = last.lost() + levels.succeeded(last.from(), last.to());
+    long bad = last.lost() + levels.slow(last.from(), last.to());
+    return succeeded * bad < Significance.CONCLUSIVE * all;
   }
 
   private void advanceTo(long time) {

@@ -2,6 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.Significance;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import dev.faultline.values.Share;
@@ -24,9 +25,6 @@ public final class ErrorBudget {
   public static final String CLOSED_LOOP = "a closed loop has no scheduled rate; set workload.rate";
 
   private static final Rounding THREE_DIGITS = Rounding.significant(3);
-
-  /** More bad operations than in the baseline by this many standard errors are no chance. */
-  private static final int Z_SCORE = 3;
 
   private final Ending ending;
   private final ServiceLevels levels;
@@ -83,7 +81,9 @@ public final class ErrorBudget {
         .slo()
         .availability()
         .filter(objective -> whyUnmeasured(ending).isEmpty())
-        .map(objective -> new ErrorBudget(ending, levels, objective));
+        .map(objective ->
+            RunAnalyses.once(
+                ErrorBudget.class, ending, () -> new ErrorBudget(ending, levels, objective)));
   }
 
   /** Returns why a run that has an availability objective has no budget, if so. */
@@ -140,7 +140,7 @@ public final class ErrorBudget {
     }
     ServiceLevels baseline = levels.baseline();
     long normal = baseline.faults().isEmpty() ? bad(baseline, from, end) : 0;
-    return (double) (late - normal) > Z_SCORE * StrictMath.sqrt((double) normal);
+    return Significance.exceeds(late, normal);
   }
 
   private static long bad(ServiceLevels run, long from, long to) {

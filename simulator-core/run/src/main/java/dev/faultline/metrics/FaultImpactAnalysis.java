@@ -7,8 +7,8 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.FaultTimeline;
-import dev.faultline.servicelevel.OperationSubject;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.Significance;
 import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
@@ -19,15 +19,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Measures the impact period of each fault of a run. Times are virtual nanoseconds. */
 final class FaultImpactAnalysis {
   private static final long SECOND = 1_000_000_000;
-
-  /** More losses than in the baseline by this many standard errors are no random variation. */
-  private static final int Z_SCORE = 3;
 
   private final List<FaultSpan> faults;
   private final NavigableMap<Long, List<FaultSpan>> byStart;
@@ -43,16 +39,11 @@ final class FaultImpactAnalysis {
   /** Returns the analysis of a run, which is computed once; empty if no fault had an effect. */
   static Optional<FaultImpactAnalysis> of(Ending ending) {
     List<FaultSpan> faults = FaultTimeline.effective(ending.faults(), ending.duration());
-    if (faults.isEmpty()) {
-      return Optional.empty();
-    }
-    Supplier<FaultImpactAnalysis> analyze = () -> new FaultImpactAnalysis(faults, ending);
-    List<Object> inputs = List.of(faults, ending.history(), ending.duration());
-    return ending
-        .readings()
-        .figures()
-        .map(run -> run.analysis(FaultImpactAnalysis.class, inputs, analyze))
-        .or(() -> Optional.of(analyze.get()));
+    return faults.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            RunAnalyses.once(
+                FaultImpactAnalysis.class, ending, () -> new FaultImpactAnalysis(faults, ending)));
   }
 
   private FaultImpactAnalysis(List<FaultSpan> faults, Ending ending) {
@@ -114,7 +105,7 @@ final class FaultImpactAnalysis {
         until,
         overlaps,
         served,
-        levels.lostWhileOpenAt(OperationSubject.ALL, covered, from) + levels.lost(from, until),
+        levels.lostWhileOpenAt(covered, from) + levels.lost(from, until),
         outagesIn(dips.dipsOf(index), from, until),
         detection(fault, until, recovery),
         recovery,
@@ -189,7 +180,7 @@ final class FaultImpactAnalysis {
     long excess = lost - normal;
     boolean isSignificant =
         excess >= UnexplainedLoss.MIN_LOST
-            && excess > Z_SCORE * StrictMath.sqrt((double) (lost + normal));
+            && excess > Significance.Z_SCORE * StrictMath.sqrt((double) (lost + normal));
     return Math.max(
         isSignificant ? excess : 0, unexplained().stream().mapToLong(UnexplainedLoss::lost).sum());
   }
@@ -209,10 +200,7 @@ final class FaultImpactAnalysis {
     long covered = faults.getFirst().from();
     for (FaultImpact impact : perFault) {
       long from = impact.fault().from();
-      lost +=
-          covered < from
-              ? run.lost(covered, from) - run.lostWhileOpenAt(OperationSubject.ALL, covered, from)
-              : 0;
+      lost += covered < from ? run.lost(covered, from) - run.lostWhileOpenAt(covered, from) : 0;
       covered = Math.max(covered, impact.until());
     }
     return lost + run.lost(covered, measured);

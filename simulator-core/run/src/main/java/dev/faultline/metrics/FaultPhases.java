@@ -4,13 +4,13 @@ import dev.faultline.check.Ending;
 import dev.faultline.history.Latencies;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.servicelevel.FaultTimeline;
-import dev.faultline.servicelevel.OperationSubject;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The figures before, during and after one fault. Each phase is bounded by the warm-up and the end
@@ -71,39 +71,25 @@ public final class FaultPhases {
 
   /** Returns the figures of all operations; empty if the phase has none. */
   public Optional<PhaseFigures> of(Phase phase) {
-    return figures(levels, OperationSubject.ALL, span(phase));
+    return figures(levels, Optional.empty(), span(phase));
   }
 
   /** Returns the figures of the clients in one of the {@link ServiceLevels#clientRegions}. */
   public Optional<PhaseFigures> of(Phase phase, String region) {
-    OperationSubject clients =
-        new OperationSubject(Optional.empty(), Optional.empty(), Optional.of(region));
-    return figures(levels, clients, span(phase));
+    return figures(levels, Optional.of(region), span(phase));
   }
 
-  /** An operation that is open when a fault starts, and is then lost, counts from that start. */
   private static Optional<PhaseFigures> figures(
-      ServiceLevels run, OperationSubject subject, Span span) {
-    if (span.from() >= span.to()) {
-      return Optional.empty();
-    }
-    FaultTimeline faults = run.faults();
-    long taken =
-        faults.startsAt(span.from())
-            ? run.lostWhileOpenAt(subject, faults.changeUpTo(span.from() - 1), span.from())
-            : 0;
-    long given =
-        faults.startsAt(span.to())
-            ? run.lostWhileOpenAt(
-                subject, Math.max(span.from(), faults.changeUpTo(span.to() - 1)), span.to())
-            : 0;
-    return Optional.of(run.figures(subject, span.from(), span.to()).withMoreLost(taken - given))
+      ServiceLevels run, Optional<String> region, Span span) {
+    return Optional.of(span)
+        .filter(period -> period.from() < period.to())
+        .map(period -> PhaseFigures.of(run, region, period.from(), period.to()))
         .filter(figures -> figures.availability().isPresent());
   }
 
   /** Returns how latency rose while the fault was active, if it doubled. */
   public Optional<LatencyRise> riseDuring() {
-    return rise(span(Phase.DURING), span(Phase.BEFORE), NOTABLE_RISE);
+    return rise(span(Phase.DURING), span(Phase.BEFORE), NOTABLE_RISE).findFirst();
   }
 
   /**
@@ -118,18 +104,19 @@ public final class FaultPhases {
     Span reference = faults.isAnyActiveAt(before.from()) ? new Span(0, 0) : before;
     return faults.isAnyActiveAt(late.from())
         ? Optional.empty()
-        : rise(late, reference, LASTING_RISE).filter(rise -> isThroughout(late, rise));
+        : rise(late, reference, LASTING_RISE).filter(rise -> isThroughout(late, rise)).findFirst();
   }
 
   /** One brief stall, such as a failback, can raise the p99 of the whole time. */
   private boolean isThroughout(Span span, LatencyRise rise) {
     long third = (span.to() - span.from()) / 3;
     return LongStream.of(span.from(), span.from() + third, span.to() - third)
-        .mapToObj(from -> latencies(levels, new Span(from, from + third)))
-        .filter(part -> part.count() > 0)
-        .allMatch(part ->
-            (double) part.percentile(rise.percent())
-                >= LASTING_RISE * (double) rise.withoutFaults());
+        .mapToObj(from -> new Span(from, from + third))
+        .allMatch(part -> {
+          Latencies actual = latencies(levels, part);
+          return actual.count() == 0
+              || isHigher(rise.percent(), actual, latencies(levels.baseline(), part), LASTING_RISE);
+        });
   }
 
   private Span late() {
@@ -138,30 +125,32 @@ public final class FaultPhases {
   }
 
   /**
-   * Returns a percentile in the second half of the time after the fault, if it had halved by then.
+   * Returns a percentile in the second half of the time after the fault, if it had halved by then
+   * and was as low as without faults.
    */
   public Optional<Long> settledAt(int percent) {
     Latencies after = latencies(levels, span(Phase.AFTER));
     Latencies late = latencies(levels, late());
-    return late.count() > 0 && isHigher(percent, after, late, NOTABLE_RISE)
+    return late.count() > 0
+            && isHigher(percent, after, late, NOTABLE_RISE)
+            && !isHigher(percent, late, latencies(levels.baseline(), late()), LASTING_RISE)
         ? Optional.of(late.percentile(percent))
         : Optional.empty();
   }
 
   /** A latency that was as high before the fault is due to an earlier one. */
-  private Optional<LatencyRise> rise(Span span, Span earlier, double factor) {
+  private Stream<LatencyRise> rise(Span span, Span earlier, double factor) {
     Latencies actual = latencies(levels, span);
     Latencies before = latencies(levels, earlier);
     return IntStream.of(99, 50)
         .filter(percent -> actual.count() * (100 - percent) >= 100)
         .filter(percent -> before.count() == 0 || isHigher(percent, actual, before, factor))
         .mapToObj(percent -> riseOverBaseline(percent, actual, span, factor))
-        .flatMap(Optional::stream)
-        .findFirst();
+        .flatMap(Optional::stream);
   }
 
   private static Latencies latencies(ServiceLevels run, Span span) {
-    return figures(run, OperationSubject.ALL, span)
+    return figures(run, Optional.empty(), span)
         .map(PhaseFigures::latencies)
         .orElseGet(Latencies::fine);
   }

@@ -94,11 +94,27 @@ final class FaultTimeCaveatFinder {
               + ThresholdResultBuilder.time(slowdown.get())
               + "; state slo.latency to decide whether that counts");
     }
+    if (isUnobserved(impact, limit, levels)) {
+      return Optional.of(
+          "no operation was sent around the time limit; raise workload.rate to see when service was back");
+    }
     long served = levels.firstSuccessFrom(impact.fault().from()).orElse(Long.MAX_VALUE);
     return served > deadline && deadline < Math.min(impact.until(), undisturbed)
         ? Optional.of(
             "no operation succeeded within the time limit; raise workload.rate to see when service was back")
         : Optional.empty();
+  }
+
+  /** Returns whether an outage ended at some time without operations, which includes the limit. */
+  static boolean isUnobserved(FaultImpact impact, long limit, ServiceLevels levels) {
+    long start = impact.fault().from();
+    long back = start + impact.recover().nanos();
+    return !impact.outages().isEmpty()
+        && impact.recover().measured().isPresent()
+        && levels
+            .unobservedRecoveryAt(start + limit)
+            .filter(idle -> idle.from() <= back && back <= idle.to())
+            .isPresent();
   }
 
   /** Returns the first reason to doubt that each fault that needed it was detected in time. */

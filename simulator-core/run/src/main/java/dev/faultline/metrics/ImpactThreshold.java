@@ -10,6 +10,7 @@ import dev.faultline.fault.EffectKind;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LazyMeasurements.WriteMetrics;
 import dev.faultline.figures.Metric;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.About;
 import java.util.Collections;
 import java.util.Comparator;
@@ -78,7 +79,14 @@ public sealed interface ImpactThreshold extends Validation {
       }
       Optional<FaultImpactAnalysis> analysis = FaultImpactAnalysis.of(ending);
       List<FaultImpact> impacts = FaultImpactAnalysis.perFault(analysis);
-      Judgement measured = times(this, ending, impacts, FaultImpact::recover, "recovery");
+      ServiceLevels levels = Traffic.of(ending).serviceLevels();
+      // Such a fault violates nothing, and its caveat leaves the gate undecided.
+      Function<FaultImpact, TimeTo> figure =
+          impact ->
+              FaultTimeCaveatFinder.isUnobserved(impact, (long) threshold.limit(), levels)
+                  ? TimeTo.NO_DIP
+                  : impact.recover();
+      Judgement measured = times(this, ending, impacts, figure, "recovery");
       Judgement judgement = ifUnattributedLosses(measured, analysis, ending);
       if (judgement.verdict() != Verdict.PASS || !threshold.admits(0)) {
         return judgement;

@@ -1,11 +1,11 @@
 package dev.faultline.servicelevel;
 
 import dev.faultline.history.BlockedTime;
+import dev.faultline.history.Disruptions;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
 
 /** The time in which the clients of a closed loop waited for a bad operation, and sent no other. */
 public final class BlockedClients {
@@ -15,17 +15,13 @@ public final class BlockedClients {
   private final OperationTable table;
   private final BlockedTime time;
 
-  /**
-   * Measures the time of the operations that block their clients.
-   *
-   * @param blocks selects their rows; none in an open loop
-   */
-  BlockedClients(OperationTable table, long until, IntPredicate blocks) {
-    this.table = table;
+  BlockedClients(ServiceLevels levels) {
+    this.table = levels.table();
+    boolean canBlock = levels.isClosedLoop() && levels.measuresOutages();
     SortedMap<Long, Long> changes = new TreeMap<>();
     for (int row = 0; row < table.size(); row++) {
-      if (blocks.test(row)) {
-        long end = Math.min(table.ended(row), until);
+      if (canBlock && blocksItsClient(levels, row)) {
+        long end = Math.min(table.ended(row), levels.faults().until());
         long weight = Math.round(table.weight(row));
         changes.merge(table.scheduled(row) - table.scheduled(row) % RESOLUTION, weight, Long::sum);
         changes.merge(end - end % RESOLUTION, -weight, Long::sum);
@@ -33,6 +29,17 @@ public final class BlockedClients {
     }
     changes.values().removeIf(change -> change == 0);
     this.time = BlockedTime.of(changes);
+  }
+
+  private static boolean blocksItsClient(ServiceLevels levels, int row) {
+    OperationTable table = levels.table();
+    if (table.isLost(row)) {
+      return !isBriefError(table, row) || levels.outageFinder().isInOutage(row);
+    }
+    long afterFault = table.ended(row) - Math.max(table.scheduled(row), levels.faults().first());
+    return levels.isSlow(row)
+        && (levels.outageFinder().isInOutage(row)
+            || afterFault >= Disruptions.hang(levels.objective().nanos()));
   }
 
   /** Returns whether an operation failed too quickly to block its client. */

@@ -45,7 +45,12 @@ public record DegradedPeriod(long from, long to, double lost, double slow) {
                 * BinarySearch.countWhile(
                     STEPS, i -> bad(levels, end - step * (i + 1), end) <= outliers);
     double all = (double) (levels.succeeded(from, to) + levels.lost(from, to));
-    return (double) (to - from) > MAX_SHARE_OF_RUN * (double) (end - start) || all == 0
+    double share = all / (double) (levels.succeeded(start, end) + levels.lost(start, end));
+    // The probability that as many uniformly spread errors lie so close together.
+    double chance = (double) bad * StrictMath.pow(share, (double) (bad - 2 * outliers - 1));
+    return (double) (to - from) > MAX_SHARE_OF_RUN * (double) (end - start)
+            || all == 0
+            || chance >= Significance.LEVEL
         ? Optional.empty()
         : Optional.of(
             new DegradedPeriod(

@@ -8,9 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Finds the periods in which service was worse than in the baseline. */
-record DipFinder(ServiceLevels levels, OutageFinder outages, boolean isClosedLoop) {
+record DipFinder(ServiceLevels levels) {
   /** A dip needs this much more of the load to be bad: one server in 100, but no stray error. */
   private static final double MIN_EXCESS = 0.005;
 
@@ -20,9 +21,11 @@ record DipFinder(ServiceLevels levels, OutageFinder outages, boolean isClosedLoo
   /** Under the default objective, service is slow if this many operations in a period are. */
   private static final int MIN_SLOW = 3;
 
+  private static final int RECENT_SUCCESSES = 100;
+
   List<Dip> dips() {
     List<Dip> all = new ArrayList<>();
-    for (SubjectOutage outage : withoutThoseOfBaseline(outages.outages())) {
+    for (SubjectOutage outage : withoutThoseOfBaseline(levels.outages())) {
       all.add(
           new Dip(outage.from(), outage.isOver() ? outage.to() : Dip.NO_END, true, outage.lost()));
     }
@@ -70,16 +73,42 @@ record DipFinder(ServiceLevels levels, OutageFinder outages, boolean isClosedLoo
     // they are few, as when one server of many is paused.
     Badness evenIfFew =
         (run, row) ->
-            slow.test(run, row) && (isClosedLoop || run.responseTime(row) >= Disruptions.hang(0));
+            slow.test(run, row)
+                && (levels.isClosedLoop() || run.responseTime(row) >= Disruptions.hang(0));
     List<Dip> all = new ArrayList<>(dips);
     all.addAll(elevated(new Rule(evenIfFew, MIN_EXCESS, MIN_SLOW)));
-    if (!isClosedLoop) {
+    if (!levels.isClosedLoop()) {
       all.addAll(elevated(new Rule(slow, Disruptions.SLOW_SHARE, MIN_SLOW)));
     }
     return Dip.merged(all);
   }
 
   private List<Dip> elevated(Rule rule) {
-    return ElevatedRateFinder.find(levels, outages, rule);
+    OperationTable table = levels.table();
+    long usual = longestRecentLatency(table);
+    int[] rows =
+        IntStream.range(table.rowAt(levels.faults().first()), table.size())
+            .filter(row -> !levels.outageFinder().isUnserved(row) && !isInterrupted(table, row))
+            .filter(row -> !table.wasCutOff(row) || table.latency(row) > usual)
+            .toArray();
+    return ElevatedRateFinder.find(levels, rows, rule);
+  }
+
+  /** Returns how long the last successes took; an operation cut off sooner may only be slow. */
+  private static long longestRecentLatency(OperationTable table) {
+    return IntStream.iterate(table.size() - 1, row -> row >= 0, row -> row - 1)
+        .filter(row -> !table.isLost(row))
+        .limit(RECENT_SUCCESSES)
+        .mapToLong(table::latency)
+        .max()
+        .orElse(0);
+  }
+
+  /** Returns whether a fault started while an operation could still have been good. */
+  private boolean isInterrupted(OperationTable table, int row) {
+    long next = levels.faults().startAfter(table.scheduled(row));
+    return next < levels.faults().until()
+        && next <= table.ended(row)
+        && !levels.objective().isMissedBy(next - table.scheduled(row));
   }
 }

@@ -1,17 +1,19 @@
 package dev.faultline.servicelevel;
 
+import static dev.faultline.servicelevel.Significance.CONCLUSIVE;
+
 import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
  * Finds the periods after the first fault in which more operations were bad than at the same time
- * of the baseline. The operations of outages are left out.
+ * of the baseline. A period is a range of the bad operations; those of outages are left out.
  */
 final class ElevatedRateFinder {
   /** What counts as bad, and how much of it is needed. */
@@ -22,19 +24,13 @@ final class ElevatedRateFinder {
     boolean test(OperationTable table, int row);
   }
 
-  /** A dip is over once service has been normal for as long as this many of its errors take. */
-  private static final int CONCLUSIVE = 7;
-
-  /** A period extends to another bad operation if the rate up to it is this share above normal. */
+  /** A rate is elevated if it is this share above normal, or at least {@link #MAX_EXCESS} above. */
   private static final double RELATIVE_EXCESS = 0.5;
 
   private static final double MAX_EXCESS = 0.1;
 
-  /** The search for a later bad operation stops when this many are missing to the rate. */
+  /** The search for the end of a period stops when this many bad operations are missing. */
   private static final int MAX_DEFICIT = 5;
-
-  /** The normal rate at a time is measured on this many more baseline operations. */
-  private static final int BASELINE_MARGIN = 500;
 
   /** One success after a few losses is not yet a recovery. */
   private static final double MAX_RATE = 0.63;
@@ -44,172 +40,138 @@ final class ElevatedRateFinder {
 
   private static final int MAX_LEAD_IN = 30;
 
-  private static final int RECENT_SUCCESSES = 100;
-
   private static final long SECOND = 1_000_000_000;
 
   private final OperationTable table;
   private final LatencyObjective objective;
   private final FaultTimeline faults;
-  private final NavigableSet<Long> outageEnds = new TreeSet<>();
   private final Rule rule;
+  private final BaselineRate baseline;
 
-  /** The bad rows. */
+  /** The rows that count, and the positions of the bad ones among them. */
+  private final int[] judged;
+
   private final int[] bad;
 
-  /** For each bad row, and for the end, the good and the bad operations before it. */
-  private final double[] goodBefore;
+  /** In a sampled log, how many more operations a bad row stands for than a good one. */
+  private final double badWeight;
 
-  private final double[] badBefore;
+  private record Period(int first, int last) {}
 
-  private final OperationTable baseline;
-
-  /** For each row of the baseline, and for its end, the bad operations and all before it. */
-  private final double[] baselineBad;
-
-  private final double[] baselineAll;
-
-  private ElevatedRateFinder(ServiceLevels levels, Rule rule, int[] bad, IntPredicate isJudged) {
+  private ElevatedRateFinder(ServiceLevels levels, Rule rule, int[] judged, int[] bad) {
     this.table = levels.table();
-    this.baseline = levels.baseline().table();
     this.objective = levels.objective();
     this.faults = levels.faults();
-    levels.outages().forEach(outage -> outageEnds.add(outage.to()));
     this.rule = rule;
+    OperationTable normal = levels.baseline().table();
+    this.baseline = new BaselineRate(normal, row -> rule.badness().test(normal, row));
+    this.judged = judged;
     this.bad = bad;
-    this.goodBefore = new double[bad.length + 1];
-    this.badBefore = new double[bad.length + 1];
-    double good = 0;
-    for (int row = bad[0], next = 0; row < table.size(); row++) {
-      if (next < bad.length && row == bad[next]) {
-        badBefore[next + 1] = badBefore[next] + table.weight(row);
-        goodBefore[next++] = good;
-      } else if (isJudged.test(row) && !table.isLost(row)) {
-        good += table.weight(row);
-      }
-    }
-    goodBefore[bad.length] = good;
-    this.baselineBad = new double[baseline.size() + 1];
-    this.baselineAll = new double[baseline.size() + 1];
-    for (int row = 0; row < baseline.size(); row++) {
-      boolean isBad =
-          baseline.scheduled(row) >= baseline.firstSuccess() && rule.badness().test(baseline, row);
-      baselineBad[row + 1] = baselineBad[row] + (isBad ? baseline.weight(row) : 0);
-      baselineAll[row + 1] = baselineAll[row] + baseline.weight(row);
-    }
+    this.badWeight =
+        Arrays.stream(bad).mapToDouble(i -> table.weight(judged[i])).average().orElseThrow()
+            / table.successWeight();
   }
 
   /** Returns the periods in time order. The baseline is needed only if an operation was bad. */
-  static List<Dip> find(ServiceLevels levels, OutageFinder outages, Rule rule) {
+  static List<Dip> find(ServiceLevels levels, int[] rows, Rule rule) {
     OperationTable table = levels.table();
-    FaultTimeline faults = levels.faults();
-    long usual = longestRecentLatency(table);
-    IntPredicate isJudged =
-        row ->
-            !outages.isUnserved(row)
-                && !isInterrupted(table, row, levels.objective(), faults)
-                && !isCutOffWithin(table, row, usual);
+    int[] judged =
+        Arrays.stream(rows)
+            .filter(row -> !table.isLost(row) || rule.badness().test(table, row))
+            .toArray();
     int[] bad =
-        IntStream.range(table.rowAt(faults.first()), table.size())
-            .filter(row -> rule.badness().test(table, row) && isJudged.test(row))
+        IntStream.range(0, judged.length)
+            .filter(i -> rule.badness().test(table, judged[i]))
             .toArray();
     return bad.length < rule.minOperations()
         ? List.of()
-        : new ElevatedRateFinder(levels, rule, bad, isJudged).periods();
+        : new ElevatedRateFinder(levels, rule, judged, bad).dips(levels.outages());
   }
 
-  private static boolean isCutOffWithin(OperationTable table, int row, long nanos) {
-    return table.isLost(row) && table.loss(row).wasCutOff() && table.latency(row) <= nanos;
-  }
-
-  /** Returns how long the last successes took; an operation cut off sooner may only be slow. */
-  private static long longestRecentLatency(OperationTable table) {
-    return IntStream.iterate(table.size() - 1, row -> row >= 0, row -> row - 1)
-        .filter(row -> !table.isLost(row))
-        .limit(RECENT_SUCCESSES)
-        .mapToLong(table::latency)
-        .max()
-        .orElse(0);
-  }
-
-  /** Returns whether a fault started while an operation could still have been good. */
-  private static boolean isInterrupted(
-      OperationTable table, int row, LatencyObjective objective, FaultTimeline faults) {
-    long next = faults.startAfter(table.scheduled(row));
-    return next < faults.until()
-        && next <= table.ended(row)
-        && !objective.isMissedBy(next - table.scheduled(row));
-  }
-
-  private List<Dip> periods() {
+  /** A period continues an outage or the period before it, unless service recovered in between. */
+  private List<Dip> dips(List<SubjectOutage> outages) {
+    NavigableSet<Long> ends = new TreeSet<>(List.of(0L));
+    outages.forEach(outage -> ends.add(outage.to()));
     List<Dip> dips = new ArrayList<>();
     long lastEnd = 0;
     for (int first = 0; first < bad.length; ) {
-      int last = beforeNextFault(first, mostLikelyEnd(first, extend(first)), lastEnd);
-      if (last - first + 1 >= rule.minOperations() && isSignificant(first, last, lastEnd)) {
-        long lost =
-            Math.round(
-                IntStream.rangeClosed(first, last)
-                    .map(i -> bad[i])
-                    .filter(table::isLost)
-                    .mapToDouble(table::weight)
-                    .sum());
-        dips.add(
-            new Dip(
-                start(first, last, lastEnd),
-                isOver(first, last) ? endOfWaits(bad[last]) : Dip.NO_END,
-                false,
-                lost));
-        lastEnd = time(last);
+      Period period = cutAtNextFault(mostLikely(first, extend(first)), lastEnd);
+      if (isSignificant(period, lastEnd)) {
+        long from = time(first);
+        long previous = Math.max(lastEnd, Objects.requireNonNull(ends.floor(from)));
+        boolean continues =
+            previous > faults.startUpTo(from)
+                && (double) table.succeeded(previous, from) / table.successWeight() * rate(period)
+                    < CONCLUSIVE;
+        long to = isOver(period) ? endOfWaits(judged[bad[period.last]]) : Dip.NO_END;
+        dips.add(new Dip(continues ? previous : from, to, false, lost(period)));
+        lastEnd = time(period.last);
       }
-      first = last + 1;
+      first = period.last + 1;
     }
     return dips;
   }
 
-  /** A period continues an outage or the period before it, unless service recovered in between. */
-  private long start(int first, int last, long lastEnd) {
-    long from = time(first);
-    long previous = Math.max(lastEnd, Objects.requireNonNullElse(outageEnds.floor(from), 0L));
-    boolean continues =
-        previous > faults.startUpTo(from)
-            && (double) table.succeeded(previous, from) * rate(first, last) < CONCLUSIVE;
-    return continues ? previous : from;
+  /**
+   * A period is over if the operations after it are clearly better, or succeed after all faults.
+   */
+  private boolean isOver(Period period) {
+    return improves(period, bad.length)
+        || (faults.healedAt() > time(period.last)
+            && table.succeeded(faults.healedAt(), faults.until()) > 0);
   }
 
   /** Cuts a period at the start of a fault, unless its part before is significant and not over. */
-  private int beforeNextFault(int first, int last, long lastEnd) {
-    long fault = faults.startAfter(time(first));
-    if (fault > time(last)) {
-      return last;
+  private Period cutAtNextFault(Period period, long lastEnd) {
+    long fault = faults.startAfter(time(period.first));
+    if (fault > time(period.last)) {
+      return period;
     }
-    int firstAfter = BinarySearch.countWhile(last, i -> time(i) < fault);
-    int before = mostLikelyEnd(first, firstAfter - 1);
-    return isSignificant(first, before, lastEnd) && !improvesBy(first, before, firstAfter)
-        ? last
-        : before;
+    int firstAfter = BinarySearch.countWhile(period.last, i -> time(i) < fault);
+    Period before = mostLikely(period.first, firstAfter - 1);
+    return isSignificant(before, lastEnd) && !improves(before, firstAfter) ? period : before;
   }
 
   private long time(int index) {
-    return table.scheduled(bad[index]);
+    return table.scheduled(judged[bad[index]]);
+  }
+
+  private int count(Period period) {
+    return period.last - period.first + 1;
+  }
+
+  /** Counts the good rows between the first and the last bad one. */
+  private int good(Period period) {
+    return bad[period.last] - bad[period.first] + 1 - count(period);
+  }
+
+  private long lost(Period period) {
+    return Math.round(
+        Arrays.stream(bad, period.first, period.last + 1)
+            .map(i -> judged[i])
+            .filter(table::isLost)
+            .mapToDouble(table::weight)
+            .sum());
+  }
+
+  /** Converts a share of the operations to one of the rows, which alone are evidence. */
+  private double ofRows(double rate) {
+    return rate / (rate + (1 - rate) * badWeight);
   }
 
   /** Returns the last bad operation up to which the rate stays elevated, as a CUSUM test does. */
   private int extend(int first) {
     int last = first;
     double surplus = 0;
-    for (int next = first + 1;
-        next < bad.length && surplus > -MAX_DEFICIT * table.weight(bad[last]);
-        next++) {
-      double good = goodBefore[next] - goodBefore[next - 1];
+    for (int next = first + 1; next < bad.length && surplus > -MAX_DEFICIT; next++) {
       if (faults.changeAfter(time(next - 1)) <= time(next)
-          && good * cautiousRate(first, last) >= CONCLUSIVE) {
+          && (bad[next] - bad[next - 1] - 1) * cautiousRate(new Period(first, last))
+              >= CONCLUSIVE) {
         break;
       }
-      double normal = normalRate(time(next), time(next));
-      double threshold =
-          normal + Math.max(minExcess(), Math.min(RELATIVE_EXCESS * normal, MAX_EXCESS));
-      surplus += table.weight(bad[next]) * (1 - threshold) - good * threshold;
+      double normal = baseline.around(time(next), time(next));
+      double excess = Math.max(minExcess(), Math.min(RELATIVE_EXCESS * normal, MAX_EXCESS));
+      surplus += 1 - (bad[next] - bad[next - 1]) * ofRows(normal + excess);
       if (surplus > 0) {
         last = next;
         surplus = 0;
@@ -220,118 +182,71 @@ final class ElevatedRateFinder {
 
   /** A baseline without any bad operation shows even a small excess. */
   private double minExcess() {
-    boolean isClean = rule.minOperations() == 1 && baselineBad[baseline.size()] == 0;
+    boolean isClean = rule.minOperations() == 1 && baseline.overall() == 0;
     return isClean
-        ? Math.min(rule.minExcess(), CONCLUSIVE / Math.max(1, baselineAll[baseline.size()]))
+        ? Math.min(rule.minExcess(), CONCLUSIVE / (double) table.size() / table.successWeight())
         : rule.minExcess();
   }
 
-  private double count(int first, int last) {
-    return badBefore[last + 1] - badBefore[first];
-  }
-
-  private double rate(int first, int last) {
-    return count(first, last) / (count(first, last) + goodBefore[last] - goodBefore[first]);
-  }
-
-  /** A few bad operations in a row overstate the rate, so the good ones before them count too. */
-  private double cautiousRate(int first, int last) {
-    long before = table.succeeded(faults.changeUpTo(time(first)), time(first));
-    double count = count(first, last);
-    return count
-        / (count / rate(first, last) + (double) Math.clamp(before, MIN_LEAD_IN, MAX_LEAD_IN));
-  }
-
-  /** Returns the baseline's share of bad operations around a period. */
-  private double normalRate(long from, long to) {
-    int first = baseline.rowAt(from);
-    int end = baseline.rowAt(to + 1);
-    // The load may have changed on one side.
-    double around =
-        Math.min(
-            baselineRate(first - BASELINE_MARGIN, end), baselineRate(first, end + BASELINE_MARGIN));
-    return end - first < BASELINE_MARGIN / 10 ? around : Math.max(around, baselineRate(first, end));
-  }
-
-  private double baselineRate(int first, int end) {
-    int from = Math.max(0, first);
-    int to = Math.min(baseline.size(), end);
-    return (baselineBad[to] - baselineBad[from]) / Math.max(1, baselineAll[to] - baselineAll[from]);
-  }
-
-  /** Returns the change point of maximum likelihood, which leaves out normal errors after a dip. */
-  private int mostLikelyEnd(int first, int limit) {
-    double normal = expectedRate(first, limit);
-    int best = first;
-    double strongest = 0;
-    for (int last = first; last <= limit; last++) {
-      double evidence = evidence(first, last, normal);
-      if (evidence >= strongest) {
-        strongest = evidence;
-        best = last;
-      }
+  /**
+   * Ends a period at the change point of maximum likelihood, without the normal errors after it.
+   */
+  private Period mostLikely(int first, int limit) {
+    double normal = normalRate(new Period(first, limit));
+    Period best = new Period(first, first);
+    for (int last = first + 1; last <= limit; last++) {
+      Period longer = new Period(first, last);
+      best = evidence(longer, normal) >= evidence(best, normal) ? longer : best;
     }
     return best;
   }
 
   /** Allows for rare errors that the baseline happens to lack at this time. */
-  private double expectedRate(int first, int last) {
-    double overall = Math.min(rule.minExcess(), baselineRate(0, baseline.size()));
-    return Math.max(
-        normalRate(time(first), time(last)), Math.max(overall, OutageSignificance.MIN_PROBABILITY));
+  private double normalRate(Period period) {
+    double least = Math.clamp(baseline.overall(), Significance.MIN_PROBABILITY, rule.minExcess());
+    return ofRows(Math.max(least, baseline.around(time(period.first), time(period.last))));
   }
 
-  private double evidence(int first, int last, double normal) {
-    return rate(first, last) <= normal
+  private double evidence(Period period, double normal) {
+    return rate(period) <= normal
         ? 0
-        : logLikelihoodRatio(
-            last - first + 1,
-            goodBefore[last] - goodBefore[first],
-            meanWeight(first, last),
-            normal);
-  }
-
-  private double meanWeight(int first, int last) {
-    return count(first, last) / (last - first + 1);
+        : Significance.logLikelihoodRatio(count(period), good(period), normal);
   }
 
   /**
-   * Returns how much better their own rate explains operations than another rate does. In a sampled
-   * log only the rows are evidence, so that rate is converted to a share of the rows.
+   * Tests the Chernoff bound on the binomial tail, for each place since the last cause. That
+   * assumes independent errors, so a burst must also exceed what the baseline has at that very
+   * time.
    */
-  private double logLikelihoodRatio(int badRows, double good, double badWeight, double otherRate) {
-    double rows = badRows + good / table.successWeight();
-    double rate = badRows / rows;
-    double other = otherRate / (otherRate + (1 - otherRate) * badWeight / table.successWeight());
-    double ofBad = rate == 0 ? 0 : rate * StrictMath.log(rate / other);
-    double ofGood = rate == 1 ? 0 : (1 - rate) * StrictMath.log((1 - rate) / (1 - other));
-    return rows * (ofBad + ofGood);
+  private boolean isSignificant(Period period, long lastEnd) {
+    long from = time(period.first);
+    long places = 1 + table.succeeded(Math.max(lastEnd, faults.changeUpTo(from)), from);
+    long operations = Math.round(count(period) * badWeight * table.successWeight());
+    return count(period) >= rule.minOperations()
+        && evidence(period, normalRate(period))
+            > StrictMath.log((double) places / Significance.LEVEL)
+        && Significance.exceeds(operations, baseline.count(from, time(period.last)));
   }
 
-  /** Tests the Chernoff bound on the binomial tail, for each place since the last cause. */
-  private boolean isSignificant(int first, int last, long lastEnd) {
-    long cause = Math.max(lastEnd, faults.changeUpTo(time(first)));
-    long places = 1 + table.succeeded(cause, time(first));
-    return evidence(first, last, expectedRate(first, last))
-        > StrictMath.log((double) places / OutageSignificance.LEVEL);
+  private double rate(Period period) {
+    return (double) count(period) / (count(period) + good(period));
   }
 
-  /** A dip is over if the operations after it are clearly better, or succeed after all faults. */
-  private boolean isOver(int first, int last) {
-    return improvesBy(first, last, bad.length)
-        || (faults.healedAt() > time(last)
-            && table.succeeded(faults.healedAt(), faults.until()) > 0);
+  /** A few bad operations in a row overstate the rate, so the good ones before them count too. */
+  private double cautiousRate(Period period) {
+    long before = table.succeeded(faults.changeUpTo(time(period.first)), time(period.first));
+    int leadIn = Math.clamp(before, MIN_LEAD_IN, MAX_LEAD_IN);
+    return (double) count(period) / (count(period) + good(period) + leadIn);
   }
 
   /** Returns whether the operations after a period are clearly better, up to a later bad one. */
-  private boolean improvesBy(int first, int last, int limit) {
-    double rate = Math.min(rate(first, last), MAX_RATE);
-    for (int next = last + 1; next <= limit; next++) {
-      double badAfter = count(last + 1, next - 1);
-      double good = goodBefore[next] - goodBefore[last];
-      if (badAfter < rate * (badAfter + good)
-          && logLikelihoodRatio(next - last - 1, good, meanWeight(first, last), rate)
-              >= CONCLUSIVE) {
+  private boolean improves(Period period, int limit) {
+    double rate = Math.min(rate(period), MAX_RATE);
+    for (int next = period.last + 1; next <= limit; next++) {
+      int all = (next < bad.length ? bad[next] : judged.length) - bad[period.last] - 1;
+      int badAfter = next - period.last - 1;
+      if (badAfter < rate * all
+          && Significance.logLikelihoodRatio(badAfter, all - badAfter, rate) >= CONCLUSIVE) {
         return true;
       }
     }

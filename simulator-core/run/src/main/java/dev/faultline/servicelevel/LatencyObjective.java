@@ -82,6 +82,6 @@ public final class LatencyObjective {
 
   /** Returns whether an operation was lost, and not only in progress when the run ended. */
   boolean isLoss(OperationTable table, int row) {
-    return table.isLost(row) && (!table.loss(row).wasCutOff() || isMissedBy(table.latency(row)));
+    return table.isLost(row) && (!table.wasCutOff(row) || isMissedBy(table.latency(row)));
   }
 }

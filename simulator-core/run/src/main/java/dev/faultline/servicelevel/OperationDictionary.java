@@ -3,7 +3,6 @@ package dev.faultline.servicelevel;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.history.Counted;
 import dev.faultline.history.LedgerEntry;
-import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Outcome;
 import dev.faultline.network.Locality;
@@ -64,9 +63,8 @@ public final class OperationDictionary {
     return new OperationDictionary(List.of(), client -> Locality.NOWHERE);
   }
 
-  int encodeAttributes(Operation operation, List<MetricSubject> parts) {
-    Class<?> request = operation.operation().getClass();
-    Locality client = localities.apply(operation.client());
+  int encodeAttributes(Class<?> request, NodeId node, List<MetricSubject> parts) {
+    Locality client = localities.apply(node);
     Integer known = attributeCodes.get(new Attributes(request, client, parts));
     if (known != null) {
       return known;

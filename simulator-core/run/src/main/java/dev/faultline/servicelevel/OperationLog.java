@@ -1,10 +1,14 @@
 package dev.faultline.servicelevel;
 
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.values.BinarySearch;
 import dev.faultline.values.Hash;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The operations of a fault phase that count for availability, in columns. Beyond {@link #CAPACITY}
@@ -16,6 +20,9 @@ public final class OperationLog {
 
   private static final int FIRST_CAPACITY = 128;
 
+  /** Most runs of a campaign are shorter and never analysed, so they never encode attributes. */
+  private static final int MAX_UNENCODED = 16_384;
+
   private final OperationDictionary dictionary;
   private final int capacity;
   private final Stratum successes = new Stratum();
@@ -26,6 +33,11 @@ public final class OperationLog {
   private int[] attributes = new int[FIRST_CAPACITY];
   private short[] outcomes = new short[FIRST_CAPACITY];
   private int size;
+
+  /** The attributes of the last rows. */
+  private final List<Unencoded> unencoded = new ArrayList<>();
+
+  private record Unencoded(Class<?> request, NodeId client, List<MetricSubject> parts) {}
 
   private static final class Stratum {
     private long added;
@@ -74,7 +86,8 @@ public final class OperationLog {
       scheduled[size] = operation.intended();
       started[size] = operation.invoked();
       ended[size] = operation.completed();
-      attributes[size] = dictionary.encodeAttributes(operation, labels.subjects());
+      unencoded.add(
+          new Unencoded(operation.operation().getClass(), operation.client(), labels.subjects()));
       outcomes[size++] =
           (short)
               (entry.succeeded()
@@ -83,7 +96,18 @@ public final class OperationLog {
     }
   }
 
+  private void encodeAttributes() {
+    int row = size - unencoded.size();
+    for (Unencoded each : unencoded) {
+      attributes[row++] = dictionary.encodeAttributes(each.request, each.client, each.parts);
+    }
+    unencoded.clear();
+  }
+
   private void makeRoom() {
+    if (unencoded.size() == MAX_UNENCODED || size == capacity) {
+      encodeAttributes();
+    }
     while (size == capacity) {
       halve(successes.kept >= losses.kept ? successes : losses);
     }
@@ -120,6 +144,7 @@ public final class OperationLog {
 
   /** Returns a copy of the operations in order of their scheduled time. */
   OperationTable sorted() {
+    encodeAttributes();
     long[] times = Arrays.copyOf(scheduled, size);
     Arrays.sort(times);
     int[] targets = new int[size];

@@ -90,6 +90,10 @@ final class OperationTable {
     return attributes[row];
   }
 
+  String clientRegion(int row) {
+    return dictionary.attributes().get(attributes[row]).client().region();
+  }
+
   boolean isLost(int row) {
     return outcomes[row] != OperationDictionary.SUCCESS;
   }
@@ -101,6 +105,11 @@ final class OperationTable {
 
   boolean wasSent(int row) {
     return !isLost(row) || loss(row).wasSent();
+  }
+
+  /** Returns whether the end of the load or of the run ended an operation. */
+  boolean wasCutOff(int row) {
+    return isLost(row) && loss(row).wasCutOff();
   }
 
   /** Returns whether an operation that was scheduled in a period was never sent. */
@@ -149,6 +158,14 @@ final class OperationTable {
       count += test.test(row) ? weight(row) : 0;
     }
     return Math.round(count);
+  }
+
+  /** Counts the selected losses that were scheduled from {@code since} on and open at a time. */
+  long lostWhileOpenAt(long since, long time, IntPredicate selected) {
+    return count(
+        Math.max(since, time - longestLatency),
+        time,
+        selected.and(row -> isLost(row) && ended[row] >= time));
   }
 
   /** Returns when the first operation succeeded, or {@link #NEVER}. */

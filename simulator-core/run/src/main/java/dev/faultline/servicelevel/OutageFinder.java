@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -19,11 +20,11 @@ import java.util.stream.IntStream;
  * its own only if those of coarser subjects do not explain it, nor a longer one of a finer subject.
  */
 final class OutageFinder {
-  /** After this many expected arrivals without any, a subject is taken to be no longer in use. */
-  private static final int MAX_MISSING_ARRIVALS = 7;
-
   /** One more loss of a finer subject may be a stray error. */
   private static final int MIN_FURTHER_LOSSES = 2;
+
+  /** An outage is a total one if no other operation succeeds in this share of it. */
+  private static final double MIN_TOTAL = 0.85;
 
   private final OperationTable table;
   private final LatencyObjective objective;
@@ -33,6 +34,9 @@ final class OutageFinder {
 
   /** The rows of each subject, for the partitions that have been needed and not yet searched. */
   private final Map<SubjectPartition, int[][]> rowsByPartition = new HashMap<>();
+
+  /** The gaps between any two successes that are no outage by themselves, by their start. */
+  private final NavigableMap<Long, SuccessGap> unconfirmedTotals = new TreeMap<>();
 
   private final List<Found> found = new ArrayList<>();
   private final List<SubjectOutage> outages;
@@ -66,25 +70,37 @@ final class OutageFinder {
     BitSet explained = (BitSet) inOutage.clone();
     explained.or(inStartUp);
     OutageSignificance significance =
-        new OutageSignificance(
-            table, objective, faults, partition, rowsBySubject, explained, isClosedLoop);
+        new OutageSignificance(table, objective, faults, partition, rowsBySubject, explained);
+    OutageMeasurability measurability =
+        new OutageMeasurability(
+            table, objective, faults, partition.size() == 1, explained, isClosedLoop);
     int before = found.size();
     List<Candidate> doubtful = new ArrayList<>();
     for (int index = 0; index < partition.size(); index++) {
       int[] rows = rowsBySubject[index];
       OperationSubject subject = partition.subject(index);
+      // At a low rate, an ordinary gap between arrivals does not end a total outage.
+      long meanGap = subject.isAll() ? faults.until() / Math.max(1, table.size()) : 0;
       for (SuccessGap whole :
-          SuccessGap.all(
-              table, rows, objective.shortestOutage(), idleTime(subject), faults.until())) {
+          SuccessGap.all(table, rows, objective.shortestOutage(), meanGap, faults.until())) {
         SuccessGap gap = withoutStartUp(rows, whole, subject);
         if (gap.length() > 0
-            && significance.isOutage(rows, gap)
+            && measurability.isMeasurable(rows, gap)
+            && significance.isImprobable(rows, gap)
             && !isPartOfLongerStreak(partition, rows, gap, explained)) {
-          add(partition, index, rows, gap);
-        } else if (subject.part().isPresent() && significance.hasSeveralBad(rows, gap)) {
+          Optional<SuccessGap> total = confirmedTotal(partition, index, gap, explained);
+          if (total.isPresent()) {
+            addTotal(total.get(), explained);
+          } else {
+            add(partition, index, rows, gap);
+          }
+        } else if (subject.part().isPresent() && measurability.hasSeveralBad(rows, gap)) {
           doubtful.add(new Candidate(index, gap));
         } else {
           noteUnresolved(subject, rows, gap, explained);
+          if (subject.isAll() && !isPartOfLongerStreak(partition, rows, gap, explained)) {
+            unconfirmedTotals.put(gap.from(), gap);
+          }
         }
       }
     }
@@ -110,12 +126,6 @@ final class OutageFinder {
 
   private long timeBetweenSuccesses(SuccessGap gap) {
     return Math.min(gap.nextSuccess(), faults.until()) - Math.max(0, gap.previousSuccess());
-  }
-
-  /** At a low rate, an ordinary gap between arrivals does not end a total outage. */
-  private long idleTime(OperationSubject subject) {
-    long meanGap = subject.isAll() ? faults.until() / Math.max(1, table.size()) : 0;
-    return Math.max(SuccessGap.MIN_IDLE, MAX_MISSING_ARRIVALS * meanGap);
   }
 
   private int[][] rows(SubjectPartition partition) {
@@ -172,6 +182,30 @@ final class OutageFinder {
     return gap.after(faults.first());
   }
 
+  /**
+   * Returns the gap between any two successes that an outage of a finer subject confirms, if any.
+   */
+  private Optional<SuccessGap> confirmedTotal(
+      SubjectPartition partition, int subject, SuccessGap gap, BitSet explained) {
+    IntPredicate isOtherAndBad =
+        row ->
+            partition.subjectOf(table, row) != subject
+                && !explained.get(row)
+                && (table.isLost(row) || objective.isMissedBy(table.latency(row)));
+    return Optional.ofNullable(unconfirmedTotals.floorEntry(gap.from() + gap.length() / 2))
+        .map(Map.Entry::getValue)
+        .filter(total -> (double) total.overlap(gap) >= MIN_TOTAL * (double) gap.length())
+        .filter(total ->
+            IntStream.range(total.first(), total.end()).filter(isOtherAndBad).count()
+                >= MIN_FURTHER_LOSSES);
+  }
+
+  private void addTotal(SuccessGap total, BitSet explained) {
+    unconfirmedTotals.remove(total.from());
+    add(partitions.getFirst(), 0, rows(partitions.getFirst())[0], total);
+    explained.set(total.first(), total.end());
+  }
+
   private void add(SubjectPartition partition, int subject, int[] rows, SuccessGap gap) {
     double lost = 0;
     for (int i = gap.first(); i < gap.end(); i++) {
@@ -217,7 +251,7 @@ final class OutageFinder {
     double meanGap = (double) last / rows.length;
     return gap.to() < faults.until() - objective.shortestOutage()
         && ((faults.healedAt() > last && faults.healedAt() < faults.until())
-            || (double) (faults.until() - last) > MAX_MISSING_ARRIVALS * meanGap);
+            || (double) (faults.until() - last) > Significance.CONCLUSIVE * meanGap);
   }
 
   private void noteUnresolved(

@@ -24,6 +24,9 @@ public record OutageGroup(List<SubjectOutage> outages) {
   /** An outage is compared with this many of the latest groups. */
   private static final int MAX_CONCURRENT = 16;
 
+  /** The share of its time that each outage of a group has in common with the first. */
+  private static final double MIN_COMMON = 0.8;
+
   private record Kind(Optional<String> operation, Optional<String> part, Optional<String> place) {}
 
   public OutageGroup {
@@ -62,7 +65,7 @@ public record OutageGroup(List<SubjectOutage> outages) {
 
   private static boolean mayCover(SubjectOutage one, SubjectOutage other) {
     long overlap = Math.min(one.to(), other.to()) - Math.max(one.from(), other.from());
-    return 2 * (overlap + one.margin()) > other.length();
+    return (double) (overlap + one.margin()) >= MIN_COMMON * (double) other.length();
   }
 
   private double severity() {

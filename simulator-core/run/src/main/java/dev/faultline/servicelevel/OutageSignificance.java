@@ -14,21 +14,6 @@ import java.util.stream.Stream;
  * hardly have a streak of probability <i>p<sup>k</sup></i>.
  */
 final class OutageSignificance {
-  /** The significance level, after correcting for the number of places where a streak can begin. */
-  static final double LEVEL = 1e-3;
-
-  /** The probability of a bad operation where none was seen. */
-  static final double MIN_PROBABILITY = 5e-6;
-
-  /** An outage has at least this many bad operations; a shorter one cannot be measured. */
-  private static final int MIN_BAD = 4;
-
-  /** Among many subjects, chance finds one that fits a few errors, so a part needs more. */
-  private static final int MIN_BAD_OF_PART = 8;
-
-  /** Or it is as long as this many arrivals take on average, since a closed loop omits them. */
-  private static final int MIN_OMITTED = 10;
-
   /** Losses at a higher rate are outages, even if a few operations succeed between them. */
   private static final double MAX_ERROR_RATE = 0.9;
 
@@ -52,7 +37,6 @@ final class OutageSignificance {
   private final FaultTimeline faults;
   private final SubjectPartition partition;
   private final BitSet explained;
-  private final boolean isClosedLoop;
 
   /** For each row, the previous one of the same subject, or -1. */
   private final int[] previous;
@@ -98,14 +82,12 @@ final class OutageSignificance {
       FaultTimeline faults,
       SubjectPartition partition,
       int[][] rowsBySubject,
-      BitSet explained,
-      boolean isClosedLoop) {
+      BitSet explained) {
     this.table = table;
     this.objective = objective;
     this.faults = faults;
     this.partition = partition;
     this.explained = explained;
-    this.isClosedLoop = isClosedLoop;
     this.previous = new int[table.size()];
     Arrays.fill(previous, -1);
     for (int[] rows : rowsBySubject) {
@@ -115,18 +97,6 @@ final class OutageSignificance {
     }
   }
 
-  /** Tests a gap among the rows of a subject. */
-  boolean isOutage(int[] rows, SuccessGap gap) {
-    return isMeasurable(rows, gap) && isImprobable(rows, gap);
-  }
-
-  /** Returns whether a gap is too short to be measurable, but has more than one bad operation. */
-  boolean hasSeveralBad(int[] rows, SuccessGap gap) {
-    return gap.length() >= objective.shortestOutage()
-        && hasBad(2, rows, gap)
-        && !hasBad(MIN_BAD_OF_PART, rows, gap);
-  }
-
   /** Returns whether chance does not explain the bad operations of a gap. */
   boolean isImprobable(int[] rows, SuccessGap gap) {
     Streak streak = longestStreak(rows, gap);
@@ -134,61 +104,13 @@ final class OutageSignificance {
         Math.max(0, table.rowAt(gap.from()) - table.rowAt(faults.changeUpTo(gap.to())));
     double limit =
         StrictMath.pow(
-            LEVEL / (double) (partition.size() + sinceChange), 1.0 / Math.max(1, streak.length()));
+            Significance.LEVEL / (double) (partition.size() + sinceChange),
+            1.0 / Math.max(1, streak.length()));
     return streak.length() > 0
-        && MIN_PROBABILITY < limit
+        && Significance.MIN_PROBABILITY < limit
         && amongNeighbours(rows, gap.first() - 1, -1, streak) < limit
         && amongNeighbours(rows, gap.end(), 1, streak) < limit
         && isRareAmongOtherSubjects(partition.subjectOf(table, rows[0]), streak, limit);
-  }
-
-  /** Closed loops send nothing while they wait, so the subject's mean rate counts too. */
-  private boolean isMeasurable(int[] rows, SuccessGap gap) {
-    int own = 0;
-    for (int i = gap.first(); i < gap.end(); i++) {
-      own += explained.get(rows[i]) ? 0 : 1;
-    }
-    double length = (double) gap.length() * own / (gap.end() - gap.first());
-    double expected = length * rows.length / (double) faults.until();
-    // Subjects resume one by one after a larger outage, so its rest must be notable by itself.
-    boolean isLongEnough =
-        own == gap.end() - gap.first()
-            ? length >= (double) objective.shortestOutage()
-            : objective.isMissedBy((long) length);
-    // An operation that waits from a fault on shows the whole gap, however few others arrive.
-    boolean isObserved =
-        partition.size() == 1
-            && faults.startUpTo(gap.to()) >= Math.max(faults.first(), gap.previousSuccess())
-            && table.ended(rows[gap.first()]) >= gap.to()
-            && isBad(rows[gap.first()], gap);
-    return isLongEnough
-        && (isObserved
-            || hasBad(partition.size() == 1 ? MIN_BAD : MIN_BAD_OF_PART, rows, gap)
-            || (expected >= MIN_OMITTED && omitsOperations(gap)));
-  }
-
-  /** An open loop omits none, but those that are never sent have no labels. */
-  private boolean omitsOperations(SuccessGap gap) {
-    return isClosedLoop || table.hasUnsent(gap.from(), gap.to());
-  }
-
-  /** Operations that are merely in progress during a gap do not show that the subject is down. */
-  private boolean hasBad(int needed, int[] rows, SuccessGap gap) {
-    return IntStream.range(gap.first(), gap.end())
-            .map(i -> rows[i])
-            .filter(row -> !explained.get(row))
-            .filter(row -> isBad(row, gap))
-            .limit(needed)
-            .count()
-        == needed;
-  }
-
-  /** A wait for a busy client counts only if it began in the gap, and is not an older backlog. */
-  private boolean isBad(int row, SuccessGap gap) {
-    boolean isNew = table.scheduled(row) >= gap.from();
-    return table.isLost(row)
-        ? isNew || table.wasSent(row)
-        : objective.isMissedBy(isNew ? table.latency(row) : table.responseTime(row));
   }
 
   private Streak longestStreak(int[] rows, SuccessGap gap) {

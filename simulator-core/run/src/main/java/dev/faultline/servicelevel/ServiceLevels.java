@@ -1,16 +1,13 @@
 package dev.faultline.servicelevel;
 
 import dev.faultline.history.Disruptions;
-import dev.faultline.history.Latencies;
 import dev.faultline.history.Tally;
 import dev.faultline.values.BinarySearch;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -27,10 +24,9 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   private final Lazy<ServiceLevels> baseline;
   private final Lazy<OutageFinder> outages = new Lazy<>(this::findOutages);
   private final Lazy<List<Tally.Span>> outageSpans = new Lazy<>(this::mergeOutages);
-  private final Lazy<List<Dip>> dips = new Lazy<>(() -> dipFinder().dips());
+  private final Lazy<List<Dip>> dips = new Lazy<>(() -> new DipFinder(this).dips());
   private final Lazy<List<String>> clientRegions = new Lazy<>(this::findClientRegions);
-  private final Map<OperationSubject, IntPredicate> selectors = new HashMap<>();
-  private final Lazy<BlockedClients> blocked = new Lazy<>(this::findBlocked);
+  private final Lazy<BlockedClients> blocked = new Lazy<>(() -> new BlockedClients(this));
   private final Lazy<Disruptions> disruptions =
       new Lazy<>(() -> new DisruptionsBuilder(this, table()).build());
 
@@ -67,11 +63,6 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     return table.get();
   }
 
-  private IntPredicate selector(OperationSubject subject) {
-    return selectors.computeIfAbsent(
-        subject, absent -> SubjectPartition.selector(table(), subject));
-  }
-
   /** Returns the service levels of the same seed without faults; the first call simulates it. */
   public ServiceLevels baseline() {
     return baseline.get();
@@ -94,6 +85,10 @@ public final class ServiceLevels implements Supplier<Disruptions> {
    */
   public boolean measuresOutages() {
     return settings.measuresOutages();
+  }
+
+  boolean isClosedLoop() {
+    return settings.isClosedLoop();
   }
 
   /** Returns whether the run had so many operations that these figures come from a sample. */
@@ -130,19 +125,9 @@ public final class ServiceLevels implements Supplier<Disruptions> {
         && objective.isMissedBy(table().latency(row));
   }
 
-  /**
-   * Counts a subject's lost operations that were scheduled from {@code since} on and open at a
-   * time.
-   */
-  public long lostWhileOpenAt(OperationSubject subject, long since, long time) {
-    OperationTable all = table();
-    int first = all.firstOpenAt(time);
-    return first == all.size()
-        ? 0
-        : all.count(
-            Math.max(since, all.scheduled(first)),
-            time,
-            selector(subject).and(row -> all.isLost(row) && all.ended(row) >= time));
+  /** Counts the lost operations that were scheduled from {@code since} on and open at a time. */
+  public long lostWhileOpenAt(long since, long time) {
+    return table().lostWhileOpenAt(since, time, row -> true);
   }
 
   /** Returns when the first of the operations scheduled from a time on succeeded, if one did. */
@@ -153,6 +138,29 @@ public final class ServiceLevels implements Supplier<Disruptions> {
       first = all.isLost(row) ? first : Math.min(first, all.ended(row));
     }
     return first == OperationTable.NEVER ? Optional.empty() : Optional.of(first);
+  }
+
+  /**
+   * Returns the time around an instant without any operation, if a loss began it and a success
+   * ended it.
+   */
+  public Optional<Tally.Span> unobservedRecoveryAt(long time) {
+    OperationTable all = table();
+    int next = all.rowAt(time);
+    if (next == 0
+        || next == all.size()
+        || !all.isLost(next - 1)
+        || all.isLost(next)
+        || isSlow(next)) {
+      return Optional.empty();
+    }
+    long from =
+        IntStream.range(Math.min(all.firstOpenAt(time), next - 1), next)
+            .mapToLong(all::ended)
+            .max()
+            .orElseThrow();
+    return Optional.of(new Tally.Span(from, all.ended(next)))
+        .filter(idle -> from < time && all.scheduled(next) - from > SuccessGap.MIN_IDLE);
   }
 
   /** Returns whether the only losses were cut off by the end of the run before they were slow. */
@@ -179,6 +187,10 @@ public final class ServiceLevels implements Supplier<Disruptions> {
 
   private OutageFinder findOutages() {
     return new OutageFinder(table(), objective, faults, settings.isClosedLoop());
+  }
+
+  OutageFinder outageFinder() {
+    return outages.get();
   }
 
   /** Returns the outages of all subjects in order of their start, those of the warm-up included. */
@@ -231,30 +243,11 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     if (!measuresOutages() || objective.isStated()) {
       return dips();
     }
-    return dipFinder().withSlowdowns(dips(), includesQueueing);
-  }
-
-  private DipFinder dipFinder() {
-    return new DipFinder(this, outages.get(), settings.isClosedLoop());
+    return new DipFinder(this).withSlowdowns(dips(), includesQueueing);
   }
 
   public BlockedClients blockedClients() {
     return blocked.get();
-  }
-
-  private BlockedClients findBlocked() {
-    boolean canBlock = settings.isClosedLoop() && measuresOutages();
-    return new BlockedClients(table(), faults.until(), row -> canBlock && blocksItsClient(row));
-  }
-
-  private boolean blocksItsClient(int row) {
-    OperationTable all = table();
-    if (all.isLost(row)) {
-      return !BlockedClients.isBriefError(all, row) || outages.get().isInOutage(row);
-    }
-    long afterFault = all.ended(row) - Math.max(all.scheduled(row), faults.first());
-    return isSlow(row)
-        && (outages.get().isInOutage(row) || afterFault >= Disruptions.hang(objective.nanos()));
   }
 
   /** Returns the regions of the clients in alphabetical order; none unless there are several. */
@@ -273,31 +266,6 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     return regions.size() > 1 ? regions : List.of();
   }
 
-  /** Returns the figures of a subject in a period. */
-  public PhaseFigures figures(OperationSubject subject, long from, long to) {
-    OperationTable all = table();
-    IntPredicate belongs = selector(subject);
-    Latencies latencies = Latencies.fine();
-    double completed = 0;
-    int end = all.rowAt(to);
-    for (int row = all.firstOpenAt(from); row < end; row++) {
-      if (belongs.test(row) && !all.isLost(row)) {
-        completed += all.ended(row) >= from && all.ended(row) < to ? all.weight(row) : 0;
-        if (all.scheduled(row) >= from && !(measuresOutages() && outages.get().isUnserved(row))) {
-          latencies.add(all.latency(row));
-        }
-      }
-    }
-    return new PhaseFigures(
-        from,
-        to,
-        all.count(from, to, belongs.and(row -> !all.isLost(row))),
-        all.count(from, to, belongs.and(this::isSlow)),
-        all.count(from, to, belongs.and(all::isLost)),
-        Math.round(completed),
-        latencies);
-  }
-
   /** Returns the same facts in their stable form. */
   @Override
   public Disruptions get() {
@@ -307,7 +275,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   /** Returns the times of at least this length without a success, whatever their operations. */
   public List<Tally.Span> gapsBetweenSuccesses(long shortest) {
     int[] rows = IntStream.range(0, table().size()).toArray();
-    return SuccessGap.all(table(), rows, shortest, SuccessGap.MIN_IDLE, faults.until()).stream()
+    return SuccessGap.all(table(), rows, shortest, 0, faults.until()).stream()
         .filter(gap -> gap.length() >= shortest)
         .map(gap -> new Tally.Span(gap.from(), gap.to()))
         .toList();

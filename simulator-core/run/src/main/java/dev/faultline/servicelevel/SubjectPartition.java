@@ -5,7 +5,6 @@ import dev.faultline.service.Service;
 import dev.faultline.servicelevel.OperationDictionary.Attributes;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,7 +14,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** One way to divide the operations into subjects, such as by shard, or by kind and region. */
@@ -118,27 +116,6 @@ final class SubjectPartition {
 
   private static Optional<String> named(String place) {
     return Optional.of(place).filter(name -> !name.isEmpty());
-  }
-
-  /** Returns a test for whether a row belongs to a subject. */
-  static IntPredicate selector(OperationTable table, OperationSubject subject) {
-    if (subject.isAll()) {
-      return row -> true;
-    }
-    OperationDictionary dictionary = table.dictionary();
-    List<Dimension<String>> operations = operations(dictionary);
-    List<Dimension<String>> places = places(dictionary.attributes());
-    BitSet selected = new BitSet();
-    for (int code = 0; code < dictionary.attributes().size(); code++) {
-      Attributes each = dictionary.attributes().get(code);
-      selected.set(
-          code,
-          subject.part().map(each.parts()::contains).orElse(true)
-              && operations.stream()
-                  .anyMatch(by -> by.value().apply(each).equals(subject.operation()))
-              && places.stream().anyMatch(by -> by.value().apply(each).equals(subject.place())));
-    }
-    return row -> selected.get(table.attributes(row));
   }
 
   int size() {

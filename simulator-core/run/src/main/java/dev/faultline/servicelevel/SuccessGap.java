@@ -20,15 +20,17 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
   /** The least time without an operation after which an outage is not assumed to continue. */
   static final long MIN_IDLE = 1_000_000_000;
 
+  private static final int MIN_BURST = 4;
+
   /**
    * Returns the gaps between successes that are at least this long.
    *
    * @param rows the operations of a subject, in order
-   * @param idle a gap ends with its last operation if no other comes for longer than this
+   * @param meanGap the mean time between operations, or 0 to end a gap after {@link #MIN_IDLE}
    * @param until the end of the fault phase
    */
   static List<SuccessGap> all(
-      OperationTable table, int[] rows, long shortest, long idle, long until) {
+      OperationTable table, int[] rows, long shortest, long meanGap, long until) {
     long[] nextSuccess = new long[rows.length + 1];
     nextSuccess[rows.length] = NEVER;
     for (int i = rows.length - 1; i >= 0; i--) {
@@ -41,7 +43,7 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
     for (int i = 0; i < rows.length; i++) {
       long previous = i == 0 ? -1 : nextSuccess[i - 1];
       if (Math.min(nextSuccess[i], until) - Math.max(0, previous) >= shortest) {
-        gaps.add(startingAt(table, rows, i, previous, nextSuccess[i], until, shortest, idle));
+        gaps.add(startingAt(table, rows, i, previous, nextSuccess[i], until, shortest, meanGap));
       }
     }
     return gaps;
@@ -55,7 +57,7 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
       long next,
       long until,
       long shortest,
-      long idle) {
+      long meanGap) {
     long from = Math.max(previous, table.scheduled(rows[first]));
     long lastEnd = from;
     boolean wasIdle = false;
@@ -63,7 +65,13 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
     for (; end < rows.length && (end == first || table.scheduled(rows[end]) < next); end++) {
       int row = rows[end];
       if (!table.isLost(row) && table.ended(row) == next && table.latency(row) < shortest) {
-        wasIdle = table.scheduled(row) - lastEnd > idle;
+        // Within a burst, operations come more often than on average.
+        long usual =
+            end - first < MIN_BURST
+                ? meanGap
+                : Math.min(meanGap, (lastEnd - from) / (end - first - 1));
+        wasIdle =
+            table.scheduled(row) - lastEnd > Math.max(MIN_IDLE, Significance.CONCLUSIVE * usual);
       } else if (!wasIdle) {
         lastEnd = Math.max(lastEnd, table.ended(row));
       }
@@ -74,6 +82,10 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
 
   long length() {
     return to - from;
+  }
+
+  long overlap(SuccessGap other) {
+    return Math.min(to, other.to) - Math.max(from, other.from);
   }
 
   /** Returns the same gap without its part before a time. */

@@ -2,6 +2,7 @@ package dev.faultline.simulation;
 
 import dev.faultline.random.Choices;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.workload.Ledger;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.Workload;
 import dev.faultline.workload.WorkloadSettings;
@@ -59,7 +60,7 @@ final class FaultFreeRuns {
       Workload workload = run.workload();
       if (workload != null) {
         if (end == settings.duration().toNanos() && settings.recovery() != Healing.NONE) {
-          drain(run, workload);
+          drain(run, workload, time);
         }
         workload.end();
       }
@@ -87,16 +88,21 @@ final class FaultFreeRuns {
     return !generated.isEmpty() && Set.copyOf(recorded).containsAll(generated);
   }
 
-  /** Lets operations end as a recovery phase does; cutting them off would count them as lost. */
-  private void drain(Simulation run, Workload workload) {
+  /**
+   * Lets operations end as a recovery phase does, at most until a time; cutting them off would
+   * count them as lost.
+   */
+  private void drain(Simulation run, Workload workload, long limit) {
     workload.endFaultPhase(run.metrics().isSaturated(run.cluster()));
-    boolean dropsQueues =
-        deployment.recovery(settings.semantics()).proof() == Recovery.Proof.PROBES;
-    if (dropsQueues) {
+    Ledger ledger = workload.ledger();
+    if (deployment.recovery(settings.semantics()).proof() == Recovery.Proof.PROBES) {
       workload.rest();
+      long dropped = ledger.owed() - workload.openOperations();
+      run.runWhile(() -> ledger.owed() > dropped && run.engine().now() < limit);
+    } else {
+      workload.goOn(workload.clientsUp());
+      PostFaultLoad.drain(run, limit);
     }
-    long dropped = dropsQueues ? workload.ledger().owed() - workload.openOperations() : 0;
-    run.runWhile(() -> workload.ledger().owed() > dropped);
   }
 
   /** Returns a number that grows while one of the runs advances. Any thread may call it. */

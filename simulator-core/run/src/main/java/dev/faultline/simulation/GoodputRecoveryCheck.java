@@ -147,7 +147,7 @@ final class GoodputRecoveryCheck {
 
   /** Runs until the operations scheduled in the fault phase have ended. */
   void drain() {
-    run.drain();
+    PostFaultLoad.drain(simulation, Long.MAX_VALUE);
   }
 
   /** Returns the first goodput window that matches the predicate, else the one at {@code bound}. */

@@ -119,13 +119,15 @@ final class PostFaultLoad {
   }
 
   /**
-   * Keeps the load up until the operations of the fault phase have ended. A lost operation may wait
-   * for a long time, so the extra load lasts at most as long as the fault phase.
+   * Keeps the load up until the operations of the fault phase have ended, or until a time. A lost
+   * operation may wait for long, so the extra load lasts at most as long as the fault phase.
    */
-  void drain() {
+  static void drain(Simulation simulation, long limit) {
+    Workload workload = Objects.requireNonNull(simulation.workload());
     Ledger ledger = workload.ledger();
-    simulation.runWhile(() -> ledger.owed() > 0 && simulation.engine().now() < 2 * faultPhaseEnd);
+    long loadEnd = Math.min(limit, 2 * simulation.settings().duration().toNanos());
+    simulation.runWhile(() -> ledger.owed() > 0 && simulation.engine().now() < loadEnd);
     workload.endLoad();
-    simulation.runWhile(() -> ledger.owed() > 0);
+    simulation.runWhile(() -> ledger.owed() > 0 && simulation.engine().now() < limit);
   }
 }

@@ -43,7 +43,7 @@ class OperationLogTest {
     assertThat(outage.share()).isCloseTo(0.25, withinPercentage(5));
     assertThat(outage.lost()).isEqualTo(15_000);
     assertThat(levels.succeeded(0, END)).isEqualTo(85_000);
-    PhaseFigures during = levels.figures(OperationSubject.ALL, 20 * SECOND, 80 * SECOND);
+    PhaseFigures during = PhaseFigures.of(levels, Optional.empty(), 20 * SECOND, 80 * SECOND);
     assertThat(during.availability().orElseThrow()).isCloseTo(0.75, withinPercentage(3));
     assertThat(during.throughput()).isCloseTo(750, withinPercentage(5));
     assertThat(during.percentile(50).orElseThrow()).isCloseTo(15 * MILLI, withinPercentage(5));

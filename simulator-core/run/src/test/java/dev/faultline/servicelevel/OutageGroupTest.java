@@ -14,7 +14,7 @@ class OutageGroupTest {
   @Test
   void aSubjectWithTwoOutagesInAGroupCountsOnce() {
     List<SubjectOutage> outages =
-        List.of(outage("1", 10, 20), outage("2", 10, 14), outage("2", 16, 20));
+        List.of(outage("1", 10, 20), outage("2", 10, 14, 5), outage("2", 16, 20, 5));
 
     assertThat(OutageGroup.of(outages))
         .map(OutageGroup::inWords)
@@ -30,10 +30,21 @@ class OutageGroupTest {
     assertThat(OutageGroup.of(outages).getFirst().inWords()).contains("on 4 shards with n3 from");
   }
 
+  @Test
+  void staggeredOutagesAreNotOne() {
+    assertThat(OutageGroup.of(List.of(outage("1", 10, 30), outage("2", 19, 39))))
+        .extracting(OutageGroup::share)
+        .containsExactly(0.25, 0.25);
+  }
+
   private static SubjectOutage outage(String shard, int from, int to) {
+    return outage(shard, from, to, 2);
+  }
+
+  private static SubjectOutage outage(String shard, int from, int to, int margin) {
     OperationSubject subject =
         new OperationSubject(
             Optional.empty(), Optional.of(MetricSubject.of("shard", shard)), Optional.empty());
-    return new SubjectOutage(subject, from * SECOND, to * SECOND, true, 0.25, 10, 2 * SECOND);
+    return new SubjectOutage(subject, from * SECOND, to * SECOND, true, 0.25, 10, margin * SECOND);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
@@ -69,6 +70,35 @@ class ServiceLevelsTest {
         .containsExactly(tuple("failed: no quorum", 160L), tuple("failed: not leader", 40L));
   }
 
+  @Test
+  void theSubjectsBeyondTheLimitHaveOneOutage() {
+    int named = OperationDictionary.MAX_SUBJECTS;
+    for (int i = 0; i < 3 * named; i++) {
+      boolean isLate = i > 2 * named && i % 2 == 0;
+      OperationLabels labels = new OperationLabels();
+      labels.subject(MetricSubject.of("shard", Integer.toString(isLate ? i : i % named)));
+      Outcome<?> outcome =
+          isLate ? new Outcome.Failed<>("down") : new Outcome.Ok<>(new KvResult.Written());
+      add(EAST_A, outcome, 2 * i * MILLI, MILLI, labels);
+    }
+
+    assertThat(openLoop().outages())
+        .extracting(outage -> outage.subject().name())
+        .containsExactly("shard (others)");
+  }
+
+  /** Twenty errors that happen to spare the last quarter of a run are no period. */
+  @Test
+  void onlyErrorsThatChanceDoesNotClusterAreADegradedPeriod() {
+    succeed(EAST_A, 0, 60);
+    fail(EAST_B, 0, 46, 2200 * MILLI, "busy");
+    assertThat(DegradedPeriod.of(levels(false, List.of()), 0)).isEmpty();
+
+    fail(EAST_B, 6, 45, SECOND, "busy");
+    assertThat(DegradedPeriod.of(levels(false, List.of()), 0).orElseThrow().to())
+        .isBetween(44 * SECOND, 45 * SECOND);
+  }
+
   private static Locality locality(NodeId client) {
     return new Locality(client.equals(WEST_A) ? "west" : "east", client.name(), "");
   }
@@ -86,10 +116,15 @@ class ServiceLevelsTest {
   }
 
   private void add(NodeId client, Outcome<?> outcome, long time, long latency) {
+    add(client, outcome, time, latency, new OperationLabels());
+  }
+
+  private void add(
+      NodeId client, Outcome<?> outcome, long time, long latency, OperationLabels labels) {
     Record put = new KvOperation.Put("k", "v");
     Operation operation =
         new Operation(operations++, client, 0, put, outcome, time, time, time + latency);
-    log.add(LedgerEntry.of(operation), true, new OperationLabels());
+    log.add(LedgerEntry.of(operation), true, labels);
   }
 
   private ServiceLevels openLoop() {
@@ -99,10 +134,14 @@ class ServiceLevelsTest {
   private ServiceLevels levels(boolean isClosedLoop) {
     FaultSpan fault =
         new FaultSpan("f", "crash", "crash n1", List.of(), 10 * SECOND, 20 * SECOND, "");
+    return levels(isClosedLoop, List.of(fault));
+  }
+
+  private ServiceLevels levels(boolean isClosedLoop, List<FaultSpan> faults) {
     return new ServiceLevels(
         log,
         new ServiceLevels.Settings(ServiceLevelObjective.DEFAULT, 0, isClosedLoop, true),
-        new FaultTimeline(List.of(fault), 60 * SECOND),
+        new FaultTimeline(faults, 60 * SECOND),
         Optional.empty(),
         Optional.empty());
   }

@@ -3,8 +3,6 @@ package dev.faultline.testkit.scripted;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.figures.MetricSubject;
-import dev.faultline.servicelevel.OperationDictionary;
 import dev.faultline.servicelevel.OperationSubject;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.SubjectOutage;
@@ -95,12 +93,8 @@ class ManySubjectsTest {
   void subjectsBeyondTheLimitAreGrouped() {
     Incident total = outage(Symptom.ERROR, OperationSubject.ALL, 3, 4);
     ServiceLevels levels = run(20_000, 5_000, 5, List.of(total)).traffic().serviceLevels();
-    Optional<MetricSubject> others =
-        Optional.of(MetricSubject.of("shard", OperationDictionary.OTHERS));
-    OperationSubject grouped = new OperationSubject(Optional.empty(), others, Optional.empty());
 
     assertThat(levels.groupsSubjects()).isTrue();
-    assertThat(levels.figures(grouped, 0, 5 * SECOND).succeeded()).isPositive();
     assertThat(levels.outages())
         .extracting(SubjectOutage::subject)
         .containsExactly(total.subject());

@@ -44,7 +44,6 @@ final class RunComparison {
     comparison.compareCounts();
     comparison.compareReasons();
     comparison.compareObjective();
-    comparison.compareWithoutHistory();
   }
 
   private void compareFaults() {

@@ -1,0 +1,19 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Caches the analyses of a run that several gates and outputs need. */
+final class RunAnalyses {
+  private RunAnalyses() {}
+
+  static <T> T once(Class<T> type, Ending ending, Supplier<T> analyze) {
+    List<Object> inputs = List.of(ending.faults(), ending.history(), ending.duration());
+    return ending
+        .readings()
+        .figures()
+        .map(run -> run.analysis(type, inputs, analyze))
+        .orElseGet(analyze);
+  }
+}

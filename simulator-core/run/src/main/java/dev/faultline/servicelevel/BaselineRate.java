@@ -1,0 +1,50 @@
+package dev.faultline.servicelevel;
+
+import java.util.function.IntPredicate;
+
+/** The share of bad operations in the baseline over time, without its start-up. */
+final class BaselineRate {
+  /** The rate in a period is measured on this many more operations. */
+  private static final int MARGIN = 500;
+
+  private final OperationTable table;
+
+  /** For each row, and for the end, the bad operations and all operations before it. */
+  private final double[] badBefore;
+
+  private final double[] allBefore;
+
+  BaselineRate(OperationTable table, IntPredicate isBad) {
+    this.table = table;
+    this.badBefore = new double[table.size() + 1];
+    this.allBefore = new double[table.size() + 1];
+    for (int row = 0; row < table.size(); row++) {
+      boolean counts = table.scheduled(row) >= table.firstSuccess() && isBad.test(row);
+      badBefore[row + 1] = badBefore[row] + (counts ? table.weight(row) : 0);
+      allBefore[row + 1] = allBefore[row] + table.weight(row);
+    }
+  }
+
+  /** Counts the bad operations that were scheduled in {@code [from, to]}. */
+  long count(long from, long to) {
+    return Math.round(badBefore[table.rowAt(to + 1)] - badBefore[table.rowAt(from)]);
+  }
+
+  double overall() {
+    return rate(0, table.size());
+  }
+
+  /** Returns the rate in and around a period. The load may have changed on one side of it. */
+  double around(long from, long to) {
+    int first = table.rowAt(from);
+    int end = table.rowAt(to + 1);
+    double around = Math.min(rate(first - MARGIN, end), rate(first, end + MARGIN));
+    return end - first < MARGIN / 10 ? around : Math.max(around, rate(first, end));
+  }
+
+  private double rate(int first, int end) {
+    int from = Math.max(0, first);
+    int to = Math.min(table.size(), end);
+    return (badBefore[to] - badBefore[from]) / Math.max(1, allBefore[to] - allBefore[from]);
+  }
+}
