@@ -1,6 +1,9 @@
 package dev.faultline.reports;
 
+import dev.faultline.history.Tally;
 import dev.faultline.metrics.ErrorBudget;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.LatencyRise;
 import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.OperationDictionary;
@@ -8,6 +11,8 @@ import dev.faultline.servicelevel.OperationLog;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +20,9 @@ import java.util.Optional;
 /** The texts about service levels that the terminal, the charts and the page have in common. */
 public final class ServiceLevelFormatter {
   private static final long LONG_OUTAGE = 1_000_000_000;
+
+  /** A closed loop distorts availability if its rate changes by this factor in outages. */
+  private static final double NOTABLE_RATE_CHANGE = 1.5;
 
   private final RunResult result;
   private final ServiceLevels levels;
@@ -31,6 +39,43 @@ public final class ServiceLevelFormatter {
     return levels.measuresOutages() || levels.objective().isStated()
         ? Optional.of(levels.objective().nanos())
         : Optional.empty();
+  }
+
+  /** Returns {@code 92.98 %}, or {@code 92.98 % (SLO 99.9 %)} if that misses a stated objective. */
+  public String availability() {
+    double share = result.availability().share();
+    return NumberFormats.percent(share, Rounding.DOWN)
+        + levels
+            .slo()
+            .availability()
+            .filter(objective -> share < objective.value())
+            .map(objective ->
+                " (SLO "
+                    + NumberFormats.percent(objective.value(), BigDecimal::stripTrailingZeros)
+                    + ")")
+            .orElse("");
+  }
+
+  /**
+   * Simulates the baseline now if a figure of the summary or the page needs it, so that the caller
+   * can watch that run too.
+   */
+  public void simulateBaselineIfNeeded() {
+    // It defines the default objective, and shows whether faults are why a stated one is missed, or
+    // why latency rose in a region.
+    if ((levels.measuresOutages() && !levels.objective().isStated())
+        || levels.slo().availability().isPresent()
+        || levels.clientRegions().size() > 1
+        || slow() > 0) {
+      levels.baseline();
+      return;
+    }
+    levels.dips();
+    for (FaultImpact impact : result.impacts()) {
+      FaultPhases phases = new FaultPhases(impact, result.ending());
+      phases.riseDuring();
+      phases.lastingRise();
+    }
   }
 
   /** Counts the slow successes after the warm-up. */
@@ -58,15 +103,40 @@ public final class ServiceLevelFormatter {
     return items;
   }
 
-  /** Warns that few operations fall into a long outage of a closed loop, if the run had one. */
+  /** Warns if a closed loop sent notably fewer or more operations in outages than otherwise. */
   public Optional<String> closedLoop() {
-    boolean isUnderstated =
-        result.readings().ledger().closedLoops() > 0
-            && levels.outages(warmUp, Long.MAX_VALUE).stream()
-                .anyMatch(outage -> outage.length() >= LONG_OUTAGE);
-    return isUnderstated
+    if (result.readings().ledger().closedLoops() == 0
+        || levels.outages(warmUp, Long.MAX_VALUE).stream()
+            .noneMatch(outage -> outage.length() >= LONG_OUTAGE)) {
+      return Optional.empty();
+    }
+    long nanos = 0;
+    long operations = 0;
+    for (Tally.Span span : levels.outageSpans()) {
+      long from = Math.max(warmUp, span.from());
+      long to = Math.min(result.measured(), span.to());
+      if (from < to) {
+        nanos += to - from;
+        operations += scheduled(from, to);
+      }
+    }
+    long others = scheduled(warmUp, result.measured()) - operations;
+    if (others <= 0) {
+      return Optional.empty();
+    }
+    double atUsualRate =
+        (double) others * (double) nanos / (double) (result.measured() - warmUp - nanos);
+    if ((double) operations > NOTABLE_RATE_CHANGE * atUsualRate) {
+      return Optional.of(
+          "a closed loop sends more when errors are quick, so the share overstates outages");
+    }
+    return NOTABLE_RATE_CHANGE * (double) operations < atUsualRate
         ? Optional.of("a closed loop sends little during an outage, so the share understates it")
         : Optional.empty();
+  }
+
+  private long scheduled(long from, long to) {
+    return levels.succeeded(from, to) + levels.lost(from, to);
   }
 
   /** Returns a sentence for each limit that the run exceeded. */
@@ -74,7 +144,7 @@ public final class ServiceLevelFormatter {
     List<String> notes = new ArrayList<>();
     if (levels.isSample()) {
       notes.add(
-          "slow operations, outages, losses and the figures of faults come from a sample of up to "
+          "throughput, slow operations, outages, losses and the figures of regions and faults come from a sample of up to "
               + NumberFormats.count(OperationLog.CAPACITY, "operation"));
     }
     if (levels.groupsSubjects()) {

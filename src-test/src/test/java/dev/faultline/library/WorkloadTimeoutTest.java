@@ -75,7 +75,9 @@ class WorkloadTimeoutTest {
 
     if (longer.isPresent() && timedOut(run) > 0) {
       assertThat(run.timeoutWarning().orElseThrow())
-          .contains("workload.timeout", "(the default)", "(" + Durations.words(longer.get()) + ")");
+          .contains(
+              "workload.timeout is " + Durations.words(limit),
+              "(" + Durations.words(longer.get()) + ")");
     } else {
       assertThat(run.timeoutWarning()).isEmpty();
     }
@@ -84,7 +86,7 @@ class WorkloadTimeoutTest {
   @Test
   void theWarningNamesTheSystemsSettings() {
     assertThat(run(load(SLOW_READS)).timeoutWarning().orElseThrow())
-        .contains("workload.timeout is 1 s (the default)", "read_request_timeout (5 s)");
+        .contains("workload.timeout is 1 s,", "read_request_timeout (5 s)");
     assertThat(
             run(load(defaults("kafka"), "faults=[{ at: 5s, pause: { target: brokers } }]"))
                 .timeoutWarning()
@@ -95,6 +97,12 @@ class WorkloadTimeoutTest {
                 .timeoutWarning()
                 .orElseThrow())
         .containsPattern("ingress.edges.\\w+.timeout \\(15 s\\)");
+  }
+
+  @Test
+  void aStatedTimeoutIsNotCalledTheDefault() {
+    assertThat(run(load(SLOW_READS, "workload.timeout=1s")).timeoutWarning().orElseThrow())
+        .doesNotContain("default");
   }
 
   @Test
@@ -119,6 +127,6 @@ class WorkloadTimeoutTest {
 
     assertThat(current.result().availability().succeeded()).isPositive();
     assertThat(timedOut(current)).isZero();
-    assertThat(earlier.timeoutWarning().orElseThrow()).contains("1 s (the default)");
+    assertThat(earlier.timeoutWarning().orElseThrow()).contains("workload.timeout is 1 s");
   }
 }

@@ -11,6 +11,7 @@ import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.metrics.ErrorBudgetThreshold;
 import dev.faultline.metrics.ImpactThreshold;
+import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.OperationOutcomeThreshold;
 import dev.faultline.metrics.WindowedThreshold;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  */
 record ThresholdCheckCoverage(List<Validation> gates, ClassCounts outcomes) {
   static final String AVAILABILITY = "availability";
+  static final String TIME_TO_RECOVER = "timeToRecover";
   static final String WRITES_LOST = "writesLost";
   static final String EXECUTED_TWICE = "executedTwice";
 
@@ -33,6 +35,11 @@ record ThresholdCheckCoverage(List<Validation> gates, ClassCounts outcomes) {
     return gates.stream()
         .anyMatch(
             gate -> check.equals(AVAILABILITY) ? boundsLosses(gate) : gate.name().equals(check));
+  }
+
+  boolean boundsLatency() {
+    return gates.stream()
+        .anyMatch(gate -> WindowedThreshold.unscoped(gate) instanceof LatencyThreshold);
   }
 
   /**

@@ -7,19 +7,30 @@ import java.util.Optional;
  *
  * @param kind the name of the check that would report it, or {@link #IDLE_FAULTS}
  * @param summary a short clause for the first line: {@code 93 % of operations were lost}
- * @param cause a sentence with details, or a phrase that starts with {@link #AFTER}
+ * @param cause a sentence with details
+ * @param precedingFault the fault that it followed: {@code the crash fault at 10 s}
  * @param gate a check that this run violates, as an item of {@code checks} in YAML
  */
 public record UncheckedProblem(
-    String kind, String summary, Optional<String> cause, Optional<String> gate) {
+    String kind,
+    String summary,
+    Optional<String> cause,
+    Optional<String> precedingFault,
+    Optional<String> gate) {
   /** The kind for faults that had no effect. No gate applies: the scenario has to change. */
   public static final String IDLE_FAULTS = "idleFaults";
 
-  /** Starts a cause that only names the preceding event, and so continues the summary. */
-  static final String AFTER = "after ";
+  UncheckedProblem(String kind, String summary, Optional<String> cause, Optional<String> gate) {
+    this(kind, summary, cause, Optional.empty(), gate);
+  }
 
-  /** Returns the summary and the cause as one sentence. */
+  /** Returns the cause, or else the preceding fault. */
+  public Optional<String> details() {
+    return cause.or(() -> precedingFault.map("after "::concat));
+  }
+
+  /** Returns the summary and the details as one sentence. */
   public String sentence() {
-    return summary + cause.map(text -> (text.startsWith(AFTER) ? ", " : ": ") + text).orElse("");
+    return summary + details().map(text -> (cause.isPresent() ? ": " : ", ") + text).orElse("");
   }
 }

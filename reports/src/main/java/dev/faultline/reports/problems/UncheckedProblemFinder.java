@@ -39,7 +39,8 @@ public final class UncheckedProblemFinder {
   private List<UncheckedProblem> all() {
     List<Problem> own = result.measurements().problems();
     Symptoms symptoms = result.readings().symptoms();
-    AvailabilityProblemFinder availability = new AvailabilityProblemFinder(result, gates);
+    ObjectiveProblemFinder objectives = new ObjectiveProblemFinder(result, gates);
+    OutageProblemFinder outages = new OutageProblemFinder(result, gates);
     return Stream.of(
             ofMeters(own, false),
             unlessReplaced(
@@ -49,8 +50,9 @@ public final class UncheckedProblemFinder {
                     symptoms.writesLost(),
                     "acknowledged write",
                     "lost")),
-            availability.exhaustedBudget().stream(),
-            unlessReplaced(own, availability.all()),
+            objectives.exhaustedBudget().stream(),
+            unlessReplaced(own, objectives.missedObjectives()),
+            unlessReplaced(own, outages.all(objectives.losses().isPresent())),
             ofMeters(own, true),
             unlessReplaced(
                 own,

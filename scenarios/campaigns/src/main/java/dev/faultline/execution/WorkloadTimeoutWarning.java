@@ -47,14 +47,15 @@ final class WorkloadTimeoutWarning {
     if (timedOut == 0 || measured.unanswered().max() < PRECISION * (double) timeout.toNanos()) {
       return Optional.empty();
     }
-    boolean isDefault =
+    // A scenario does not record whether its file stated the value.
+    boolean equalsDefault =
         timeout.equals(
             DefaultTimeout.of(protocols.service(workload.service()), scenario.semantics()));
     List<Timeout> longer = atLeast(timeout, system);
     boolean noneSucceeded = measured.counts().of(OperationClass.SUCCEEDED) == 0;
     boolean isUnexplained =
         result.faults().isEmpty() && timedOut > NOTABLE_SHARE * (double) measured.counts().total();
-    if (!noneSucceeded && !(isDefault && (!longer.isEmpty() || isUnexplained))) {
+    if (!noneSucceeded && !(equalsDefault && (!longer.isEmpty() || isUnexplained))) {
       return Optional.empty();
     }
     String observation =
@@ -62,8 +63,7 @@ final class WorkloadTimeoutWarning {
             + " timed out"
             + (noneSucceeded ? " and none succeeded" : "")
             + ": workload.timeout is "
-            + Durations.words(timeout)
-            + (isDefault ? " (the default)" : "");
+            + Durations.words(timeout);
     return Optional.of(
         longer.isEmpty()
             ? observation + ". Raise it if operations may take longer"

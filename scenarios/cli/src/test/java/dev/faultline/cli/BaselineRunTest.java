@@ -14,6 +14,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.ErrorBudget;
+import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -184,6 +185,19 @@ class BaselineRunTest {
 
     assertThat(gated.run().verdict()).isEqualTo(plain.run().verdict());
     assertThat(gated.progress()).isEqualTo(plain.progress());
+  }
+
+  @Test
+  void theSummaryOfARunThatMeetsAStatedLatencyStartsNoBaseline() {
+    String harmless = "faults=[{ at: 10s, for: 5s, slow: { target: s1, factor: 1.1x } }]";
+    Simulation run = simulation(ONE_OF_MANY, "duration=20s", "slo.latency=1s", harmless);
+    RunResult result = run.run();
+
+    new ServiceLevelFormatter(result).simulateBaselineIfNeeded();
+    long afterSummary = run.progress();
+    result.traffic().serviceLevels().baseline();
+
+    assertThat(run.progress()).isGreaterThan(afterSummary);
   }
 
   /** The crash of the leader delays operations, so every figure of outages needs the baseline. */

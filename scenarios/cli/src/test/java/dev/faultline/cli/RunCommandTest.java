@@ -53,7 +53,7 @@ class RunCommandTest {
         .startsWith("PASS  sound  seed 1   2 s simulated in ")
         .endsWith(" events");
     assertThat(answer.out())
-        .containsPattern("operations +[0-9]+ ok · 0 failed · 0 timed out\n")
+        .containsPattern("operations +[0-9]+ ok · 0 failed · 0 timed out · throughput [0-9.]+/s\n")
         .containsPattern("latency +p50 .* ms · p90 .* ms · p99 .* ms · max .* ms\n")
         .containsPattern("availability +100 % · none slow \\(over 100 ms\\) · no outage\n")
         .containsPattern("checks +held +.*probe")

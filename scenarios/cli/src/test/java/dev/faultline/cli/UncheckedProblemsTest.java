@@ -101,6 +101,15 @@ class UncheckedProblemsTest {
       faults: [{ at: 5s, %s partition: [[c3], [n1, n2, n3, c1, c2]] }]
       """;
 
+  private static final String WITH_SLO =
+      """
+      duration: 20s
+      system: { protocol: balancer, nodes: 2, config: { workers: 50 } }
+      workload: { clients: 1, rate: 50/s, work: 20ms }
+      slo: { availability: 99.9%%, %s }
+      faults: [%s]
+      """;
+
   @TempDir Path folder;
 
   static Stream<Arguments> problems() {
@@ -122,6 +131,31 @@ class UncheckedProblemsTest {
             "of the error budget",
             NO_MAJORITY.replace("at: 4s", "at: 4s, for: 2500ms")
                 + "slo: { availability: 99.9%, window: 10m }\n"),
+        arguments(
+            "a fault used 3.",
+            WITH_SLO.formatted("window: 1d", "{ at: 5s, for: 2400ms, kill: { target: servers } }")),
+        arguments(
+            "% (SLO 99.9 %)",
+            WITH_SLO
+                .formatted("window: 30d", "")
+                .replace("workers: 50", "workers: 50, errors: { s1: 3% }")),
+        arguments(
+            "of operations missed the latency SLO of 100 ms",
+            WITH_SLO.formatted(
+                "latency: 100ms", "{ at: 5s, for: 8s, slow: { target: servers, factor: 10x } }")),
+        arguments(
+            "of operations missed the latency SLO of 60 ms",
+            WITH_SLO
+                .formatted("latency: 60ms", "")
+                .replace("work: 20ms", "work: { exponential: { mean: 15ms } }")),
+        arguments(
+            "no operation succeeded from ",
+            """
+            duration: 10m
+            system: { protocol: balancer, nodes: 1 }
+            workload: { clients: 1, rate: 1/s, work: 20ms }
+            faults: [{ at: 100s, for: 40s, kill: { target: s1 } }]
+            """),
         arguments(" s on (3", CUT_OFF.formatted("")),
         arguments(
             "the rollout of web did not complete",
@@ -235,6 +269,11 @@ class UncheckedProblemsTest {
         STREAM.formatted("15s", EXACTLY_ONCE),
         ABSENT_SUBSCRIBER.formatted("15s"),
         CUT_OFF.formatted("for: 3s,"),
+        WITH_SLO.formatted("latency: 100ms", ""),
+        WITH_SLO.formatted("latency: 100ms", "{ at: 5s, for: 2s, pause: { target: servers } }"),
+        WITH_SLO
+            .formatted("window: 30d", "{ at: 5s, for: 12s, kill: { target: s1 } }")
+            .replace("99.9%", "50%"),
         SLOW_CONSUMER.formatted("30ms"));
   }
 
@@ -249,6 +288,31 @@ class UncheckedProblemsTest {
   void aGateCoversAProblemWhateverItsLimit(String gate) {
     assertThat(run(NO_MAJORITY + "checks: [raft, " + gate + "]").out())
         .startsWith("PASS  case  seed 1");
+  }
+
+  @Test
+  void theSuggestedAvailabilityIsTheStatedOne() {
+    assertThat(run(NO_MAJORITY + "slo: { availability: 99.95% }").out().replaceAll("\\s+", " "))
+        .contains(
+            "% (SLO 99.95 %)", "of the error budget", "{ availability: { atLeast: 99.95% } }");
+  }
+
+  @Test
+  void aRunBelowItsSloSaysSoThoughItsFaultIsWellWithinTheBudget() {
+    String brief = "{ at: 5s, for: 1s, kill: { target: servers } }";
+
+    assertThat(run(WITH_SLO.formatted("window: 30d", brief)).out())
+        .startsWith("PASS  case  seed 1")
+        .containsPattern("availability +9[.\\d]+ % \\(SLO 99.9 %\\)");
+  }
+
+  @Test
+  void anOutageFollowsTheFaultThatBeganIt() {
+    String overlapping =
+        "{ at: 2s, for: 12s, kill: { target: s1 } }, { at: 8s, for: 9s, kill: { target: s2 } }";
+
+    assertThat(run(WITH_SLO.formatted("window: 30d", overlapping)).out().replaceAll("\\s+", " "))
+        .contains("s, after the kill fault at 8 s");
   }
 
   @Test

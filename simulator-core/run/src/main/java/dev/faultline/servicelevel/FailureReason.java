@@ -10,12 +10,25 @@ import java.util.Optional;
  *     latest attempt, if the client reported one
  */
 public record FailureReason(OperationClass type, Optional<String> error) {
+  /** The error that leaves an outcome unknown at once, in the class of timeouts but without one. */
+  public static final String CONNECTION_RESET = "connection reset";
+
   private static final int LONGEST_ERROR = 60;
 
-  /** Returns {@code timed out}, {@code failed: 503} or {@code timed out after 503}. */
+  /** Returns {@code timed out}, {@code failed: HTTP 503} or {@code timed out after HTTP 503}. */
   public String inWords() {
-    String separator = type == OperationClass.FAILED ? ": " : " after ";
-    return type.label() + error.map(name -> separator + abbreviated(name)).orElse("");
+    return error.map(name -> prefix(name) + abbreviated(name)).orElse(type.label());
+  }
+
+  private String prefix(String name) {
+    // The name of a result can already say how it ended, as "timed out at charge" does.
+    if (name.startsWith(type.label() + " ")) {
+      return "";
+    }
+    if (type == OperationClass.TIMED_OUT && name.equals(CONNECTION_RESET)) {
+      return "with an unknown outcome: ";
+    }
+    return type.label() + (type == OperationClass.FAILED ? ": " : " after ");
   }
 
   private static String abbreviated(String text) {

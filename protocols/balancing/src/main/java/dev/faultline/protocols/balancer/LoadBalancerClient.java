@@ -11,6 +11,7 @@ import dev.faultline.protocols.balancer.RequestsService.Request;
 import dev.faultline.protocols.balancer.RequestsService.Served;
 import dev.faultline.protocols.balancer.calls.CallSettings;
 import dev.faultline.random.Distribution;
+import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
@@ -120,7 +121,7 @@ public class LoadBalancerClient
       case BREAKER_OPEN -> "circuit breaker open";
       case NO_HOST -> "no healthy server";
       case REFUSED -> "connection refused";
-      case RESET -> "connection reset";
+      case RESET -> FailureReason.CONNECTION_RESET;
       case GAVE_UP -> "attempt timeout";
     };
   }

@@ -172,9 +172,13 @@ public final class FaultBudgetPrecheck {
         worst.merge(stop.of(), stop, (one, next) -> next.excess() > one.excess() ? next : one);
       }
     }
+    List<StoppedCount> reported = new ArrayList<>();
     for (StoppedCount stop : worst.values()) {
-      if (stop.excess() > 0 && worst.values().stream().noneMatch(stop::isExplainedBy)) {
-        String nodes = stop.stopped() + " of " + stop.members() + " " + stop.of();
+      if (stop.excess() > 0
+          && worst.values().stream().noneMatch(stop::isExplainedBy)
+          && reported.stream().noneMatch(stop::repeats)) {
+        reported.add(stop);
+        String nodes = stop.stopped() + " of " + stop.servers().size() + " " + stop.of();
         warn("stop " + nodes + at(stop.begun()) + " tolerates " + stop.tolerated());
       }
     }
@@ -182,9 +186,15 @@ public final class FaultBudgetPrecheck {
 
   /** The number of members that can be stopped when a fault begins, and the number tolerated. */
   private record StoppedCount(
-      String of, FaultWindow begun, int stopped, int members, int tolerated) {
+      String of, List<NodeId> servers, FaultWindow begun, int stopped, int tolerated) {
     int excess() {
       return stopped - tolerated;
+    }
+
+    /** Returns whether another count differs only in its name for the same servers. */
+    boolean repeats(StoppedCount other) {
+      return equals(
+          new StoppedCount(of, other.servers, other.begun, other.stopped, other.tolerated));
     }
 
     /**
@@ -213,9 +223,9 @@ public final class FaultBudgetPrecheck {
         .map(scope ->
             new StoppedCount(
                 scope.name(),
+                scope.servers(),
                 begun,
                 stopped.applyAsInt(scope),
-                scope.size(),
                 scope.budget().stopped()))
         .toList();
   }

@@ -166,6 +166,16 @@ class FaultBudgetPrecheckTest {
   }
 
   @Test
+  void twoNamesForTheSameServersGetOneWarning() {
+    groups.put("replicas", group(3, "n1", "n2", "n3"));
+    groups.put("database", group(3, "n1", "n2", "n3"));
+    at(1, 1, crash(nodes("n1", "n2", "n3")));
+
+    assertThat(warnings())
+        .containsExactly("the faults can stop 3 of 3 replicas at 1 s; raft tolerates 1");
+  }
+
+  @Test
   void withoutFaultsNothingIsSaid() {
     assertThat(warnings()).isEmpty();
   }

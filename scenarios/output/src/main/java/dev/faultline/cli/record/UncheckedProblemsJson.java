@@ -15,7 +15,7 @@ final class UncheckedProblemsJson {
         problem -> {
           json.writeStringProperty("kind", problem.kind());
           json.writeStringProperty("summary", problem.summary());
-          json.writeStringProperty("cause", problem.cause().orElse(null));
+          json.writeStringProperty("cause", problem.details().orElse(null));
           json.writeStringProperty("gate", problem.gate().orElse(null));
         });
     run.timeoutWarning().ifPresent(text -> json.writeStringProperty("timeoutWarning", text));

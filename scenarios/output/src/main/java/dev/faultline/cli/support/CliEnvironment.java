@@ -7,6 +7,7 @@ import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.TerminalEscapeSanitizer;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
+import dev.faultline.reports.ServiceLevelFormatter;
 import java.io.BufferedWriter;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -114,8 +115,8 @@ public record CliEnvironment(
           hangTimeout,
           listener -> {
             CompletedRun run = execution.withListener(listener).run(bar);
-            // The summary needs the run without faults, which can hang too.
-            run.result().traffic().serviceLevels().baseline();
+            // The summary may need the run without faults, which can hang too.
+            new ServiceLevelFormatter(run.result()).simulateBaselineIfNeeded();
             return run;
           });
     }

@@ -54,12 +54,17 @@ final class AvailabilityPrinter {
       rows.row("availability", "no operations were measured");
       return;
     }
-    List<String> items = new ArrayList<>(List.of(percent(availability.share())));
+    List<String> items = new ArrayList<>(List.of(texts.availability()));
     slow().ifPresent(items::add);
     totalOutages().ifPresent(items::add);
+    resolution().ifPresent(items::add);
     rows.row("availability", String.join(" · ", items));
     texts.closedLoop().ifPresent(words -> rows.row("", words));
     kinds(result.traffic().byKind());
+    List<String> regions = ClientRegionFormatter.of(levels, warmUp, availability.share());
+    if (!regions.isEmpty()) {
+      rows.items("regions", regions);
+    }
     partialOutages().ifPresent(words -> rows.row("outage", words));
     DegradedPeriod.of(levels, warmUp).ifPresent(period -> rows.row("degraded", period.inWords()));
     losses();
@@ -83,7 +88,7 @@ final class AvailabilityPrinter {
       return Optional.of("outages are not measured for long operations");
     }
     if (outages.all().isEmpty()) {
-      return Optional.of("no outage" + resolution());
+      return Optional.of("no outage");
     }
     List<SubjectOutage> total = outages.total();
     if (total.size() > SHOWN_OUTAGES) {
@@ -108,15 +113,17 @@ final class AvailabilityPrinter {
     return NumberFormats.stretch(outage.from(), outage.to());
   }
 
-  private String resolution() {
+  private Optional<String> resolution() {
     boolean isCalm = levels.faults().isEmpty() && availability.share() == 1;
     return levels
         .resolution()
         .map(OutageResolution::total)
         .filter(
             nanos -> !isCalm && nanos >= NOTABLE_RESOLUTION && levels.objective().isMissedBy(nanos))
-        .map(nanos -> " (up to " + NumberFormats.duration(nanos) + " not measurable at this rate)")
-        .orElse("");
+        .map(nanos ->
+            "outages of up to "
+                + NumberFormats.duration(nanos)
+                + " are not measurable at this rate");
   }
 
   /** Describes the worst, from its true start even if that lies in the warm-up. */
@@ -131,17 +138,20 @@ final class AvailabilityPrinter {
 
   /** Adds availability by operation kind, if any kind differs significantly from the total. */
   private void kinds(SortedMap<String, Tally.Served> kinds) {
-    double share = availability.share();
     if (kinds.values().stream()
-        .anyMatch(kind ->
-            Math.abs(kind.share() - share)
-                > SIGNIFICANT_DEVIATIONS * Math.sqrt(share * (1 - share) / kind.due()))) {
+        .anyMatch(kind -> differs(kind.share(), kind.due(), availability.share()))) {
       rows.items(
           "",
           kinds.entrySet().stream()
               .map(kind -> kind.getKey() + " " + percent(kind.getValue().share()))
               .toList());
     }
+  }
+
+  /** Returns whether the availability of some operations differs significantly from that of all. */
+  static boolean differs(double share, long operations, double ofAll) {
+    return Math.abs(share - ofAll)
+        > SIGNIFICANT_DEVIATIONS * Math.sqrt(ofAll * (1 - ofAll) / (double) operations);
   }
 
   /** Lists the reasons, unless the row of operations already shows them. */

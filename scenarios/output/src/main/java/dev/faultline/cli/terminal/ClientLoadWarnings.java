@@ -29,6 +29,11 @@ public class ClientLoadWarnings {
     if (run.scenario().workload().filter(WorkloadSettings::isClosedLoop).isPresent()) {
       return Optional.empty();
     }
+    // Only clients that fell behind make more clients look like the remedy.
+    String advice =
+        briefly(run.result().clientLoad()).isPresent()
+            ? ", so raising workload.clients would not help"
+            : "";
     return run.result()
         .readings()
         .saturated()
@@ -36,7 +41,8 @@ public class ClientLoadWarnings {
             run.names().of(server.server())
                 + " is "
                 + Math.round(100 * server.utilisation())
-                + " % busy: the load is at or above its capacity, so raising workload.clients would not help");
+                + " % busy: the load is at or above its capacity"
+                + advice);
   }
 
   /** Warns if closed-loop clients were blocked notably longer than the reported outages lasted. */
@@ -85,10 +91,12 @@ public class ClientLoadWarnings {
 
   /** Returns a shorter warning, for one run of a comparison. */
   static Optional<String> briefly(RunResult result) {
-    if (result.readings().saturated().isPresent()) {
-      return Optional.empty();
-    }
-    ClientLoad load = result.clientLoad();
+    return result.readings().saturated().isPresent()
+        ? Optional.empty()
+        : briefly(result.clientLoad());
+  }
+
+  private static Optional<String> briefly(ClientLoad load) {
     return load.isTooMuch()
         ? Optional.of("the clients did not keep up; set workload.open to unlimited")
         : inAll(load.neverStarted());

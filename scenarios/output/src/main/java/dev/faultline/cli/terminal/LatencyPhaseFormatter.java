@@ -5,58 +5,156 @@ import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.LatencyRise;
 import dev.faultline.metrics.FaultPhases.Phase;
 import dev.faultline.reports.ServiceLevelFormatter;
+import dev.faultline.servicelevel.PhaseFigures;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes the latency before, during and after the fault that raised it most. */
 final class LatencyPhaseFormatter {
-  private record Finding(FaultImpact impact, FaultPhases phases, LatencyRise rise, boolean lasts) {}
+  private static final double NOTABLE_RISE = 2;
+  private static final double SMALL_RISE = 1.2;
+  private static final long MILLISECOND = 1_000_000;
 
-  private LatencyPhaseFormatter() {}
+  /** The median of fewer operations can double by chance. */
+  private static final int MIN_SAMPLE = 20;
+
+  /** A rise for all clients, or only for those of one region. */
+  private record Finding(
+      FaultImpact impact,
+      FaultPhases phases,
+      LatencyRise rise,
+      boolean lasts,
+      Optional<String> region) {
+    Optional<PhaseFigures> figures(Phase phase) {
+      return region.isPresent() ? phases.of(phase, region.get()) : phases.of(phase);
+    }
+  }
+
+  private final ServiceLevels levels;
+
+  private LatencyPhaseFormatter(RunResult result) {
+    this.levels = result.traffic().serviceLevels();
+  }
 
   /** Returns a sentence, unless none of these faults raised the latency. */
   static Optional<String> of(List<FaultImpact> impacts, RunResult result) {
+    LatencyPhaseFormatter formatter = new LatencyPhaseFormatter(result);
     return impacts.stream()
-        .flatMap(impact -> finding(impact, new FaultPhases(impact, result.ending())).stream())
+        .flatMap(
+            impact -> formatter.finding(impact, new FaultPhases(impact, result.ending())).stream())
         .max(
             Comparator.comparing(Finding::lasts)
                 .thenComparingLong(each -> each.rise().nanos() - each.rise().withoutFaults()))
-        .map(LatencyPhaseFormatter::inWords);
+        .map(formatter::inWords);
   }
 
-  private static Optional<Finding> finding(FaultImpact impact, FaultPhases phases) {
+  private Optional<Finding> finding(FaultImpact impact, FaultPhases phases) {
     return phases
         .lastingRise()
-        .map(rise -> new Finding(impact, phases, rise, true))
-        .or(() -> phases.riseDuring().map(rise -> new Finding(impact, phases, rise, false)));
+        .map(rise -> new Finding(impact, phases, rise, true, Optional.empty()))
+        .or(() -> ofOneRegion(impact, phases))
+        .or(() ->
+            phases
+                .riseDuring()
+                .map(rise -> new Finding(impact, phases, rise, false, Optional.empty())));
   }
 
-  private static String inWords(Finding found) {
+  /** Finds the only region whose median doubled. A more distant one can hide that in the total. */
+  private Optional<Finding> ofOneRegion(FaultImpact impact, FaultPhases phases) {
+    List<Finding> all =
+        levels.clientRegions().stream()
+            .flatMap(region ->
+                riseOfMedian(phases, region)
+                    .map(rise -> new Finding(impact, phases, rise, false, Optional.of(region)))
+                    .stream())
+            .toList();
+    return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
+  }
+
+  private Optional<LatencyRise> riseOfMedian(FaultPhases phases, String region) {
+    Optional<PhaseFigures> during = phases.of(Phase.DURING, region);
+    Optional<Long> median = median(during);
+    if (!isHigher(median, median(phases.of(Phase.BEFORE, region)), NOTABLE_RISE)) {
+      return Optional.empty();
+    }
+    Optional<Long> usual =
+        median(
+            during.map(period ->
+                PhaseFigures.of(
+                    levels.baseline(), Optional.of(region), period.from(), period.to())));
+    return isHigher(median, usual, NOTABLE_RISE)
+        ? Optional.of(new LatencyRise(50, median.orElseThrow(), usual.orElseThrow()))
+        : Optional.empty();
+  }
+
+  private static Optional<Long> median(Optional<PhaseFigures> figures) {
+    return figures
+        .filter(some -> some.latencies().count() >= MIN_SAMPLE)
+        .flatMap(some -> some.percentile(50));
+  }
+
+  private static boolean isHigher(Optional<Long> nanos, Optional<Long> usual, double factor) {
+    return nanos.isPresent()
+        && usual.isPresent()
+        && (double) nanos.get() >= factor * (double) usual.get()
+        && nanos.get() - usual.get() >= MILLISECOND;
+  }
+
+  /** Names the regions in which a percentile of all clients rose, unless it rose in all. */
+  private String affectedRegions(Finding found) {
+    Phase phase = found.lasts() ? Phase.AFTER : Phase.DURING;
+    BiFunction<Phase, String, Optional<Long>> percentile =
+        (when, region) ->
+            found
+                .phases()
+                .of(when, region)
+                .flatMap(some -> some.percentile(found.rise().percent()));
+    List<String> regions =
+        levels.clientRegions().stream()
+            .filter(region ->
+                isHigher(
+                    percentile.apply(phase, region),
+                    percentile.apply(Phase.BEFORE, region),
+                    SMALL_RISE))
+            .toList();
+    return regions.isEmpty() || regions.size() == levels.clientRegions().size()
+        ? ""
+        : "; it rose for clients in " + String.join(", ", regions);
+  }
+
+  private String inWords(Finding found) {
     int percent = found.rise().percent();
     String byPhase =
         Stream.of(Phase.values())
             .flatMap(phase ->
-                found.phases().of(phase).flatMap(figures -> figures.percentile(percent)).stream()
+                found.figures(phase).flatMap(figures -> figures.percentile(percent)).stream()
                     .map(nanos -> NumberFormats.duration(nanos) + " " + phase.key()))
             .collect(Collectors.joining(", "));
     return "p"
         + percent
+        + found.region().map(region -> " for clients in " + region + ":").orElse("")
         + " "
         + byPhase
         + " the fault at "
         + NumberFormats.since(found.impact().fault().from())
         + (found.impact().outages().isEmpty() ? "" : ", apart from its outage")
-        + (found.lasts()
-            ? "; " + ServiceLevelFormatter.didNotReturn(found.rise())
-            : found
-                .phases()
-                .settledAt(percent)
-                .map(nanos -> "; it then returned to " + NumberFormats.duration(nanos))
-                .orElse(""));
+        + (found.region().isPresent() ? "" : affectedRegions(found) + outcome(found));
+  }
+
+  private static String outcome(Finding found) {
+    return found.lasts()
+        ? "; " + ServiceLevelFormatter.didNotReturn(found.rise())
+        : found
+            .phases()
+            .settledAt(found.rise().percent())
+            .map(nanos -> "; it then returned to " + NumberFormats.duration(nanos))
+            .orElse("");
   }
 }

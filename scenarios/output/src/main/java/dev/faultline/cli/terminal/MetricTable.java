@@ -16,6 +16,9 @@ public final class MetricTable<T> {
 
   private static final int ROOM_FOR_NAMES = 56;
 
+  /** Leaves room for a fault's time, its kind and a node. */
+  private static final int READABLE_NAME = Rows.NAME + 14;
+
   private final List<T> items;
 
   /** The columns, each starting with its heading and padded to equal width. */
@@ -49,18 +52,27 @@ public final class MetricTable<T> {
     return this;
   }
 
-  /** Adds the table to the rows. Names are truncated to fit, unless two would then read alike. */
+  /**
+   * Adds the table to the rows. Names are truncated to fit, unless two would then read alike. A
+   * name that would become unreadable gets a line of its own.
+   */
   public void write(Rows rows, Ink ink, String heading, Function<T, String> name) {
     List<String> names =
         Stream.concat(Stream.of(heading), items.stream().map(name).map(ink::legible)).toList();
-    int room = Math.max(Rows.NAME, Rows.WIDTH - GAP.length() - figures(0).length());
+    int room = Math.max(heading.length(), Rows.WIDTH - GAP.length() - figures(0).length());
     String ellipsis = ink.legible("…");
     boolean staysDistinct =
         names.stream().map(each -> fitted(each, room, ellipsis)).distinct().count()
             == names.stream().distinct().count();
+    boolean isNarrow = staysDistinct && room < READABLE_NAME;
     int width = staysDistinct ? Math.min(widthOf(names), room) : widthOf(names);
     for (int row = 0; row < names.size(); row++) {
-      String line = fitted(names.get(row), width, ellipsis) + figures(row);
+      String label = names.get(row);
+      if (isNarrow && label.length() > width) {
+        rows.line(GAP.length(), fitted(label, Rows.WIDTH - GAP.length(), ellipsis).stripTrailing());
+        label = "";
+      }
+      String line = fitted(label, width, ellipsis) + figures(row);
       rows.line(GAP.length(), row == 0 ? ink.faint(line) : line);
     }
   }

@@ -133,7 +133,9 @@ public final class RunSummaryFormatter {
       rows.row("operations", "none");
       return;
     }
-    rows.items("operations", OperationCountPrinter.classes(counts));
+    List<String> items = new ArrayList<>(OperationCountPrinter.classes(counts));
+    items.addAll(ThroughputFormatter.of(result));
+    rows.items("operations", items);
     if (counts.hasBusinessOutcomes()) {
       rows.items("outcomes", OperationCountPrinter.businessOutcomes(counts));
     }

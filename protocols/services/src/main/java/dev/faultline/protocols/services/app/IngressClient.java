@@ -26,6 +26,7 @@ import dev.faultline.protocols.services.watch.EndpointTable;
 import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.RandomValues;
+import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
@@ -158,12 +159,13 @@ public final class IngressClient
   /** Returns the status with which a proxy would answer, or the error of its connection. */
   private static String errorName(Answer answer) {
     return switch (answer) {
-      case ERROR -> "500";
-      case QUEUE_FULL -> "503 (overloaded)";
-      case BREAKER_OPEN -> "503 (circuit breaker open)";
-      case NO_HOST -> "503 (no endpoints)";
-      case GAVE_UP, NONE -> "504 (gateway timeout)";
-      case SERVED, REFUSED, RESET -> Tracer.describe(answer);
+      case ERROR -> "HTTP 500";
+      case QUEUE_FULL -> "HTTP 503 (overloaded)";
+      case BREAKER_OPEN -> "HTTP 503 (circuit breaker open)";
+      case NO_HOST -> "HTTP 503 (no endpoints)";
+      case GAVE_UP, NONE -> "HTTP 504 (gateway timeout)";
+      case RESET -> FailureReason.CONNECTION_RESET;
+      case SERVED, REFUSED -> Tracer.describe(answer);
     };
   }
 

@@ -67,10 +67,10 @@ class RouteSubjectsTest {
       delimiter = '|',
       textBlock =
           """
-          faults=[{ at: 10s, for: 5s, errors: { target: search } }]    | failed: 500
-          .search.replicas=0                                           | failed: 503 (no endpoints)
+          faults=[{ at: 10s, for: 5s, errors: { target: search } }]    | failed: HTTP 500
+          .search.replicas=0                                           | failed: HTTP 503 (no endpoints)
           faults=[{ at: 10s, for: 5s, kill: { target: search } }]      | failed: connection refused
-          system.config.ingress.edges={ search: { timeout: 1ms } }     | timed out after 504 (gateway timeout)
+          system.config.ingress.edges={ search: { timeout: 1ms } }     | timed out after HTTP 504 (gateway timeout)
           """)
   void lossesAreNamedAsTheIngressSawThem(String cause, String reason) {
     assertThat(levels(cause).failures(0, Long.MAX_VALUE))

@@ -1,0 +1,158 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The summary gives throughput, regions and the reasons of losses, and says nothing false. */
+@Tag("system")
+class ServiceLevelSummaryTest {
+  private static final String SERVERS =
+      """
+      duration: 12s
+      system: { protocol: balancer, nodes: { servers: 1, balancers: 0 }, config: { workers: 50 } }
+      network: { latency: 1ms, tcp: true }
+      workload: { clients: 2, rate: 40/s, arrivals: constant, work: 20ms, timeout: 500ms }
+      """;
+
+  private static final String REGIONS =
+      """
+      duration: 12s
+      system: { protocol: balancer, nodes: { servers: 1, balancers: 0 }, config: { workers: 50 } }
+      network:
+        regions: { east: [s1, c1, c2], west: [c3] }
+        matrix: { east: { west: 80ms } }
+      workload: { clients: 3, rate: 60/s, work: 10ms, timeout: 500ms }
+      """;
+
+  private static final String CLOSED_LOOP = "workload={ clients: 2, work: 98ms }";
+
+  @TempDir private Path folder;
+
+  private String out(String scenario, String... settings) {
+    return Shell.in(folder).runText(scenario, List.of(), settings).out();
+  }
+
+  /** Returns the summary without its line breaks. */
+  private String text(String scenario, String... settings) {
+    return out(scenario, settings).replaceAll("\\s+", " ");
+  }
+
+  @Test
+  void throughputIsWhatAnOverloadedServerCompletesAfterTheWarmUp() {
+    assertThat(
+            text(
+                SERVERS,
+                "measure.from=4s",
+                "system.config={ workers: 1, queue: 1000 }",
+                "workload.work=50ms",
+                "workload.timeout=1m"))
+        .contains("throughput 20/s");
+  }
+
+  @Test
+  void aClosedLoopShowsALargeFallOfItsThroughput() {
+    String slow = "faults=[{ at: 4s, for: 4s, slow: { target: s1, factor: %s } }]";
+
+    assertThat(text(SERVERS, CLOSED_LOOP, slow.formatted("5x")))
+        .containsPattern("(19.5|20)/s before and [34](\\.5)?/s during the fault at 4 s");
+    assertThat(text(SERVERS, CLOSED_LOOP, slow.formatted("1.2x"))).doesNotContain("/s during");
+  }
+
+  @Test
+  void aClosedLoopWithQuickErrorsOverstatesAnOutage() {
+    assertThat(text(SERVERS, CLOSED_LOOP, "faults=[{ at: 4s, for: 2s, kill: { target: s1 } }]"))
+        .contains("overstates")
+        .doesNotContain("understates");
+  }
+
+  @Test
+  void regionsAreListedOnlyWithTheFiguresInWhichTheyDiffer() {
+    String cut = "faults=[{ at: 4s, for: 3s, partition: [east, west] }]";
+
+    assertThat(text(REGIONS)).containsPattern("regions west: p50 9\\d[.\\d]* ms · east: p50 1\\d");
+    assertThat(text(REGIONS, cut))
+        .containsPattern("regions west: [78]\\d[.\\d]* % ok, p50 9.* · east: 100 % ok, p50 1");
+    assertThat(text(REGIONS, "network.matrix={ east: { west: 2ms } }")).doesNotContain("regions");
+  }
+
+  @Test
+  void thePhasesNameARegionWhoseRiseIsBelowTheLatencyOfAnother() {
+    assertThat(
+            text(
+                REGIONS,
+                "network.regions={ east: [s1, c1], west: [c2, c3] }",
+                "faults=[{ at: 4s, for: 4s, network: { from: s1, to: c1, latency: 30ms } }]"))
+        .containsPattern("p50 for clients in east: 1\\d[.\\d]* ms before, 4\\d[.\\d]* ms during");
+  }
+
+  @Test
+  void aCoarseResolutionIsMentionedBesideAnOutage() {
+    assertThat(
+            text(
+                SERVERS,
+                "duration=100s",
+                "workload.rate=0.25/s",
+                "faults=[{ at: 19s, for: 40s, kill: { target: s1 } }]"))
+        .containsPattern("outage 20–60.* outages of up to 4 s are not measurable");
+  }
+
+  @Test
+  void aResetConnectionIsNotCalledATimeout() {
+    assertThat(
+            text(
+                SERVERS,
+                "workload.work=200ms",
+                "faults=[{ at: 4s, for: 2s, kill: { target: s1 } }]"))
+        .contains("with an unknown outcome: connection reset")
+        .doesNotContain("timed out after");
+  }
+
+  @Test
+  void anOrderThatTimedOutSaysSoOnce() {
+    String saga =
+        """
+        duration: 8s
+        system:
+          protocol: saga
+          nodes: 2
+          config: { services: [payment], steps: [{ do: charge, undo: refund, at: payment }] }
+        workload: { service: orders, clients: 1, rate: 10/s, open: unlimited, timeout: 20s }
+        faults: [{ at: 1s, for: 6s, crash: { target: payment } }]
+        """;
+
+    assertThat(text(saga)).containsPattern("losses \\d+ timed out at charge");
+  }
+
+  @Test
+  void aWideImpactTableKeepsTheNameOfItsFault() {
+    String table =
+        out(
+            """
+            duration: 12s
+            system: { protocol: primary-backup, nodes: 6, config: { groups: 2, failureTimeout: 2s } }
+            workload: { clients: 2, rate: 50/s, open: unlimited, keys: { count: 1000 } }
+            slo: { availability: 99.9% }
+            faults: [{ at: 4s, crash: { target: n1 } }]
+            """);
+    table = table.substring(table.indexOf("  impact"), table.indexOf("  error budget"));
+
+    assertThat(table).contains("crash n1").doesNotContain("…");
+    assertThat(table.lines()).allMatch(line -> line.length() <= 96);
+  }
+
+  @Test
+  void aSaturatedServerMentionsClientsOnlyIfTheyFellBehind() {
+    String overload = "system.config={ workers: 1, queue: 2 }";
+
+    assertThat(text(SERVERS, overload, "workload.rate=100/s"))
+        .contains("at or above its capacity")
+        .doesNotContain("workload.clients");
+    assertThat(text(SERVERS, overload, "workload.rate=100/s", "workload.open=1"))
+        .contains("raising workload.clients would not help");
+  }
+}
