@@ -13,6 +13,7 @@ import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.LagSample;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionTimeline;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.ReplicationState;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.StartUp;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.TopicFigures;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
@@ -114,7 +115,7 @@ public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
       LagSample lag = new LagSample(end / 2, 7);
       return new KafkaRunMetrics(
           List.of("a crash loses records"),
-          List.of(new TopicFigures("orders", written, lost, 0, 0, 0, written)),
+          List.of(new TopicFigures("orders", written, lost, 0, 0, 0, written, 0)),
           List.of(new PartitionTimeline("orders-0", false, 1, 1, states, 0)),
           List.of(
               new GroupFigures(
@@ -132,7 +133,8 @@ public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
                   0,
                   Optional.empty(),
                   0,
-                  EndToEndLatency.NONE)),
+                  EndToEndLatency.NONE,
+                  new StartUp(0, 0))),
           100,
           false,
           false);

@@ -9,6 +9,7 @@ import dev.faultline.random.Choices;
 import dev.faultline.trace.Appointment;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Fact;
+import dev.faultline.trace.FaultStarted;
 import dev.faultline.trace.Following;
 import dev.faultline.trace.Leadership;
 import dev.faultline.trace.Membership;
@@ -275,6 +276,7 @@ public final class FaultInjector {
     long now = engine.now();
     long until = Math.min(end, now + durationNanos(action));
     long event = begin(EventKind.FAULT, nodes.isEmpty() ? null : nodes.get(0), effect, 0);
+    recorder.reportOwn(FAULTS, new FaultStarted());
     FaultLabelDetails extent =
         new FaultLabelDetails(
             FaultLabels.domains(effect, nodes, network.sites()),

@@ -162,6 +162,11 @@ public final class Recorder {
     queue(node, fact, how.hasher());
   }
 
+  /** Reports a fact of the simulator itself, which no node has emitted. */
+  public void reportOwn(NodeId pseudoNode, SilentFact fact) {
+    queue(pseudoNode, fact, null);
+  }
+
   /**
    * Makes messages and facts of these classes produce an {@link Emitted}; call before any event.
    *

@@ -145,6 +145,9 @@ public sealed interface KafkaFact extends Fact {
   /** The application passed a record to its producer. Reported only if a group reads the topic. */
   record SendInvoked(TopicPartition partition, Data record) implements SilentFact {}
 
+  /** The application learned that a send has certainly failed, or aborted it on purpose. */
+  record SendRejected(boolean isIntended) implements SilentFact {}
+
   /** A send succeeded. With {@code acks=0} its position is unknown, and given as the start. */
   record Acknowledged(TopicPartition partition, LogPosition end, RecordBatch batch)
       implements KafkaFact {

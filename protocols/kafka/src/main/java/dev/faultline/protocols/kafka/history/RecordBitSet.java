@@ -1,8 +1,10 @@
 package dev.faultline.protocols.kafka.history;
 
 import dev.faultline.protocols.kafka.log.LogRecord.Data;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** A set of applications' records, with one bit for each. */
@@ -21,6 +23,17 @@ public final class RecordBitSet {
 
   public boolean contains(Data record) {
     return numbersOf(record.source()).get(record.number());
+  }
+
+  /** Returns the records that another set lacks. */
+  public List<Data> without(RecordBitSet other) {
+    List<Data> rest = new ArrayList<>();
+    bySource.forEach((source, numbers) -> {
+      BitSet missing = (BitSet) numbers.clone();
+      missing.andNot(other.bySource.getOrDefault(source, new BitSet()));
+      missing.stream().forEach(number -> rest.add(new Data(source, number)));
+    });
+    return rest;
   }
 
   private BitSet numbersOf(long source) {

@@ -7,9 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /** The committed records of one partition that a group has not reached, and how long they wait. */
@@ -33,7 +31,7 @@ final class ConsumerBacklog {
   /**
    * The processed offsets by leader epoch, because a truncation can give an offset a new record.
    */
-  private final Map<Integer, BitSet> done = new HashMap<>();
+  private final List<BitSet> done = new ArrayList<>();
 
   /** What the group moved past; another thread may still process it. */
   private final List<OffsetRange> passed = new ArrayList<>();
@@ -166,6 +164,9 @@ final class ConsumerBacklog {
   }
 
   private BitSet doneIn(int epoch) {
-    return done.computeIfAbsent(epoch, first -> new BitSet());
+    while (done.size() <= epoch) {
+      done.add(new BitSet());
+    }
+    return done.get(epoch);
   }
 }

@@ -10,6 +10,7 @@ import dev.faultline.protocols.kafka.KafkaFact.RebalanceCompleted;
 import dev.faultline.protocols.kafka.KafkaFact.RebalanceStarted;
 import dev.faultline.protocols.kafka.KafkaFact.Resumed;
 import dev.faultline.protocols.kafka.config.BrokerConfig;
+import dev.faultline.protocols.kafka.config.KafkaConfig;
 import dev.faultline.protocols.kafka.config.RebalanceProtocol;
 import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.log.LogEntry;
@@ -18,14 +19,14 @@ import dev.faultline.protocols.kafka.results.KafkaMetricCalculator;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionSpan;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.Rebalance;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.StartUp;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
@@ -36,15 +37,19 @@ final class ConsumerGroupMetricCollector {
   /** Members that join within this time of the first one form the group together. */
   private static final long FORMING_NANOS = 1_000_000_000;
 
+  /** A group keeps up if records wait at most this much longer than its settings explain. */
+  private static final long NORMAL_WAIT_NANOS = 1_000_000_000;
+
   private record Owner(NodeId node, int generation) {}
 
   private final ResolvedConsumerGroup group;
   private final List<PartitionMetricCollector> partitions;
-  private final TopicMetricCollector topic;
+  private final Optional<TopicMetricCollector> output;
+  private final GroupStartUpDetector startUp;
   private final EndToEndLatencyCollector latency;
   private final ConsumerLagSeries lag;
   private final long formedBy;
-  private final Map<TopicPartition, ConsumerBacklog> backlogs = new LinkedHashMap<>();
+  private final List<ConsumerBacklog> backlogs = new ArrayList<>();
 
   /** A member that applies an older assignment late owns a partition beside its successor. */
   private final Map<TopicPartition, List<Owner>> owners = new HashMap<>();
@@ -54,6 +59,9 @@ final class ConsumerGroupMetricCollector {
   private final List<Rebalance> rebalances = new ArrayList<>();
   private final long warmUp;
   private final long duration;
+  private boolean hasFormed;
+  private boolean hasFaultStarted;
+  private long measuredFrom;
   private long consumed;
   private @Nullable Rebalance ongoing;
   private long evictions;
@@ -63,30 +71,38 @@ final class ConsumerGroupMetricCollector {
 
   ConsumerGroupMetricCollector(
       ResolvedConsumerGroup group,
-      BrokerConfig broker,
+      KafkaConfig config,
       TopicMetricCollector topic,
+      Optional<TopicMetricCollector> output,
       List<PartitionMetricCollector> partitions,
       long warmUp,
       long duration) {
     this.group = group;
-    this.topic = topic;
+    this.output = output;
     this.partitions = partitions;
     this.warmUp = warmUp;
+    this.measuredFrom = warmUp;
     this.duration = duration;
     this.lag = new ConsumerLagSeries(warmUp, duration);
+    BrokerConfig broker = config.broker();
     // Without faults, a group forms in two initial delays or, under KIP-848, two heartbeats.
     Duration step =
         group.consumer().rebalanceProtocol() == RebalanceProtocol.CONSUMER
             ? broker.groupConsumerHeartbeatInterval()
             : broker.groupInitialRebalanceDelay();
     this.formedBy = 2 * step.toNanos() + FORMING_NANOS;
-    this.latency = new EndToEndLatencyCollector(formedBy);
-    topic.readers.add(latency);
+    this.latency = new EndToEndLatencyCollector(topic, warmUp, duration);
+    this.startUp =
+        new GroupStartUpDetector(
+            NORMAL_WAIT_NANOS
+                + group.consumer().fetchMaxWait().toNanos()
+                + (group.consumer().readsCommitted() ? config.commitInterval().toNanos() : 0));
+    topic.readers.add(this);
     for (PartitionMetricCollector each : partitions) {
       ConsumerBacklog backlog =
           new ConsumerBacklog(
               each.partition.name(), group.consumer().readsCommitted(), lag, warmUp, formedBy);
-      backlogs.put(each.partition, backlog);
+      backlogs.add(backlog);
       each.backlogs.add(backlog);
     }
   }
@@ -94,12 +110,17 @@ final class ConsumerGroupMetricCollector {
   void on(GroupFact fact, NodeId node, long time) {
     switch (fact) {
       case Processed records -> processed(records, time);
-      case Resumed resumed -> backlog(resumed.partition()).advanceTo(resumed.offset(), time);
-      case PositionReset reset -> backlog(reset.partition()).advanceTo(reset.to(), time);
-      case Assigned assigned ->
-          assign(new Owner(node, assigned.generation()), assigned.partitions(), time);
+      case Resumed resumed -> advance(resumed.partition(), resumed.offset(), time);
+      case PositionReset reset -> advance(reset.partition(), reset.to(), time);
+      case Assigned assigned -> {
+        assign(new Owner(node, assigned.generation()), assigned.partitions(), time);
+        checkFormed(time);
+      }
       case RebalanceStarted started -> beginRebalance(started.reason(), time);
-      case RebalanceCompleted completed -> endRebalance(time);
+      case RebalanceCompleted completed -> {
+        endRebalance(time);
+        checkFormed(time);
+      }
       case PollIntervalExceeded exceeded -> {
         evictions++;
         evicted = ongoing == null ? node : null;
@@ -108,16 +129,52 @@ final class ConsumerGroupMetricCollector {
     }
   }
 
+  void faultStarted() {
+    hasFaultStarted = true;
+  }
+
   private void processed(Processed records, long time) {
     int fresh = backlog(records.partition()).processed(records.from(), records.end(), time);
-    if (time >= warmUp && time < duration) {
+    if (time >= measuredFrom && time < duration) {
       consumed += fresh;
     }
-    // The partitions of a topic have consecutive ids.
-    int index = records.partition().id() - partitions.getFirst().partition.id();
-    LogEntry entry = partitions.get(index).tree.entryWith(records.from(), records.end());
+    PartitionMetricCollector partition = partitions.get(indexOf(records.partition()));
+    LogEntry entry = partition.tree.entryWith(records.from(), records.end());
     if (entry != null) {
       latency.processed(entry, records.from(), records.end().offset(), time);
+    }
+    checkStartUp(fresh, time);
+  }
+
+  private void advance(TopicPartition partition, long offset, long time) {
+    backlog(partition).advanceTo(offset, time);
+    checkStartUp(0, time);
+  }
+
+  private void checkFormed(long time) {
+    if (!hasFormed && ongoing == null) {
+      hasFormed = partitions.stream().noneMatch(each -> ownersOf(each.partition).isEmpty());
+      checkStartUp(0, time);
+    }
+  }
+
+  /**
+   * Restarts the measurement of throughput and latency when the start-up ends, unless that would
+   * leave out the effect of a fault, or over three quarters of the measured time.
+   */
+  private void checkStartUp(int processed, long time) {
+    if (startUp.isOver() || !hasFormed || !startUp.observe(lag.current(), processed, time)) {
+      return;
+    }
+    if (startUp.end() > warmUp && !hasFaultStarted && duration - time >= (duration - warmUp) / 4) {
+      measuredFrom = time;
+      consumed = 0;
+      latency.clear();
+      output.ifPresent(topic -> topic.measureFrom(time));
+    }
+    if (processed > 0) {
+      // The groups that read its output have yet to process what it has caught up with.
+      output.ifPresent(topic -> topic.readers.forEach(reader -> reader.startUp.resume()));
     }
   }
 
@@ -148,7 +205,8 @@ final class ConsumerGroupMetricCollector {
   /** Takes all but the kept partitions from a member, and returns those left without an owner. */
   private List<TopicPartition> release(NodeId node, Set<TopicPartition> kept) {
     List<TopicPartition> released = new ArrayList<>();
-    for (TopicPartition partition : backlogs.keySet()) {
+    for (PartitionMetricCollector each : partitions) {
+      TopicPartition partition = each.partition;
       List<Owner> current = ownersOf(partition);
       if (!kept.contains(partition)
           && current.removeIf(owner -> owner.node().equals(node))
@@ -171,6 +229,10 @@ final class ConsumerGroupMetricCollector {
       String cause = evicted == null ? reason : evicted + " exceeded max.poll.interval.ms";
       evicted = null;
       ongoing = isForming ? rebalances.removeFirst() : new Rebalance(time, time, cause);
+      if (isForming || (time < formedBy && !hasFaultStarted)) {
+        hasFormed = false;
+        startUp.resume();
+      }
     }
   }
 
@@ -190,7 +252,7 @@ final class ConsumerGroupMetricCollector {
 
   GroupFigures figures(long end) {
     endRebalance(end);
-    backlogs.keySet().forEach(partition -> endUnassigned(partition, end));
+    partitions.forEach(each -> endUnassigned(each.partition, end));
     return new GroupFigures(
         group.name(),
         switch (group.consumer().rebalanceProtocol()) {
@@ -205,7 +267,7 @@ final class ConsumerGroupMetricCollector {
         lag.until(end),
         lag.peak(),
         KafkaMetricCalculator.longest(
-                backlogs.values().stream().map(backlog -> backlog.longestStall(end)).toList())
+                backlogs.stream().map(backlog -> backlog.longestStall(end)).toList())
             .filter(stall -> stall.length() > 0),
         unassigned,
         rebalances,
@@ -215,14 +277,20 @@ final class ConsumerGroupMetricCollector {
                 evictions,
                 1e9 * (double) sum(backlog -> backlog.arrived) / (double) Math.min(end, duration)),
         consumed,
-        latency.finish(topic::isAcknowledged, end));
+        latency.finish(measuredFrom, end),
+        new StartUp(startUp.end(), measuredFrom));
   }
 
   private long sum(ToLongFunction<ConsumerBacklog> figure) {
-    return backlogs.values().stream().mapToLong(figure).sum();
+    return backlogs.stream().mapToLong(figure).sum();
   }
 
   private ConsumerBacklog backlog(TopicPartition partition) {
-    return Objects.requireNonNull(backlogs.get(partition));
+    return backlogs.get(indexOf(partition));
+  }
+
+  /** The partitions of a topic have consecutive ids. */
+  private int indexOf(TopicPartition partition) {
+    return partition.id() - partitions.getFirst().partition.id();
   }
 }

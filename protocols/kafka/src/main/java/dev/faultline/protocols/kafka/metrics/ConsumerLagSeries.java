@@ -47,6 +47,10 @@ public final class ConsumerLagSeries {
         .toList();
   }
 
+  long current() {
+    return lag;
+  }
+
   public LagSample peak() {
     return peak;
   }

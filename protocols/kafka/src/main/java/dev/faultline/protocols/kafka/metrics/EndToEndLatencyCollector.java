@@ -1,59 +1,59 @@
 package dev.faultline.protocols.kafka.metrics;
 
 import dev.faultline.history.Latencies;
+import dev.faultline.protocols.kafka.history.RecordBitSet;
 import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.LogRecord.Data;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.EndToEndLatency;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
 
-/**
- * Measures the time from the send of a record until one group has first processed it. It keeps a
- * histogram, and the send times of only those records that the group has not processed.
- */
+/** Measures the time from the send of a record until one group has first processed it. */
 final class EndToEndLatencyCollector {
   /** A run without a recovery phase always ends with its latest records in transit. */
   private static final long IN_TRANSIT_NANOS = 1_000_000_000;
 
   private final Latencies latencies = Latencies.coarse();
+  private final RecordBitSet processed = new RecordBitSet();
+  private final TopicMetricCollector topic;
+  private final long warmUp;
+  private final long duration;
 
-  /** No figure depends on the order of this map. */
-  private final Map<Data, Long> sentAt = new HashMap<>();
-
-  /** Earlier records wait for the group to form, which says nothing about the running system. */
-  private final long formedBy;
-
-  EndToEndLatencyCollector(long formedBy) {
-    this.formedBy = formedBy;
+  EndToEndLatencyCollector(TopicMetricCollector topic, long warmUp, long duration) {
+    this.topic = topic;
+    this.warmUp = warmUp;
+    this.duration = duration;
   }
 
-  void sent(Data record, long time) {
-    if (time >= formedBy) {
-      sentAt.put(record, time);
-    }
+  /** Leaves out the records that have been processed so far. */
+  void clear() {
+    latencies.clear();
   }
 
   /** Notes that the records of a batch from one offset up to another were processed. */
   void processed(LogEntry entry, long from, long until, long time) {
     List<LogRecord> records = entry.batch().records();
     for (long offset = from; offset < until; offset++) {
-      Long sent = sentAt.remove(records.get((int) (offset - entry.baseOffset())));
-      if (sent != null) {
+      Data record = (Data) records.get((int) (offset - entry.baseOffset()));
+      long sent = topic.sendTimes.get(record);
+      if (processed.add(record) && sent >= warmUp && sent < duration) {
         latencies.add(time - sent);
       }
     }
   }
 
-  /** Ends the measurement. An acknowledged record that was not processed counts with its age. */
-  EndToEndLatency finish(Predicate<Data> isAcknowledged, long end) {
+  /**
+   * Ends the measurement. An acknowledged record that was not processed counts with its age.
+   *
+   * @param from the earliest send of such a record that counts
+   */
+  EndToEndLatency finish(long from, long end) {
     long unprocessed = 0;
     long youngest = Long.MAX_VALUE;
-    for (Map.Entry<Data, Long> waiting : sentAt.entrySet()) {
-      long age = end - waiting.getValue();
-      if (age >= IN_TRANSIT_NANOS && isAcknowledged.test(waiting.getKey())) {
+    for (Data record : topic.acknowledgedWithout(processed)) {
+      long sent = topic.sendTimes.get(record);
+      long age = end - sent;
+      if (sent >= from && sent < duration && age >= IN_TRANSIT_NANOS) {
         latencies.add(age);
         unprocessed++;
         youngest = Math.min(youngest, age);

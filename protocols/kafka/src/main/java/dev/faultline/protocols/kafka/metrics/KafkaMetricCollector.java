@@ -7,6 +7,7 @@ import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.GroupFact;
 import dev.faultline.protocols.kafka.KafkaFact.ReplicationFact;
 import dev.faultline.protocols.kafka.KafkaFact.SendInvoked;
+import dev.faultline.protocols.kafka.KafkaFact.SendRejected;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
 import dev.faultline.protocols.kafka.config.KafkaConfig;
@@ -14,14 +15,17 @@ import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.protocols.kafka.invariants.ConfiguredGuarantees;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.protocols.kafka.results.KafkaMeasurements;
 import dev.faultline.protocols.kafka.results.KafkaMetric;
 import dev.faultline.protocols.kafka.results.KafkaMetricCalculator;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
+import dev.faultline.trace.FaultStarted;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,49 +36,43 @@ import java.util.stream.Stream;
 
 /** Passes the facts of a run to the meters of its partitions, topics and groups. */
 public final class KafkaMetricCollector implements LostWritesMetricCollector {
-  /** A send is slow if it takes this much longer than lingering and its transaction explain. */
-  private static final long SLOW_SEND_NANOS = 1_000_000_000;
-
   private final ClusterLayout layout;
   private final long warmUpNanos;
   private final long durationNanos;
   private final List<PartitionMetricCollector> partitions;
-  private final Map<String, TopicMetricCollector> topics = new HashMap<>();
+
+  /** The topic of each partition, by the id of the partition. */
+  private final List<TopicMetricCollector> topics = new ArrayList<>();
+
   private final Map<String, ConsumerGroupMetricCollector> groups = new LinkedHashMap<>();
 
   /** The batches of each producer's open transaction. */
   private final Map<NodeId, List<Acknowledged>> transactions = new HashMap<>();
 
-  private final long slowSendNanos;
-  private final boolean abortsOnPurpose;
-  private boolean hasDisruptedSends;
-  private boolean hasUnservedSends;
+  private final SendDisruptionDetector sends;
 
   public KafkaMetricCollector(ClusterLayout layout, long warmUpNanos, long durationNanos) {
     this.layout = layout;
     this.warmUpNanos = warmUpNanos;
     this.durationNanos = durationNanos;
     KafkaConfig config = layout.plan().config();
-    boolean isTransactional = config.producer().transactionalId().isPresent();
-    this.slowSendNanos =
-        SLOW_SEND_NANOS
-            + config.producer().linger().toNanos()
-            + (isTransactional ? config.commitInterval().toNanos() : 0);
-    this.abortsOnPurpose = isTransactional && !config.aborts().isNone();
+    this.sends = new SendDisruptionDetector(config, warmUpNanos, durationNanos);
     this.partitions =
         layout.partitions().stream()
             .map(each -> new PartitionMetricCollector(each, layout.initialImage().partition(each)))
             .toList();
-    userTopics()
-        .forEach(topic ->
-            topics.put(topic.name(), new TopicMetricCollector(warmUpNanos, durationNanos)));
+    for (ResolvedTopicConfig topic : layout.plan().topics()) {
+      TopicMetricCollector collector = new TopicMetricCollector(warmUpNanos, durationNanos);
+      topics.addAll(Collections.nCopies(topic.partitions(), collector));
+    }
     for (ResolvedConsumerGroup group : layout.plan().groups()) {
       groups.put(
           group.name(),
           new ConsumerGroupMetricCollector(
               group,
-              layout.plan().config().broker(),
+              config,
               topic(group.topic()),
+              group.output().map(this::topic),
               partitionsOf(group.topic()),
               warmUpNanos,
               durationNanos));
@@ -86,15 +84,19 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
     if (fact instanceof ReplicationFact replication) {
       partitions.get(replication.partition().id()).on(replication, node, time);
     } else if (fact instanceof SendInvoked send) {
-      topic(layout.topic(send.partition())).sent(send.record(), time);
+      topic(send.partition()).sendTimes.add(send.record(), time);
     } else if (fact instanceof Acknowledged ack && ack.batch().transactional()) {
       transactions.computeIfAbsent(node, first -> new ArrayList<>()).add(ack);
     } else if (fact instanceof Acknowledged ack) {
-      topic(layout.topic(ack.partition())).acknowledged(ack.batch(), time);
+      topic(ack.partition()).acknowledged(ack.batch(), time);
     } else if (fact instanceof GroupFact ofGroup) {
       Objects.requireNonNull(groups.get(ofGroup.group())).on(ofGroup, node, time);
     } else if (fact instanceof TransactionEnded end) {
       endTransaction(node, end.outcome(), time);
+    } else if (fact instanceof SendRejected rejected) {
+      sends.rejected(rejected.isIntended(), time);
+    } else if (fact instanceof FaultStarted) {
+      groups.values().forEach(ConsumerGroupMetricCollector::faultStarted);
     } else if (fact instanceof Crashed) {
       endTransaction(node, TransactionOutcome.UNKNOWN, time);
       partitions.forEach(partition -> partition.stopped(node, time));
@@ -104,15 +106,12 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
 
   @Override
   public void onOperation(long scheduled, long ended, boolean succeeded) {
-    // The end of a run cuts off the sends that are in progress, which is no failure.
-    boolean failed = !succeeded && !abortsOnPurpose && ended < durationNanos;
-    hasUnservedSends |= failed;
-    hasDisruptedSends |= scheduled >= warmUpNanos && (failed || ended - scheduled > slowSendNanos);
+    sends.operationEnded(scheduled, ended, succeeded);
   }
 
   private void endTransaction(NodeId producer, TransactionOutcome outcome, long time) {
     for (Acknowledged ack : transactions.getOrDefault(producer, List.of())) {
-      TopicMetricCollector topic = topic(layout.topic(ack.partition()));
+      TopicMetricCollector topic = topic(ack.partition());
       switch (outcome) {
         case COMMITTED -> topic.acknowledged(ack.batch(), time);
         case ABORTED -> topic.aborted(ack.batch());
@@ -163,8 +162,8 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
         partitions.stream().map(each -> each.timeline(layout.topic(each.partition))).toList(),
         groups.values().stream().map(group -> group.figures(end)).toList(),
         layout.plan().config().recordBytes(),
-        hasDisruptedSends,
-        hasUnservedSends);
+        sends.hasDisruptedSends(),
+        sends.hasTimedOutSends());
   }
 
   private Stream<ResolvedTopicConfig> userTopics() {
@@ -172,7 +171,11 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
   }
 
   private TopicMetricCollector topic(ResolvedTopicConfig topic) {
-    return Objects.requireNonNull(topics.get(topic.name()));
+    return topic(layout.partitions(topic.name()).getFirst());
+  }
+
+  private TopicMetricCollector topic(TopicPartition partition) {
+    return topics.get(partition.id());
   }
 
   private List<PartitionMetricCollector> partitionsOf(ResolvedTopicConfig topic) {

@@ -15,44 +15,38 @@ import java.util.Set;
 
 /** Compares what the producers of a topic were told with what its logs finally hold. */
 final class TopicMetricCollector {
-  /** The latency of each group that reads the topic. */
-  final List<EndToEndLatencyCollector> readers = new ArrayList<>();
+  /** Empty unless a group reads the topic. */
+  final RecordSendTimes sendTimes = new RecordSendTimes();
 
-  private final long warmUp;
+  final List<ConsumerGroupMetricCollector> readers = new ArrayList<>();
+
   private final long duration;
-  private final RecordBitSet sent = new RecordBitSet();
   private final RecordBitSet acknowledged = new RecordBitSet();
   private final Set<RecordBatch> aborted = new HashSet<>();
+  private long measuredFrom;
   private long produced;
 
   TopicMetricCollector(long warmUp, long duration) {
-    this.warmUp = warmUp;
+    this.measuredFrom = warmUp;
     this.duration = duration;
   }
 
-  /** A group that processes an input again sends its output again; the first send counts. */
-  void sent(Data record, long time) {
-    if (sent.add(record) && isMeasured(time)) {
-      for (EndToEndLatencyCollector reader : readers) {
-        reader.sent(record, time);
-      }
-    }
+  /** Leaves out the records that were produced so far, in the start-up of the writing group. */
+  void measureFrom(long time) {
+    measuredFrom = time;
+    produced = 0;
   }
 
   void acknowledged(RecordBatch batch, long time) {
     for (LogRecord record : batch.records()) {
-      if (acknowledged.add((Data) record) && isMeasured(time)) {
+      if (acknowledged.add((Data) record) && time >= measuredFrom && time < duration) {
         produced++;
       }
     }
   }
 
-  boolean isAcknowledged(Data record) {
-    return acknowledged.contains(record);
-  }
-
-  private boolean isMeasured(long time) {
-    return time >= warmUp && time < duration;
+  List<Data> acknowledgedWithout(RecordBitSet others) {
+    return acknowledged.without(others);
   }
 
   void aborted(RecordBatch batch) {
@@ -69,7 +63,8 @@ final class TopicMetricCollector {
         scan.duplicated,
         scan.reordered,
         scan.abortedVisible,
-        produced);
+        produced,
+        measuredFrom);
   }
 
   private final class Scan {

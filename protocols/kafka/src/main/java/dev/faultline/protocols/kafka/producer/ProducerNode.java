@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.producer;
 
+import dev.faultline.figures.MetricSubject;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
@@ -7,6 +8,7 @@ import dev.faultline.node.Shutdown;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.SendInvoked;
+import dev.faultline.protocols.kafka.KafkaFact.SendRejected;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.LogRecord.Data;
@@ -32,12 +34,24 @@ public final class ProducerNode
     LogRecord create(String key, Data identity);
   }
 
-  private record Write(
-      TopicPartition partition,
-      LogRecord record,
-      OperationLabels labels,
-      Consumer<Outcome<RecordsWorkloadService.Sent>> done)
-      implements SendCallback {
+  private final class Write implements SendCallback {
+    private final TopicPartition partition;
+    private final LogRecord record;
+    private final OperationLabels labels;
+    private final Consumer<Outcome<RecordsWorkloadService.Sent>> done;
+    private boolean isAbortedOnPurpose;
+
+    Write(
+        TopicPartition partition,
+        LogRecord record,
+        OperationLabels labels,
+        Consumer<Outcome<RecordsWorkloadService.Sent>> done) {
+      this.partition = partition;
+      this.record = record;
+      this.labels = labels;
+      this.done = done;
+    }
+
     @Override
     public void completed(SendOutcome outcome) {
       complete(outcome, "not delivered");
@@ -48,7 +62,15 @@ public final class ProducerNode
       labels.error(name);
     }
 
+    void abortOnPurpose() {
+      isAbortedOnPurpose = true;
+      error("TransactionAborted");
+    }
+
     void complete(SendOutcome delivery, String failure) {
+      if (delivery == SendOutcome.FAILED) {
+        context.report(new SendRejected(isAbortedOnPurpose));
+      }
       done.accept(
           switch (delivery) {
             case ACKNOWLEDGED ->
@@ -124,7 +146,10 @@ public final class ProducerNode
     TopicPartition partition = topic.get(Partitioner.partition(send.key(), topic.size()));
     Data identity = new Data(source, records++);
     Write write = new Write(partition, factory.create(send.key(), identity), labels, done);
-    setup.layout().subjects(partition).forEach(labels::subject);
+    List<MetricSubject> subjects = setup.layout().subjects(partition);
+    for (int i = 0; i < subjects.size(); i++) {
+      labels.subject(subjects.get(i));
+    }
     if (setup.layout().isConsumed(partition)) {
       context.report(new SendInvoked(partition, identity));
     }
@@ -135,7 +160,7 @@ public final class ProducerNode
       write.error("IllegalStateException (producer closed)");
       write.complete(SendOutcome.FAILED, "closed");
     } else if (transactions == null) {
-      sender.send(partition, write.record(), write);
+      sender.send(partition, write.record, write);
     } else if (acceptsWrites) {
       addToTransaction(write);
     } else {
@@ -148,7 +173,7 @@ public final class ProducerNode
       commitTimer.restart(setup.config().commitInterval());
     }
     inTransaction.add(write);
-    Objects.requireNonNull(transactions).send(write.partition(), write.record());
+    Objects.requireNonNull(transactions).send(write.partition, write.record);
   }
 
   private void endTransaction() {
@@ -187,7 +212,7 @@ public final class ProducerNode
           case UNKNOWN -> SendOutcome.UNKNOWN;
         };
     if (abortsOnPurpose) {
-      inTransaction.forEach(write -> write.error("TransactionAborted"));
+      inTransaction.forEach(Write::abortOnPurpose);
     }
     inTransaction.forEach(write -> write.complete(delivery, "aborted"));
     inTransaction.clear();

@@ -4,9 +4,14 @@ import dev.faultline.figures.MetricReportSection.Row;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.StartUp;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Words throughput and end-to-end latency. A figure that was not measured is left out. */
 record DeliverySummaryFormatter(KafkaMetricCalculator log) {
@@ -25,8 +30,55 @@ record DeliverySummaryFormatter(KafkaMetricCalculator log) {
           log.figures().groups().size() == 1
               ? Row.items("end-to-end", latency(log))
               : Row.sentences("end-to-end", slowestGroups()));
+      List<String> startUp =
+          Stream.concat(startUpLeftOut().stream(), startUpMeasured().stream()).toList();
+      if (!startUp.isEmpty()) {
+        rows.add(Row.sentences("start-up", startUp));
+      }
     }
     return rows;
+  }
+
+  private Optional<String> startUpLeftOut() {
+    List<GroupFigures> groups =
+        groupsWith(startUp -> !startUp.isMeasured() && startUp.measuredFrom() > log.warmUp());
+    return groups.stream()
+        .map(group -> group.startUp().measuredFrom())
+        .max(Comparator.naturalOrder())
+        .map(from ->
+            "left out of consumed and end-to-end: "
+                + names(groups)
+                + " had caught up by "
+                + KafkaSummaryFormatter.moment(from));
+  }
+
+  private Optional<String> startUpMeasured() {
+    List<GroupFigures> groups = groupsWith(StartUp::isMeasured);
+    return groups.stream()
+        .map(group -> group.startUp().end())
+        .max(Comparator.naturalOrder())
+        .map(end -> "included in consumed and end-to-end: " + names(groups) + whyMeasured(end));
+  }
+
+  private String whyMeasured(long end) {
+    return end >= log.faultsEnd()
+        ? " had not caught up when the load ended"
+        : " caught up only at "
+            + KafkaSummaryFormatter.moment(end)
+            + "; raise measure.from, and start faults after it";
+  }
+
+  private List<GroupFigures> groupsWith(Predicate<StartUp> condition) {
+    return log.figures().groups().stream()
+        .filter(group -> condition.test(group.startUp()))
+        .toList();
+  }
+
+  private String names(List<GroupFigures> groups) {
+    if (groups.size() > 1) {
+      return NumberFormats.count(groups.size(), "group");
+    }
+    return log.figures().groups().size() == 1 ? "the group" : "group " + groups.getFirst().name();
   }
 
   private Optional<String> rate(KafkaMetric records, KafkaMetric bytes, String verb) {

@@ -67,7 +67,7 @@ public record KafkaMetricCalculator(
             groups,
             figures.recordBytes(),
             figures.hasDisruptedSends(),
-            figures.hasUnservedSends());
+            figures.hasTimedOutSends());
     return new KafkaMetricCalculator(part, warmUp, faultsEnd, end, Optional.of(name));
   }
 
@@ -87,8 +87,27 @@ public record KafkaMetricCalculator(
     return lacksSubject(measure)
         .or(this::stoppedEarly)
         .map(metric::unmeasured)
-        .orElseGet(
-            () -> metric.exactly(1e9 * (double) amount(measure) / (double) (faultsEnd - warmUp)));
+        .orElseGet(() -> metric.exactly(rate(measure)));
+  }
+
+  private double rate(KafkaMetric measure) {
+    return switch (measure) {
+      case PRODUCED ->
+          figures.topics().stream()
+              .mapToDouble(topic -> perSecond(topic.produced(), topic.measuredFrom()))
+              .sum();
+      case CONSUMED ->
+          groups()
+              .mapToDouble(group -> perSecond(group.consumed(), group.startUp().measuredFrom()))
+              .sum();
+      case PRODUCED_BYTES -> rate(KafkaMetric.PRODUCED) * figures.recordBytes();
+      case CONSUMED_BYTES -> rate(KafkaMetric.CONSUMED) * figures.recordBytes();
+      default -> throw new IllegalArgumentException(measure + " is not a rate");
+    };
+  }
+
+  private double perSecond(long records, long from) {
+    return 1e9 * (double) records / (double) (faultsEnd - from);
   }
 
   private MetricValue latency(KafkaMetric measure, Metric metric, int percent) {
@@ -157,7 +176,7 @@ public record KafkaMetricCalculator(
     return value.knownAmount().orElseThrow() == 0 ? phrase + " so far" : "at least " + phrase;
   }
 
-  /** Returns the amount of a figure, or the total behind a rate; 0 if nothing was measured. */
+  /** Returns the amount of a figure other than a rate; 0 if nothing was measured. */
   public long amount(KafkaMetric measure) {
     return switch (measure) {
       case LOST -> sum(TopicFigures::lost);
@@ -177,10 +196,8 @@ public record KafkaMetricCalculator(
               .max()
               .orElse(0);
       case UNASSIGNED -> unassigned().stream().mapToLong(PartitionSpan::length).sum();
-      case PRODUCED -> sum(TopicFigures::produced);
-      case PRODUCED_BYTES -> amount(KafkaMetric.PRODUCED) * figures.recordBytes();
-      case CONSUMED -> groups().mapToLong(GroupFigures::consumed).sum();
-      case CONSUMED_BYTES -> amount(KafkaMetric.CONSUMED) * figures.recordBytes();
+      case PRODUCED, PRODUCED_BYTES, CONSUMED, CONSUMED_BYTES ->
+          throw new IllegalArgumentException(measure + " is a rate");
       case END_TO_END_P50, END_TO_END_P99, END_TO_END_MAX ->
           groups().mapToLong(group -> percentile(measure, group.latency())).max().orElse(0);
     };

@@ -53,6 +53,8 @@ record KafkaMetricsJson(KafkaMetricCalculator log) {
     json.put("processed", group.processed());
     json.putAll(values(own, KafkaMetric::isOfGroups));
     json.put("neverProcessed", group.latency().unprocessed());
+    json.put("measuredFromMillis", Duration.ofNanos(group.startUp().measuredFrom()));
+    json.put("includesStartUp", group.startUp().isMeasured());
     json.put(
         "peakLagAtMillis",
         Optional.of(group.peakLag())

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * @param partitions those of the users' topics first, then the internal ones
  * @param hasDisruptedSends whether a send after the warm-up failed or took a second longer than its
  *     settings explain
- * @param hasUnservedSends whether a send failed or timed out
+ * @param hasTimedOutSends whether a send ended without a definite outcome
  */
 public record KafkaRunMetrics(
     List<String> promises,
@@ -23,7 +23,7 @@ public record KafkaRunMetrics(
     List<GroupFigures> groups,
     int recordBytes,
     boolean hasDisruptedSends,
-    boolean hasUnservedSends) {
+    boolean hasTimedOutSends) {
 
   public KafkaRunMetrics {
     promises = List.copyOf(promises);
@@ -40,7 +40,9 @@ public record KafkaRunMetrics(
    * @param duplicated copies of a record after the first
    * @param reordered records that follow a later record of their producer in their partition
    * @param abortedVisible records that are committed although their producer aborted them
-   * @param produced records that were acknowledged between the warm-up and the end of the load
+   * @param produced records that were acknowledged between {@code measuredFrom} and the end of the
+   *     load
+   * @param measuredFrom the end of the warm-up, or of the start-up of the group that writes it
    */
   public record TopicFigures(
       String name,
@@ -49,7 +51,8 @@ public record KafkaRunMetrics(
       long duplicated,
       long reordered,
       long abortedVisible,
-      long produced) {}
+      long produced,
+      long measuredFrom) {}
 
   /**
    * The leaders and in-sync replicas of a partition.
@@ -127,7 +130,8 @@ public record KafkaRunMetrics(
    * @param rebalances from each change of membership until the assignment was complete again
    * @param evictions how often a consumer left the group because it did not poll in time
    * @param bottleneck why the group cannot keep up, if its settings explain that
-   * @param consumed records that were first processed between the warm-up and the end of the load
+   * @param consumed records that were first processed between {@link StartUp#measuredFrom} and the
+   *     end of the load
    */
   public record GroupFigures(
       String name,
@@ -144,7 +148,8 @@ public record KafkaRunMetrics(
       long evictions,
       Optional<String> bottleneck,
       long consumed,
-      EndToEndLatency latency) {
+      EndToEndLatency latency,
+      StartUp startUp) {
     public GroupFigures {
       lag = List.copyOf(lag);
       unassigned = List.copyOf(unassigned);
@@ -163,7 +168,7 @@ public record KafkaRunMetrics(
 
   /**
    * The times from the sends between the warm-up and the end of the load until a group had first
-   * processed their records, without the sends of the time that the group needs to form.
+   * processed their records, without those that it processed before {@link StartUp#measuredFrom}.
    *
    * @param records how many were measured
    * @param unprocessed those of them that were acknowledged but never processed, and count with
@@ -173,6 +178,21 @@ public record KafkaRunMetrics(
   public record EndToEndLatency(
       long records, long p50, long p99, long max, long unprocessed, long exactBelow) {
     public static final EndToEndLatency NONE = new EndToEndLatency(0, 0, 0, 0, 0, Long.MAX_VALUE);
+  }
+
+  /**
+   * The time in which a group forms, and catches up with the records that waited for that.
+   *
+   * @param end when it had caught up, or {@link #NEVER}
+   * @param measuredFrom when the measurement of its throughput and latency begins
+   */
+  public record StartUp(long end, long measuredFrom) {
+    public static final long NEVER = Long.MAX_VALUE;
+
+    /** Returns whether throughput and latency include a part of it. */
+    public boolean isMeasured() {
+      return end > measuredFrom;
+    }
   }
 
   /** The lag of a group, which holds until the next sample. */

@@ -62,7 +62,7 @@ final class KafkaSummaryFormatter {
             + " acknowledged"
             + shares(KafkaMetric.LOST),
         // The producer keeps retrying, so more records than successful sends can be acknowledged.
-        log.figures().hasUnservedSends()
+        log.figures().hasTimedOutSends()
             ? List.of("sends that time out may be written later")
             : List.of());
     internalLoss();
@@ -172,12 +172,16 @@ final class KafkaSummaryFormatter {
       return;
     }
     answer("longest stall", KafkaMetric.STALL, place(log.stalls()), worstGroup(KafkaMetric.STALL));
-    LagSample peak = log.groupsBy(KafkaMetric.LAG).getFirst().peakLag();
+    GroupFigures worst = log.groupsBy(KafkaMetric.LAG).getFirst();
+    LagSample peak = worst.peakLag();
+    boolean isOfStartUp = peak.time() < worst.startUp().measuredFrom();
     answer(
         "peak lag",
         KafkaMetric.LAG,
         NumberFormats.plural(peak.records(), " record", " records")
-            + (peak.records() == 0 ? "" : " at " + moment(peak.time())),
+            + (peak.records() == 0
+                ? ""
+                : " at " + moment(peak.time()) + (isOfStartUp ? ", in the start-up" : "")),
         worstGroup(KafkaMetric.LAG));
     if (log.amount(KafkaMetric.REBALANCES) > 0 || log.amount(KafkaMetric.UNASSIGNED) > 0) {
       rebalances();
@@ -236,7 +240,7 @@ final class KafkaSummaryFormatter {
     rows.add(Row.items(name, items));
   }
 
-  private static String moment(long nanos) {
+  static String moment(long nanos) {
     return NumberFormats.plain(Math.floor(nanos / 1e7) / 100) + " s";
   }
 }

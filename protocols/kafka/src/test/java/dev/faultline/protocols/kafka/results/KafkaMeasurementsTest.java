@@ -11,6 +11,7 @@ import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionSpan;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionTimeline;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.Rebalance;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.ReplicationState;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.StartUp;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.TopicFigures;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ class KafkaMeasurementsTest {
     KafkaRunMetrics figures =
         new KafkaRunMetrics(
             List.of("nothing is promised"),
-            List.of(new TopicFigures("orders", 12_000, 0, 0, 0, 0, 11_000)),
+            List.of(new TopicFigures("orders", 12_000, 0, 0, 0, 0, 11_000, 5 * SECONDS)),
             IntStream.range(0, partitions).mapToObj(i -> partition(i, electedAt + i)).toList(),
             IntStream.rangeClosed(1, groups).mapToObj(i -> group(i, partitions)).toList(),
             100,
@@ -79,7 +80,8 @@ class KafkaMeasurementsTest {
         Optional.empty(),
         5_500,
         new EndToEndLatency(
-            5_500, SECONDS, (1 + number) * SECONDS, 4 * number * SECONDS, 3, 3 * number * SECONDS));
+            5_500, SECONDS, (1 + number) * SECONDS, 4 * number * SECONDS, 3, 3 * number * SECONDS),
+        new StartUp(SECONDS, 5 * SECONDS));
   }
 
   private static List<String> text(KafkaMetricCalculator result) {
@@ -146,7 +148,7 @@ class KafkaMeasurementsTest {
         run(
             new KafkaRunMetrics(
                 List.of(),
-                List.of(new TopicFigures("orders", 100, 0, 0, 0, 0, 0)),
+                List.of(new TopicFigures("orders", 100, 0, 0, 0, 0, 0, 5 * SECONDS)),
                 List.of(partition(1, SECONDS)),
                 List.of(),
                 100,
@@ -174,7 +176,7 @@ class KafkaMeasurementsTest {
         run(
             new KafkaRunMetrics(
                 List.of(),
-                List.of(new TopicFigures("orders", 100, 7, 0, 0, 0, 0)),
+                List.of(new TopicFigures("orders", 100, 7, 0, 0, 0, 0, 5 * SECONDS)),
                 List.of(
                     new PartitionTimeline("orders-0", false, 3, 2, states, 7),
                     new PartitionTimeline("__consumer_offsets-0", true, 3, 2, states, 2),

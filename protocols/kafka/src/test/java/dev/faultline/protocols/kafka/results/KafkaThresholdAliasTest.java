@@ -24,6 +24,7 @@ import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionSpan;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.PartitionTimeline;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.Rebalance;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.ReplicationState;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics.StartUp;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.TopicFigures;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -45,10 +46,10 @@ class KafkaThresholdAliasTest {
       new KafkaRunMetrics(
           List.of(),
           List.of(
-              new TopicFigures("orders", 100, 3, 2, 0, 0, 0),
-              new TopicFigures("orders-eu", 100, 1, 0, 0, 0, 0),
-              new TopicFigures("dead", 5, 0, 0, 0, 0, 0),
-              new TopicFigures("unused", 0, 0, 0, 0, 0, 0)),
+              new TopicFigures("orders", 100, 3, 2, 0, 0, 0, 0),
+              new TopicFigures("orders-eu", 100, 1, 0, 0, 0, 0, 0),
+              new TopicFigures("dead", 5, 0, 0, 0, 0, 0, 0),
+              new TopicFigures("unused", 0, 0, 0, 0, 0, 0, 0)),
           List.of(
               leaderless("orders-0", 0, 12),
               leaderless("orders-1", 20, 29),
@@ -102,7 +103,8 @@ class KafkaThresholdAliasTest {
         0,
         Optional.empty(),
         0,
-        EndToEndLatency.NONE);
+        EndToEndLatency.NONE,
+        new StartUp(0, 0));
   }
 
   /** A meter that has found these figures. */
@@ -224,7 +226,8 @@ class KafkaThresholdAliasTest {
             0,
             Optional.empty(),
             0,
-            EndToEndLatency.NONE);
+            EndToEndLatency.NONE,
+            new StartUp(0, 0));
     KafkaRunMetrics figures =
         new KafkaRunMetrics(List.of(), List.of(), List.of(), List.of(group), 100, false, false);
     MetricThreshold gate = gate(KafkaMetric.STALL, null, "< 5s");

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.faultline.figures.MetricValue;
 import dev.faultline.testkit.scenario.Scenarios;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,8 @@ class DeliveryFiguresTest {
   /** The linger time, one message to the broker and one to the consumer, and processing. */
   private static final double DELIVERY = 0.020 + 0.002 + 0.002 + 0.001;
 
+  private static final String SLOW_CONSUMER = "system.config.groups={ app: { processing: 80ms } }";
+
   private static LibraryRun run(String... overrides) {
     return new LibraryRun(Scenarios.run(Scenarios.parse(SCENARIO, overrides)));
   }
@@ -64,6 +67,82 @@ class DeliveryFiguresTest {
     LibraryRun run = run("measure.from=0s");
 
     assertThat(run.seconds(END_TO_END_MAX)).isCloseTo(DELIVERY, withinPercentage(1));
+  }
+
+  private static List<String> startUpRow(LibraryRun run) {
+    return run.result().measurements().sections().stream()
+        .flatMap(section -> section.format().rows().stream())
+        .filter(row -> row.name().equals("start-up"))
+        .flatMap(row -> row.items().stream())
+        .toList();
+  }
+
+  /** The group forms at 3 s with 30 records waiting, and gains 2.5 a second on them. */
+  @Test
+  void aBacklogFromTheStartUpThatOutlastsTheWarmUpIsLeftOut() {
+    LibraryRun run = run(SLOW_CONSUMER);
+
+    assertThat(value(run, "consumed").amount()).isCloseTo(10, within(0.05));
+    assertThat(run.seconds(END_TO_END_MAX)).isLessThan(0.15);
+    assertThat(run.group().startUp().measuredFrom() / 1e9).isCloseTo(15, within(1.0));
+    assertThat(startUpRow(run)).singleElement().asString().startsWith("left out of consumed");
+  }
+
+  @Test
+  void aStartUpWithinTheWarmUpIsNotMentioned() {
+    assertThat(startUpRow(run())).isEmpty();
+  }
+
+  /** A record is always on its way to the consumer. */
+  @Test
+  void aStartUpEndsAlthoughTheLagIsNeverZero() {
+    LibraryRun run =
+        run("measure.from=0s", "duration=25s", "workload.rate=400/s", PRODUCER + "linger.ms=0");
+
+    assertThat(value(run, "consumed").amount()).isCloseTo(400, within(1.0));
+    assertThat(run.seconds(END_TO_END_MAX)).isLessThan(0.05);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"consumer, 0s", "consumer, 2s", "consumer, 7s", "classic, 4s", "classic, 6s"})
+  void anEarlyFaultCounts(String protocol, String at) {
+    LibraryRun run =
+        run(
+            "measure.from=0s",
+            CONSUMER + "group.protocol=" + protocol,
+            "faults=[{ at: " + at + ", for: 4s, pause: { target: r1 } }]");
+
+    assertThat(run.seconds(END_TO_END_MAX)).isBetween(3.8, 4.3);
+  }
+
+  @Test
+  void aStartUpInWhichAFaultBeginsIsIncludedAndMentioned() {
+    LibraryRun run = run(SLOW_CONSUMER, "faults=[{ at: 12s, for: 2s, pause: { target: r1 } }]");
+
+    assertThat(run.seconds(END_TO_END_MAX)).isBetween(2.0, 3.0);
+    assertThat(startUpRow(run)).singleElement().asString().startsWith("included in consumed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200ms, 5, had not caught up", "94ms, 10.64, caught up only at"})
+  void aStartUpThatTakesMostOfTheRunIsIncluded(String processing, double rate, String words) {
+    LibraryRun run = run("system.config.groups={ app: { processing: " + processing + " } }");
+
+    assertThat(value(run, "consumed").amount()).isCloseTo(rate, within(0.15));
+    assertThat(startUpRow(run)).singleElement().asString().contains(words);
+  }
+
+  @Test
+  void theStartUpOfAGroupIsLeftOutOfTheRestOfItsPipeline() {
+    LibraryRun run =
+        run(
+            "system.nodes.consumers=2",
+            "system.config.topics={ orders: {}, invoices: {} }",
+            "system.config.groups={ billing: { topic: orders, output: invoices, processing: 80ms },"
+                + " mail: { topic: invoices } }");
+
+    assertThat(value(run, "invoices.produced").amount()).isCloseTo(10, within(0.08));
+    assertThat(value(run, "mail.consumed").amount()).isCloseTo(10, within(0.08));
   }
 
   /** A fifth of the records wait for up to 10 s, so a hundredth waits for over 9.5 s. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.figures.MetricSubject;
+import dev.faultline.protocols.kafka.results.KafkaRunMetrics;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.testkit.scenario.Scenarios;
@@ -72,6 +73,31 @@ class SendLabelsTest {
 
     assertThat(run.log().figures().hasDisruptedSends()).isFalse();
     assertThat(run(PRODUCER + "linger.ms=2s").log().figures().hasDisruptedSends()).isFalse();
+  }
+
+  @Test
+  void intendedAbortsHideNoTimeouts() {
+    String[] aborting = {TRANSACTIONAL, "system.config.aborts=20%", "workload.timeout=900ms"};
+    KafkaRunMetrics disrupted = run(Scenarios.prepend(UNREACHABLE, aborting)).log().figures();
+
+    assertThat(disrupted.hasDisruptedSends()).isTrue();
+    assertThat(disrupted.hasTimedOutSends()).isTrue();
+    KafkaRunMetrics calm = run(aborting).log().figures();
+    assertThat(calm.hasDisruptedSends()).isFalse();
+    assertThat(calm.hasTimedOutSends()).isFalse();
+  }
+
+  @Test
+  void aDefiniteErrorIsADisruptionButNoTimeout() {
+    LibraryRun run =
+        run(
+            "faults=[{ at: 5s, stop: { target: [b2, b3] } }]",
+            "workload={ clients: 1, arrivals: { times: [2s, 30s] }, timeout: 10s }",
+            PRODUCER + "retries=0");
+
+    assertThat(failures(run)).containsExactly("failed: NotEnoughReplicas");
+    assertThat(run.log().figures().hasDisruptedSends()).isTrue();
+    assertThat(run.log().figures().hasTimedOutSends()).isFalse();
   }
 
   @Test
