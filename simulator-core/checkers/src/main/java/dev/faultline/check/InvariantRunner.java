@@ -1,6 +1,7 @@
 package dev.faultline.check;
 
 import dev.faultline.trace.Fact;
+import dev.faultline.trace.FaultStarted;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.PerClassCache;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public class InvariantRunner implements Verdicts {
 
     private boolean observes(Class<?> type) {
       for (Class<?> wanted : invariant.observes()) {
-        if (wanted.isAssignableFrom(type)) {
+        if (FaultStarted.isObserved(wanted, type)) {
           return true;
         }
       }

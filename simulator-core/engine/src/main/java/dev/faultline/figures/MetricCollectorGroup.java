@@ -1,6 +1,7 @@
 package dev.faultline.figures;
 
 import dev.faultline.trace.Fact;
+import dev.faultline.trace.FaultStarted;
 import dev.faultline.values.BuiltInCode;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.PerClassCache;
@@ -58,7 +59,8 @@ public final class MetricCollectorGroup {
 
   private MetricCollector[] route(Class<?> fact) {
     return members.stream()
-        .filter(member -> member.observed.stream().anyMatch(type -> type.isAssignableFrom(fact)))
+        .filter(member ->
+            member.observed.stream().anyMatch(type -> FaultStarted.isObserved(type, fact)))
         .map(member -> member.collector)
         .toArray(MetricCollector[]::new);
   }

@@ -80,6 +80,11 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
   }
 
   @Override
+  public List<Class<? extends Fact>> observes() {
+    return List.of(Fact.class, FaultStarted.class);
+  }
+
+  @Override
   public void on(Fact fact, NodeId node, long time) {
     if (fact instanceof ReplicationFact replication) {
       partitions.get(replication.partition().id()).on(replication, node, time);
