@@ -98,7 +98,7 @@ class ServiceLevelSummaryTest {
                 "duration=100s",
                 "workload.rate=0.25/s",
                 "faults=[{ at: 19s, for: 40s, kill: { target: s1 } }]"))
-        .containsPattern("outage 20–60.* outages of up to 4 s are not measurable");
+        .containsPattern("outage 20–60.* other outages of up to 4 s are not measurable");
   }
 
   @Test

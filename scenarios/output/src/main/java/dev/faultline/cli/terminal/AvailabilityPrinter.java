@@ -121,7 +121,8 @@ final class AvailabilityPrinter {
         .filter(
             nanos -> !isCalm && nanos >= NOTABLE_RESOLUTION && levels.objective().isMissedBy(nanos))
         .map(nanos ->
-            "outages of up to "
+            (outages.all().isEmpty() ? "outages" : "other outages")
+                + " of up to "
                 + NumberFormats.duration(nanos)
                 + " are not measurable at this rate");
   }
