@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class OperationLabels {
   private List<MetricSubject> subjects = List.of();
   private @Nullable String error;
+  private boolean isRefused;
   private boolean hasEnded;
 
   public OperationLabels() {}
@@ -59,6 +60,17 @@ public final class OperationLabels {
     if (!hasEnded) {
       error = null;
     }
+  }
+
+  /** Makes a failure count as a refusal, because the application wanted it. */
+  @API(status = API.Status.INTERNAL)
+  public void refuse() {
+    isRefused |= !hasEnded;
+  }
+
+  @API(status = API.Status.INTERNAL)
+  public boolean isRefused() {
+    return isRefused;
   }
 
   public List<MetricSubject> subjects() {

@@ -106,6 +106,10 @@ public final class Ledger {
         return;
       }
     }
+    if (labels.isRefused() && operation.outcome() instanceof Outcome.Failed<?>) {
+      interrupt(LedgerEntry.of(operation, OperationClass.REFUSED), started, labels);
+      return;
+    }
     LedgerEntry entry = LedgerEntry.of(operation);
     if (entry.succeeded()) {
       ages.recordSuccess(operation, faults.first());

@@ -64,7 +64,7 @@ public final class ProducerNode
 
     void abortOnPurpose() {
       isAbortedOnPurpose = true;
-      error("TransactionAborted");
+      labels.refuse();
     }
 
     void complete(SendOutcome delivery, String failure) {

@@ -36,6 +36,12 @@ public final class RecordsWorkloadService implements Service {
     return KINDS;
   }
 
+  /** An intended abort is a refusal. */
+  @Override
+  public boolean refuses() {
+    return true;
+  }
+
   @Override
   public Optional<Model<?, ?, ?>> model() {
     return Optional.empty();

@@ -132,9 +132,11 @@ class SendLabelsTest {
   }
 
   @Test
-  void anIntendedAbortIsNamed() {
-    assertThat(failures(run(TRANSACTIONAL, "system.config.aborts=20%")))
-        .containsExactly("failed: TransactionAborted");
+  void intendedAbortsAreNeitherLossesNorOutages() {
+    LibraryRun run = run(TRANSACTIONAL, "system.config.aborts=50%");
+
+    assertThat(failures(run)).isEmpty();
+    assertThat(levels(run).outages()).isEmpty();
   }
 
   @Test
