@@ -36,6 +36,9 @@ export function lanesChart(run: Run): Chart | null {
       return { from, to, text: faultText(fault).slice(0, 200), short: kind, event, light: false };
     });
   const phases = phasesOf(run);
+  // The recovery phase alone is not worth a chart.
+  const { figures } = run.data;
+  if (leaders.length + faults.length + run.operations.rows === 0 && !figures.warmUp) return null;
   const lanes = [...tracksOf(leaders), ...tracksOf([...phases, ...faults])];
   if (lanes.length === 0) return null;
   const topics = Object.entries({ leaders, faults, phases })

@@ -10,6 +10,7 @@ import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.Latency;
 import dev.faultline.reports.ServiceLevelFormatter;
+import dev.faultline.reports.ThroughputFormatter;
 import dev.faultline.servicelevel.DegradedPeriod;
 import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.LatencyObjective;
@@ -107,8 +108,10 @@ record ServiceLevelData(
       Symptoms symptoms = result.readings().symptoms();
       long refused = result.traffic().measured().counts().of(OperationClass.REFUSED);
       return withItems(
-          figures("Availability", List.of(percent(availability.share()))),
-          figures("Operations", outcomes()),
+          figures("Availability", List.of(texts.availability())),
+          figures(
+              "Operations",
+              Stream.concat(outcomes().stream(), ThroughputFormatter.of(result).stream()).toList()),
           list(OPEN_AT_END, 2 * openAtEnd > lost() ? whyOpenIsLost() : List.of()),
           figures("Refused", unlessZero(refused, " more, by the business")),
           figures("Latency", result.latency().map(this::latency).orElse(List.of())),
@@ -159,7 +162,7 @@ record ServiceLevelData(
     }
 
     private List<String> availabilityByKind() {
-      List<String> items = new ArrayList<>(List.of(percent(availability.share())));
+      List<String> items = new ArrayList<>(List.of(texts.availability()));
       var kinds = result.traffic().byKind();
       if (kinds.size() > 1 && availability.share() < 1) {
         kinds.forEach((kind, served) -> items.add(kind + " " + percent(served.share())));

@@ -192,6 +192,14 @@ class ServiceLevelPageTest {
   }
 
   @Test
+  void theFirstScreenHasTheThroughputAndAMissedObjective() {
+    JsonNode run = page(OVERLOADED + "slo: { availability: 99.9% }");
+
+    assertThat(row(run, "summary", "Operations").getLast()).matches("throughput (99|10\\d).*/s");
+    assertThat(row(run, "summary", "Availability").getFirst()).endsWith("(SLO 99.9 %)");
+  }
+
+  @Test
   void aFailoverSaysThatItLostNoWrite() {
     JsonNode run =
         page(

@@ -13,6 +13,7 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.WindowedThreshold;
+import dev.faultline.reports.ThroughputFormatter;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.reports.page.TerminalSummary;
 import dev.faultline.reports.problems.UncheckedProblems;

@@ -1,4 +1,4 @@
-package dev.faultline.cli.terminal;
+package dev.faultline.reports;
 
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultPhases;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Describes the successes per second after the warm-up, and their fall in a closed loop. */
-final class ThroughputFormatter {
+public final class ThroughputFormatter {
   /** Fewer successes say nothing about a rate. */
   private static final int MIN_SUCCESSES = 20;
 
@@ -42,7 +42,7 @@ final class ThroughputFormatter {
   private ThroughputFormatter() {}
 
   /** Returns items for the row of operations; none if too few succeeded. */
-  static List<String> of(RunResult result) {
+  public static List<String> of(RunResult result) {
     if (result.endedInWarmUp() || result.availability().succeeded() < MIN_SUCCESSES) {
       return List.of();
     }
