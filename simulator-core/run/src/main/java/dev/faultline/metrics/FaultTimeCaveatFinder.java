@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * Finds reasons why a run cannot show that its faults met a limit on the time to detect or recover.
  */
 final class FaultTimeCaveatFinder {
+  private static final long MILLISECOND = 1_000_000;
   private static final long SECOND = 1_000_000_000;
 
   private final long limit;
@@ -91,7 +92,7 @@ final class FaultTimeCaveatFinder {
           "operations took over "
               + ThresholdResultBuilder.time(levels.objective().nanos())
               + " for "
-              + ThresholdResultBuilder.time(slowdown.get())
+              + ThresholdResultBuilder.time(slowdown.get() - slowdown.get() % MILLISECOND)
               + "; state slo.latency to decide whether that counts");
     }
     if (isUnobserved(impact, limit, levels)) {
