@@ -18,6 +18,11 @@ public final class DominantDip {
   /** Times are as precise as those of outages. */
   private static final long TEN_MILLIS = 10_000_000;
 
+  /** A dip begins and ends with a loss, so a small one has a rate that says nothing. */
+  private static final int MIN_LOST = 20;
+
+  private static final long MIN_NANOS = 1_000_000_000;
+
   private DominantDip() {}
 
   /**
@@ -32,7 +37,7 @@ public final class DominantDip {
         DegradedPeriod.of(levels, warmUp).stream()
             .map(period -> new Dip(period.from(), period.to(), false, 0));
     return Stream.concat(withoutFaults, levels.dips().stream())
-        .filter(dip -> dip.to() > warmUp)
+        .filter(dip -> all >= MIN_LOST && dip.to() - Math.max(warmUp, dip.from()) >= MIN_NANOS)
         .filter(dip -> 2 * lostOutsideOutages(levels, Math.max(warmUp, dip.from()), dip.to()) > all)
         .findFirst()
         .map(dip -> inWords(result, Math.max(warmUp, dip.from()), dip.to()));

@@ -9,6 +9,7 @@ import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.Phase;
 import dev.faultline.metrics.OutageExtent;
+import dev.faultline.metrics.RecoveryRange;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.servicelevel.OutageGroup;
@@ -83,7 +84,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
                         percent(share) + " served",
                         outage(impact, levels),
                         time("detected", impact.detect()),
-                        impact.sharesDip() ? "" : time("recovered", impact.recover()),
+                        recovery(impact, levels),
                         count(levels.slow(impact.fault().from(), impact.until()), "slow"),
                         NumberFormats.count(impact.lost()) + " " + lost,
                         impact
@@ -145,6 +146,12 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
 
   private static String count(long count, String words) {
     return count == 0 ? "" : NumberFormats.count(count) + " " + words;
+  }
+
+  private static String recovery(FaultImpact impact, ServiceLevels levels) {
+    return RecoveryRange.of(impact, levels)
+        .map(range -> "recovered after " + range.inWords())
+        .orElseGet(() -> impact.sharesDip() ? "" : time("recovered", impact.recover()));
   }
 
   private static String time(String done, TimeTo time) {

@@ -314,7 +314,9 @@ final class RunPageDataBuilder {
     if (check.verdict() == Verdict.PASS && check.name().equals(ExplanationBuilder.LIVENESS)) {
       // The check's own time counts from the end of the fault phase, and reads like a fault's
       // time to recover.
-      return "the system was making progress at the end of the run";
+      return result.faults().isEmpty()
+          ? "the system was making progress at the end of the run"
+          : "the system made progress once the faults had been removed";
     }
     return result.violations().stream()
         .filter(violation -> violation.check().equals(check.name()))

@@ -91,6 +91,29 @@ class ServiceLevelSummaryTest {
   }
 
   @Test
+  void aSmallRiseInOneRegionDoesNotHideALargeOneOfTheTail() {
+    assertThat(
+            text(
+                REGIONS,
+                "network.regions={ east: [s1, c1], west: [c2, c3, c4] }",
+                "workload={ clients: 4, rate: 200/s, work: 10ms, timeout: 5s }",
+                "faults=[{ at: 4s, for: 4s, network: { from: s1, to: c1, latency: 30ms } },"
+                    + " { at: 4s, for: 4s, network: { from: s1, to: c2, latency: 900ms } }]"))
+        .containsPattern("phases p99 .* before, 9\\d\\d ms during");
+  }
+
+  @Test
+  void aRecoveryWithoutOperationsIsARange() {
+    assertThat(
+            text(
+                SERVERS,
+                "duration=40s",
+                "workload={ clients: 1, rate: 2/s, arrivals: { bursts: { on: 1s, off: 9s } }, work: 1ms }",
+                "faults=[{ at: 20s, for: 9s, kill: { target: s1 } }]"))
+        .containsPattern(" 0\\.\\d+–10\\.\\d+ s ");
+  }
+
+  @Test
   void aCoarseResolutionIsMentionedBesideAnOutage() {
     assertThat(
             text(

@@ -106,16 +106,9 @@ final class FaultTimeCaveatFinder {
         : Optional.empty();
   }
 
-  /** Returns whether an outage ended at some time without operations, which includes the limit. */
+  /** Returns whether service came back in a time without operations that includes the limit. */
   static boolean isUnobserved(FaultImpact impact, long limit, ServiceLevels levels) {
-    long start = impact.fault().from();
-    long back = start + impact.recover().nanos();
-    return !impact.outages().isEmpty()
-        && impact.recover().measured().isPresent()
-        && levels
-            .unobservedRecoveryAt(start + limit)
-            .filter(idle -> idle.from() <= back && back <= idle.to())
-            .isPresent();
+    return RecoveryRange.of(impact, levels).filter(range -> range.contains(limit)).isPresent();
   }
 
   /** Returns the first reason to doubt that each fault that needed it was detected in time. */

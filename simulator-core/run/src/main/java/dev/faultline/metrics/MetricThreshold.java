@@ -96,6 +96,13 @@ public record MetricThreshold(
     if (alias.isEmpty() || judgement.verdict() == Verdict.UNDECIDED) {
       return judgement;
     }
+    Optional<String> doubt =
+        judgement.verdict() == Verdict.VIOLATION
+            ? alias.get().doubtOfViolation(this, ending)
+            : Optional.empty();
+    if (doubt.isPresent()) {
+      return ThresholdResultBuilder.undecided(doubt.get());
+    }
     long evaluations = alias.get().evaluations(this, ending).orElse(judgement.evaluations());
     return new Judgement(judgement.verdict(), evaluations, judgement.why(), judgement.violation());
   }

@@ -76,6 +76,11 @@ public interface MetricThresholdAlias {
     return Optional.empty();
   }
 
+  /** Returns why a violation of this gate is inconclusive, if it is. */
+  default Optional<String> doubtOfViolation(MetricThreshold gate, Ending ending) {
+    return Optional.empty();
+  }
+
   /** See {@link WorstCaseThreshold#assumption}. */
   default Optional<String> assumption(MetricThreshold gate, Ending ending) {
     return Optional.empty();

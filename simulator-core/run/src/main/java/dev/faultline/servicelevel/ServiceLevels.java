@@ -141,12 +141,18 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   }
 
   /**
-   * Returns the time around an instant without any operation, if a loss began it and a success
-   * ended it.
+   * Returns the time from the last loss of an outage to the next success, if nobody tried for over
+   * a second in between. Service came back at some point in it.
    */
-  public Optional<Tally.Span> unobservedRecoveryAt(long time) {
+  public Optional<Tally.Span> unobservedEnd(long outageEnd) {
     OperationTable all = table();
-    int next = all.rowAt(time);
+    int next = all.rowAt(outageEnd);
+    while (next > 0
+        && !all.isLost(next - 1)
+        && !isSlow(next - 1)
+        && all.ended(next - 1) >= outageEnd) {
+      next--;
+    }
     if (next == 0
         || next == all.size()
         || !all.isLost(next - 1)
@@ -154,13 +160,11 @@ public final class ServiceLevels implements Supplier<Disruptions> {
         || isSlow(next)) {
       return Optional.empty();
     }
-    long from =
-        IntStream.range(Math.min(all.firstOpenAt(time), next - 1), next)
-            .mapToLong(all::ended)
-            .max()
-            .orElseThrow();
-    return Optional.of(new Tally.Span(from, all.ended(next)))
-        .filter(idle -> from < time && all.scheduled(next) - from > SuccessGap.MIN_IDLE);
+    int first = Math.min(all.firstOpenAt(all.scheduled(next - 1)), next - 1);
+    long from = IntStream.range(first, next).mapToLong(all::ended).max().orElseThrow();
+    return all.scheduled(next) - from > SuccessGap.MIN_IDLE
+        ? Optional.of(new Tally.Span(from, Math.max(outageEnd, all.ended(next))))
+        : Optional.empty();
   }
 
   /** Returns whether the only losses were cut off by the end of the run before they were slow. */

@@ -239,6 +239,30 @@ class ServiceLevelPageTest {
   }
 
   @Test
+  void aPassedLivenessCheckIsAboutTheTimeAfterTheFaults() {
+    assertThat(page(PAUSED).get("checks"))
+        .filteredOn(check -> check.get("name").asString().equals("liveness"))
+        .extracting(check -> check.get("why").asString())
+        .containsExactly("the system made progress once the faults had been removed");
+  }
+
+  @Test
+  void aSingleLossIsNoErrorRate() {
+    JsonNode run =
+        page(
+            """
+            duration: 10s
+            system: { protocol: balancer, nodes: 3, config: { workers: 20 } }
+            workload: { clients: 2, rate: 100/s, work: 20ms, timeout: 1s }
+            faults: [{ at: 5s, for: 10ms, kill: { target: s1 } }]
+            """);
+
+    assertThat(run.toString())
+        .containsPattern("availability was 99\\.\\d+ %")
+        .doesNotContain("% lost in");
+  }
+
+  @Test
   void aPassedLivenessCheckMentionsNoFaults() {
     JsonNode run = page(PAUSED.replaceAll("faults:.*", ""));
 

@@ -7,6 +7,7 @@ import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.OutageExtent;
+import dev.faultline.metrics.RecoveryRange;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.metrics.UnexplainedLoss;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -100,7 +101,11 @@ public final class FaultImpactTable {
         .column(
             "recover",
             impact ->
-                impact.sharesDip() ? "shared" : impact.recover().inWords(NumberFormats::duration))
+                impact.sharesDip()
+                    ? "shared"
+                    : RecoveryRange.of(impact, levels)
+                        .map(RecoveryRange::inWords)
+                        .orElseGet(() -> impact.recover().inWords(NumberFormats::duration)))
         .column(
             "slow",
             impact ->

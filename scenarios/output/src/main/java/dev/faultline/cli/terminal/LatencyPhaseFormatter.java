@@ -32,6 +32,10 @@ final class LatencyPhaseFormatter {
       LatencyRise rise,
       boolean lasts,
       Optional<String> region) {
+    long increase() {
+      return rise.nanos() - rise.withoutFaults();
+    }
+
     Optional<PhaseFigures> figures(Phase phase) {
       return region.isPresent() ? phases.of(phase, region.get()) : phases.of(phase);
     }
@@ -49,21 +53,23 @@ final class LatencyPhaseFormatter {
     return impacts.stream()
         .flatMap(
             impact -> formatter.finding(impact, new FaultPhases(impact, result.ending())).stream())
-        .max(
-            Comparator.comparing(Finding::lasts)
-                .thenComparingLong(each -> each.rise().nanos() - each.rise().withoutFaults()))
+        .max(Comparator.comparing(Finding::lasts).thenComparingLong(Finding::increase))
         .map(formatter::inWords);
   }
 
   private Optional<Finding> finding(FaultImpact impact, FaultPhases phases) {
-    return phases
-        .lastingRise()
-        .map(rise -> new Finding(impact, phases, rise, true, Optional.empty()))
-        .or(() -> ofOneRegion(impact, phases))
-        .or(() ->
-            phases
-                .riseDuring()
-                .map(rise -> new Finding(impact, phases, rise, false, Optional.empty())));
+    Optional<LatencyRise> lasting = phases.lastingRise();
+    Optional<Finding> overall =
+        lasting
+            .or(phases::riseDuring)
+            .map(rise -> new Finding(impact, phases, rise, lasting.isPresent(), Optional.empty()));
+    if (lasting.isPresent()) {
+      return overall;
+    }
+    long least = overall.map(Finding::increase).orElse(0L) / 2;
+    return ofOneRegion(impact, phases)
+        .filter(region -> region.increase() >= least)
+        .or(() -> overall);
   }
 
   /** Finds the only region whose median doubled. A more distant one can hide that in the total. */
@@ -115,6 +121,7 @@ final class LatencyPhaseFormatter {
             found
                 .phases()
                 .of(when, region)
+                .filter(some -> some.latencies().count() >= MIN_SAMPLE)
                 .flatMap(some -> some.percentile(found.rise().percent()));
     List<String> regions =
         levels.clientRegions().stream()

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 
 /** Builds two-column terminal output, with labels on the left and values on the right. */
 public final class Rows {
-  private static final Pattern DIGIT_GROUP = Pattern.compile("\\d \\d{3}(?!\\d)");
+  /** A space between groups of digits, or before a unit of time or a percent sign. */
+  private static final Pattern WITHIN_NUMBER = Pattern.compile("\\d (\\d{3}(?!\\d)|%|[nmu]?s\\b)");
 
   static final int WIDTH = 96;
   static final int NAME = 14;
@@ -117,7 +118,7 @@ public final class Rows {
     String rest = text.replace('\n', ' ');
     while (rest.length() > width) {
       int space = rest.lastIndexOf(' ', width);
-      while (space > 0 && groupsDigits(rest, space)) {
+      while (space > 0 && isWithinNumber(rest, space)) {
         space = rest.lastIndexOf(' ', space - 1);
       }
       int at = space > 0 ? space : width;
@@ -128,7 +129,7 @@ public final class Rows {
     return lines;
   }
 
-  private static boolean groupsDigits(String text, int space) {
-    return DIGIT_GROUP.matcher(text).region(space - 1, text.length()).lookingAt();
+  private static boolean isWithinNumber(String text, int space) {
+    return WITHIN_NUMBER.matcher(text).region(space - 1, text.length()).lookingAt();
   }
 }

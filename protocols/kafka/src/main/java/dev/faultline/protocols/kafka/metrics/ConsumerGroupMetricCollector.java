@@ -159,14 +159,14 @@ final class ConsumerGroupMetricCollector {
   }
 
   /**
-   * Restarts the measurement of throughput and latency when the start-up ends, unless that would
-   * leave out the effect of a fault, or over three quarters of the measured time.
+   * Without a warm-up, restarts the measurement of throughput and latency when the start-up ends,
+   * unless that would leave out the effect of a fault, or over three quarters of the time.
    */
   private void checkStartUp(int processed, long time) {
     if (startUp.isOver() || !hasFormed || !startUp.observe(lag.current(), processed, time)) {
       return;
     }
-    if (startUp.end() > warmUp && !hasFaultStarted && duration - time >= (duration - warmUp) / 4) {
+    if (warmUp == 0 && !hasFaultStarted && duration - time >= duration / 4) {
       measuredFrom = time;
       consumed = 0;
       latency.clear();

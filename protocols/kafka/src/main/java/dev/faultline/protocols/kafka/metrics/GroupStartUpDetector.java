@@ -29,17 +29,16 @@ final class GroupStartUpDetector {
       minLagAt = time;
       processedSinceMin = 0;
     }
-    if (lag == 0 || hasSettled(time - minLagAt)) {
+    if (lag == 0 || hasSettled(lag, time - minLagAt)) {
       end = minLagAt;
     }
     return isOver();
   }
 
   /** By Little's law, a record waits for the lag divided by the throughput. */
-  private boolean hasSettled(long elapsed) {
+  private boolean hasSettled(long lag, long elapsed) {
     return elapsed >= SETTLING_NANOS
-        && (double) minLag * (double) elapsed
-            <= (double) normalWaitNanos * (double) processedSinceMin;
+        && (double) lag * (double) elapsed <= (double) normalWaitNanos * (double) processedSinceMin;
   }
 
   /** Continues a start-up that only seemed to be over. */

@@ -1,12 +1,19 @@
 package dev.faultline.protocols.kafka.results;
 
+import dev.faultline.check.Ending;
+import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.MetricThresholdAlias;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The gate {@code log}: {@code { group: billing, stall: "< 5s" }}. */
 public record KafkaThresholdAlias() implements MetricThresholdAlias {
   static final String KEY = "log";
+
+  private static final List<KafkaMetric> END_TO_END =
+      List.of(KafkaMetric.END_TO_END_P50, KafkaMetric.END_TO_END_P99, KafkaMetric.END_TO_END_MAX);
 
   @Override
   public String key() {
@@ -31,6 +38,30 @@ public record KafkaThresholdAlias() implements MetricThresholdAlias {
   @Override
   public List<Limit> limits() {
     return Stream.of(KafkaMetric.values()).map(KafkaThresholdAlias::limitOn).toList();
+  }
+
+  /** Records wait during a group's start-up, whether or not the system has a problem. */
+  @Override
+  public Optional<String> doubtOfViolation(MetricThreshold gate, Ending ending) {
+    if (END_TO_END.stream().noneMatch(figure -> figure.metric().key().equals(gate.key()))) {
+      return Optional.empty();
+    }
+    return ending
+        .readings()
+        .figures()
+        .flatMap(all -> all.details(KafkaMetricCalculator.class))
+        .stream()
+        .flatMap(log -> log.figures().groups().stream())
+        .filter(group -> gate.subject().isEmpty() || gate.subject().contains(group.name()))
+        .map(KafkaRunMetrics.GroupFigures::startUp)
+        .filter(KafkaRunMetrics.StartUp::isMeasured)
+        .map(KafkaRunMetrics.StartUp::end)
+        .max(Comparator.naturalOrder())
+        .filter(end -> end < ending.duration())
+        .map(end ->
+            "the limit is missed, but the figure includes a group's start-up until "
+                + KafkaSummaryFormatter.moment(end)
+                + "; raise measure.from, and start faults after it");
   }
 
   private static Limit limitOn(KafkaMetric figure) {

@@ -79,13 +79,26 @@ class DeliveryFiguresTest {
 
   /** The group forms at 3 s with 30 records waiting, and gains 2.5 a second on them. */
   @Test
-  void aBacklogFromTheStartUpThatOutlastsTheWarmUpIsLeftOut() {
-    LibraryRun run = run(SLOW_CONSUMER);
+  void withoutAWarmUpTheBacklogFromTheStartUpIsLeftOut() {
+    LibraryRun run = run(SLOW_CONSUMER, "measure.from=0s");
 
     assertThat(value(run, "consumed").amount()).isCloseTo(10, within(0.05));
     assertThat(run.seconds(END_TO_END_MAX)).isLessThan(0.15);
     assertThat(run.group().startUp().measuredFrom() / 1e9).isCloseTo(15, within(1.0));
     assertThat(startUpRow(run)).singleElement().asString().startsWith("left out of consumed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10s, 80ms, UNDECIDED", "20s, 80ms, PASS", "10s, 200ms, VIOLATION"})
+  void aStatedWarmUpAppliesAndAStartUpBeyondItViolatesNoLimit(
+      String from, String processing, String verdict) {
+    LibraryRun run =
+        run(
+            "measure.from=" + from,
+            "system.config.groups={ app: { processing: " + processing + " } }",
+            "checks=[{ log: { endToEndMax: '< 500ms' } }]");
+
+    assertThat(run.result().verdict().name()).isEqualTo(verdict);
   }
 
   @Test
@@ -136,6 +149,7 @@ class DeliveryFiguresTest {
   void theStartUpOfAGroupIsLeftOutOfTheRestOfItsPipeline() {
     LibraryRun run =
         run(
+            "measure.from=0s",
             "system.nodes.consumers=2",
             "system.config.topics={ orders: {}, invoices: {} }",
             "system.config.groups={ billing: { topic: orders, output: invoices, processing: 80ms },"
