@@ -63,4 +63,10 @@ class RowsTest {
   void aNumberIsNotSplitBetweenItsDigitGroups() {
     assertThat(Rows.wrap("keeps 1 530 000 euro", 12)).containsExactly("keeps", "1 530 000", "euro");
   }
+
+  @Test
+  void aNumberKeepsItsUnit() {
+    assertThat(Rows.wrap("until 260.69 s or 5 %", 12))
+        .containsExactly("until", "260.69 s or", "5 %");
+  }
 }

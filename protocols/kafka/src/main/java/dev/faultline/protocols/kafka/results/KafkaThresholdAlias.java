@@ -1,6 +1,7 @@
 package dev.faultline.protocols.kafka.results;
 
 import dev.faultline.check.Ending;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.MetricThresholdAlias;
 import java.util.Comparator;
@@ -40,12 +41,19 @@ public record KafkaThresholdAlias() implements MetricThresholdAlias {
     return Stream.of(KafkaMetric.values()).map(KafkaThresholdAlias::limitOn).toList();
   }
 
-  /** Records wait during a group's start-up, whether or not the system has a problem. */
+  /** A group's start-up explains a latency up to its own length. */
   @Override
   public Optional<String> doubtOfViolation(MetricThreshold gate, Ending ending) {
     if (END_TO_END.stream().noneMatch(figure -> figure.metric().key().equals(gate.key()))) {
       return Optional.empty();
     }
+    double latency =
+        ending
+            .readings()
+            .figures()
+            .flatMap(all -> all.value(gate.metricName()))
+            .flatMap(MetricValue::knownAmount)
+            .orElseThrow();
     return ending
         .readings()
         .figures()
@@ -57,7 +65,7 @@ public record KafkaThresholdAlias() implements MetricThresholdAlias {
         .filter(KafkaRunMetrics.StartUp::isMeasured)
         .map(KafkaRunMetrics.StartUp::end)
         .max(Comparator.naturalOrder())
-        .filter(end -> end < ending.duration())
+        .filter(end -> latency <= (double) end && end < ending.duration())
         .map(end ->
             "the limit is missed, but the figure includes a group's start-up until "
                 + KafkaSummaryFormatter.moment(end)

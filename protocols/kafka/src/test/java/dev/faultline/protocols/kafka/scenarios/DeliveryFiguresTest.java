@@ -102,6 +102,18 @@ class DeliveryFiguresTest {
   }
 
   @Test
+  void aLatencyThatExceedsTheStartUpIsAViolation() {
+    LibraryRun run =
+        run(
+            "measure.from=1s",
+            "faults=[{ at: 20s, for: 10s, pause: { target: r1 } }]",
+            "checks=[{ log: { endToEndMax: '< 500ms' } }]");
+
+    assertThat(run.group().startUp().isMeasured()).isTrue();
+    assertThat(run.result().verdict().name()).isEqualTo("VIOLATION");
+  }
+
+  @Test
   void aStartUpWithinTheWarmUpIsNotMentioned() {
     assertThat(startUpRow(run())).isEmpty();
   }
