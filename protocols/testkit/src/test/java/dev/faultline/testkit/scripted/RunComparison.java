@@ -44,6 +44,7 @@ final class RunComparison {
     comparison.compareCounts();
     comparison.compareReasons();
     comparison.compareObjective();
+    comparison.compareWithoutHistory();
   }
 
   private void compareFaults() {
