@@ -9,7 +9,6 @@ import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.Phase;
 import dev.faultline.metrics.OutageExtent;
-import dev.faultline.metrics.RecoveryRange;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.servicelevel.OutageGroup;
@@ -149,7 +148,8 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
   }
 
   private static String recovery(FaultImpact impact, ServiceLevels levels) {
-    return RecoveryRange.of(impact, levels)
+    return impact
+        .recoveryRange(levels)
         .map(range -> "recovered after " + range.inWords())
         .orElseGet(() -> impact.sharesDip() ? "" : time("recovered", impact.recover()));
   }

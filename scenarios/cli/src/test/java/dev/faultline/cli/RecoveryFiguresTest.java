@@ -77,6 +77,30 @@ class RecoveryFiguresTest {
     assertThat(verdict(BURSTS, "< 15s", rate)).isEqualTo(Verdict.PASS);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void anErrorRateThatLastsUntilTheLoadPausesIsNotSeenToEnd(int seed) {
+    RunResult result =
+        run(
+            BURSTS,
+            "seed=" + seed,
+            "system.nodes=2",
+            "workload.rate=10/s",
+            "workload.open=unlimited",
+            "faults=[{ at: 30s, for: 8s, pause: { target: s1 } }]",
+            "checks=[{ timeToRecover: '< 3s' }]");
+
+    assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(
+            result
+                .impacts()
+                .getFirst()
+                .recoveryRange(result.traffic().serviceLevels())
+                .orElseThrow()
+                .most())
+        .isBetween(10 * SECOND, 11 * SECOND);
+  }
+
   /** Three failed checks eject a server, so each crash causes errors for under two seconds. */
   @Test
   void aFaultFromWhichServiceRecoveredDoesNotShareTheNextDip() {

@@ -2,6 +2,8 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.servicelevel.RecoveryRange;
+import dev.faultline.servicelevel.ServiceLevels;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -64,6 +66,12 @@ public record FaultImpact(
    */
   public TimeTo neededToDetect() {
     return detect.stayedOut() && recover.equals(TimeTo.NO_DIP) ? TimeTo.NO_DIP : detect;
+  }
+
+  /** Returns the bounds on {@link #recover}, if service came back while the load paused. */
+  @API(status = API.Status.INTERNAL)
+  public Optional<RecoveryRange> recoveryRange(ServiceLevels levels) {
+    return recover.measured().flatMap(nanos -> RecoveryRange.of(levels, fault.from(), nanos));
   }
 
   /** Returns the phrase that names the fault in messages. */

@@ -97,7 +97,7 @@ final class FaultTimeCaveatFinder {
     }
     if (isUnobserved(impact, limit, levels)) {
       return Optional.of(
-          "no operation was sent around the time limit; raise workload.rate to see when service was back");
+          "no operation was sent around the time limit; a steady and higher workload.rate would show when service was back");
     }
     long served = levels.firstSuccessFrom(impact.fault().from()).orElse(Long.MAX_VALUE);
     return served > deadline && deadline < Math.min(impact.until(), undisturbed)
@@ -108,7 +108,7 @@ final class FaultTimeCaveatFinder {
 
   /** Returns whether service came back in a time without operations that includes the limit. */
   static boolean isUnobserved(FaultImpact impact, long limit, ServiceLevels levels) {
-    return RecoveryRange.of(impact, levels).filter(range -> range.contains(limit)).isPresent();
+    return impact.recoveryRange(levels).filter(range -> range.contains(limit)).isPresent();
   }
 
   /** Returns the first reason to doubt that each fault that needed it was detected in time. */

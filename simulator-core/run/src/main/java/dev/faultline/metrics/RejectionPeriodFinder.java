@@ -2,6 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.OperationClass;
+import dev.faultline.history.Outcome;
 import dev.faultline.history.Tally.Span;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,9 @@ final class RejectionPeriodFinder {
   void add(LedgerEntry entry) {
     if (entry.succeeded()) {
       refusals = 0;
-    } else if (entry.type() == OperationClass.REFUSED) {
+    } else if (entry.type() == OperationClass.REFUSED
+        && entry.operation().outcome() instanceof Outcome.Ok<?>) {
+      // The other refusals are intended aborts, which come in batches.
       long now = entry.operation().completed();
       from = refusals++ == 0 ? now : from;
       if (refusals >= MIN_REFUSALS

@@ -191,13 +191,12 @@ final class OutageFinder {
         row ->
             partition.subjectOf(table, row) != subject
                 && !explained.get(row)
-                && (table.isLost(row) || objective.isMissedBy(table.latency(row)));
+                && table.wasSent(row)
+                && (table.isLost(row) || objective.isMissedBy(table.responseTime(row)));
     return Optional.ofNullable(unconfirmedTotals.floorEntry(gap.from() + gap.length() / 2))
         .map(Map.Entry::getValue)
         .filter(total -> (double) total.overlap(gap) >= MIN_TOTAL * (double) gap.length())
-        .filter(total ->
-            IntStream.range(total.first(), total.end()).filter(isOtherAndBad).count()
-                >= MIN_FURTHER_LOSSES);
+        .filter(total -> IntStream.range(total.first(), total.end()).anyMatch(isOtherAndBad));
   }
 
   private void addTotal(SuccessGap total, BitSet explained) {

@@ -26,6 +26,9 @@ record OutageMeasurability(
   /** Or it is as long as this many arrivals take on average, since a closed loop omits them. */
   private static final int MIN_OMITTED = 10;
 
+  /** A single success that waited for less than this may only be slow. */
+  private static final long MIN_OBSERVED = 500_000_000;
+
   /** Returns whether a gap is too short to be measurable, but has more than one bad operation. */
   boolean hasSeveralBad(int[] rows, SuccessGap gap) {
     return gap.length() >= objective.shortestOutage()
@@ -49,6 +52,7 @@ record OutageMeasurability(
     // An operation that waits from a fault on shows the whole gap, however few others arrive.
     boolean isObserved =
         isTotal
+            && (table.isLost(rows[gap.first()]) || gap.length() >= MIN_OBSERVED)
             && faults.startUpTo(gap.to()) >= Math.max(faults.first(), gap.previousSuccess())
             && table.ended(rows[gap.first()]) >= gap.to()
             && isBad(rows[gap.first()], gap);

@@ -140,33 +140,6 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     return first == OperationTable.NEVER ? Optional.empty() : Optional.of(first);
   }
 
-  /**
-   * Returns the time from the last loss of an outage to the next success, if nobody tried for over
-   * a second in between. Service came back at some point in it.
-   */
-  public Optional<Tally.Span> unobservedEnd(long outageEnd) {
-    OperationTable all = table();
-    int next = all.rowAt(outageEnd);
-    while (next > 0
-        && !all.isLost(next - 1)
-        && !isSlow(next - 1)
-        && all.ended(next - 1) >= outageEnd) {
-      next--;
-    }
-    if (next == 0
-        || next == all.size()
-        || !all.isLost(next - 1)
-        || all.isLost(next)
-        || isSlow(next)) {
-      return Optional.empty();
-    }
-    int first = Math.min(all.firstOpenAt(all.scheduled(next - 1)), next - 1);
-    long from = IntStream.range(first, next).mapToLong(all::ended).max().orElseThrow();
-    return all.scheduled(next) - from > SuccessGap.MIN_IDLE
-        ? Optional.of(new Tally.Span(from, Math.max(outageEnd, all.ended(next))))
-        : Optional.empty();
-  }
-
   /** Returns whether the only losses were cut off by the end of the run before they were slow. */
   public boolean losesOnlyOperationsInProgress() {
     OperationTable all = table();

@@ -107,6 +107,8 @@ public final class Ledger {
       }
     }
     if (labels.isRefused() && operation.outcome() instanceof Outcome.Failed<?>) {
+      // It took as long as a success would have.
+      ages.recordSuccess(operation, faults.first());
       interrupt(LedgerEntry.of(operation, OperationClass.REFUSED), started, labels);
       return;
     }
@@ -197,7 +199,8 @@ public final class Ledger {
 
   /**
    * Returns, by operation id, the entries whose {@link OperationClass} does not follow from their
-   * outcome, because a client crash or the end of a phase interrupted them.
+   * outcome, because a client crash or the end of a phase interrupted them, or a label refused
+   * them.
    */
   public SortedMap<Long, LedgerEntry> interrupted() {
     return Collections.unmodifiableSortedMap(interrupted);

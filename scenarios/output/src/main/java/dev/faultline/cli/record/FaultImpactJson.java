@@ -4,6 +4,7 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.page.JsonValues;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class FaultImpactJson {
 
     ErrorBudgetJson budget = new ErrorBudgetJson(json, result);
     budget.run();
-    Consumer<FaultImpact> members = impact -> fault(json, impact);
+    Consumer<FaultImpact> members = impact -> fault(json, impact, result.traffic().serviceLevels());
     members = members.andThen(new ServiceLevelJson(json, result)::phases).andThen(budget::fault);
     for (RunOutputPlugin plugin : PluginLoader.providers(RunOutputPlugin.class)) {
       members = members.andThen(plugin.faultMembers(json, result));
@@ -32,7 +33,7 @@ final class FaultImpactJson {
     JsonHelpers.objects(json, "faults", result.impacts(), members);
   }
 
-  private static void fault(JsonGenerator json, FaultImpact impact) {
+  private static void fault(JsonGenerator json, FaultImpact impact, ServiceLevels levels) {
     json.writeStringProperty("id", impact.fault().id());
     json.writeStringProperty("kind", impact.fault().kind());
     json.writeStringProperty("fault", impact.fault().label());
@@ -50,6 +51,12 @@ final class FaultImpactJson {
     ResultJson.outages(json, impact.outages());
     time(json, "detect", impact.detect());
     time(json, "recover", impact.recover());
+    impact
+        .recoveryRange(levels)
+        .ifPresent(range -> {
+          json.writeNumberProperty("recoverAtLeastMillis", JsonValues.millis(range.least()));
+          json.writeNumberProperty("recoverAtMostMillis", JsonValues.millis(range.most()));
+        });
     counts(json, impact.executedTwice(), impact.writesLost());
   }
 

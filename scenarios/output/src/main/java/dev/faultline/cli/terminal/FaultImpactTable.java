@@ -7,9 +7,9 @@ import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.OutageExtent;
-import dev.faultline.metrics.RecoveryRange;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.metrics.UnexplainedLoss;
+import dev.faultline.servicelevel.RecoveryRange;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
@@ -103,7 +103,8 @@ public final class FaultImpactTable {
             impact ->
                 impact.sharesDip()
                     ? "shared"
-                    : RecoveryRange.of(impact, levels)
+                    : impact
+                        .recoveryRange(levels)
                         .map(RecoveryRange::inWords)
                         .orElseGet(() -> impact.recover().inWords(NumberFormats::duration)))
         .column(

@@ -1,11 +1,13 @@
 package dev.faultline.protocols.kafka.results;
 
 import dev.faultline.check.Ending;
+import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.MetricThresholdAlias;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -13,8 +15,15 @@ import java.util.stream.Stream;
 public record KafkaThresholdAlias() implements MetricThresholdAlias {
   static final String KEY = "log";
 
-  private static final List<KafkaMetric> END_TO_END =
-      List.of(KafkaMetric.END_TO_END_P50, KafkaMetric.END_TO_END_P99, KafkaMetric.END_TO_END_MAX);
+  /** The share of the records that determines each figure of end-to-end latency. */
+  private static final Map<String, Double> TAILS =
+      Map.of(
+          KafkaMetric.END_TO_END_P50.metric().key(),
+          0.5,
+          KafkaMetric.END_TO_END_P99.metric().key(),
+          0.01,
+          KafkaMetric.END_TO_END_MAX.metric().key(),
+          0.0);
 
   @Override
   public String key() {
@@ -41,31 +50,25 @@ public record KafkaThresholdAlias() implements MetricThresholdAlias {
     return Stream.of(KafkaMetric.values()).map(KafkaThresholdAlias::limitOn).toList();
   }
 
-  /** A group's start-up explains a latency up to its own length. */
+  /** The measured part of a group's start-up explains a latency up to the length of that part. */
   @Override
   public Optional<String> doubtOfViolation(MetricThreshold gate, Ending ending) {
-    if (END_TO_END.stream().noneMatch(figure -> figure.metric().key().equals(gate.key()))) {
+    Double tail = TAILS.get(gate.key());
+    if (tail == null) {
       return Optional.empty();
     }
+    LazyMeasurements figures = ending.readings().figures().orElseThrow();
     double latency =
-        ending
-            .readings()
-            .figures()
-            .flatMap(all -> all.value(gate.metricName()))
-            .flatMap(MetricValue::knownAmount)
-            .orElseThrow();
-    return ending
-        .readings()
-        .figures()
-        .flatMap(all -> all.details(KafkaMetricCalculator.class))
-        .stream()
-        .flatMap(log -> log.figures().groups().stream())
+        figures.value(gate.metricName()).flatMap(MetricValue::knownAmount).orElseThrow();
+    return figures.details(KafkaMetricCalculator.class).orElseThrow().figures().groups().stream()
         .filter(group -> gate.subject().isEmpty() || gate.subject().contains(group.name()))
         .map(KafkaRunMetrics.GroupFigures::startUp)
-        .filter(KafkaRunMetrics.StartUp::isMeasured)
+        .filter(startUp -> startUp.end() < ending.duration())
+        .filter(startUp ->
+            (double) (startUp.end() - startUp.measuredFrom())
+                >= Math.max(latency, tail * (double) (ending.duration() - startUp.measuredFrom())))
         .map(KafkaRunMetrics.StartUp::end)
         .max(Comparator.naturalOrder())
-        .filter(end -> latency <= (double) end && end < ending.duration())
         .map(end ->
             "the limit is missed, but the figure includes a group's start-up until "
                 + KafkaSummaryFormatter.moment(end)

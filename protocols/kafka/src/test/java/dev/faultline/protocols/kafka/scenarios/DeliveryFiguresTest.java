@@ -105,8 +105,8 @@ class DeliveryFiguresTest {
   void aLatencyThatExceedsTheStartUpIsAViolation() {
     LibraryRun run =
         run(
-            "measure.from=1s",
-            "faults=[{ at: 20s, for: 10s, pause: { target: r1 } }]",
+            "measure.from=2s",
+            "faults=[{ at: 20s, for: 2s, pause: { target: r1 } }]",
             "checks=[{ log: { endToEndMax: '< 500ms' } }]");
 
     assertThat(run.group().startUp().isMeasured()).isTrue();

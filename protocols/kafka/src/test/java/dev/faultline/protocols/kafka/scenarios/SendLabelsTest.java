@@ -5,6 +5,7 @@ import static dev.faultline.protocols.kafka.scenarios.LibraryRun.PRODUCER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.faultline.check.Verdict;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -12,6 +13,8 @@ import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The subjects of outages, and the names of errors. */
 class SendLabelsTest {
@@ -129,6 +132,36 @@ class SendLabelsTest {
         .extracting(outage -> outage.subject().name())
         .containsExactly("topic a");
     assertThat(failures(run)).startsWith("timed out after LeaderNotAvailable");
+  }
+
+  /** Some of these seeds abort all early transactions, or several in a row. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+  void longTransactionsThatAbortLeaveTheAvailabilityDecided(int seed) {
+    String yaml =
+        """
+        duration: 20s
+        system:
+          protocol: kafka
+          nodes: { brokers: 3, controllers: 1, consumers: 0 }
+          config:
+            aborts: 30%
+            commitInterval: 1s
+            broker: { num.partitions: 3, default.replication.factor: 3, min.insync.replicas: 2 }
+            producer: { request.timeout.ms: 2s, transactional.id: t }
+        network: { latency: 1ms, tcp: true }
+        workload: { clients: 1, rate: 100/s, keys: { count: 1000 }, timeout: 10s, open: unlimited }
+        checks: [kafka, { availability: { atLeast: 99% } }]
+        """;
+    assertThat(
+            Scenarios.run(
+                    Scenarios.parse(
+                        yaml,
+                        "seed=" + seed,
+                        "system.config.commitInterval=2s",
+                        "system.config.aborts=50%"))
+                .verdict())
+        .isEqualTo(Verdict.PASS);
   }
 
   @Test
