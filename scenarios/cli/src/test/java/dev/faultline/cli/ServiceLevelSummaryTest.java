@@ -55,6 +55,19 @@ class ServiceLevelSummaryTest {
   }
 
   @Test
+  void anErrorRateIsGivenWithItsPeriodAndTimeoutsAreNotInTheLatency() {
+    assertThat(
+            text(
+                SERVERS,
+                "system.nodes.servers=2",
+                "workload.open=unlimited",
+                "faults=[{ at: 4s, for: 4s, pause: { target: s1 } }]"))
+        .containsPattern("degraded [45]\\d % lost in [34][.\\d]*–[78][.\\d]* s")
+        .contains("successes only");
+    assertThat(text(SERVERS)).doesNotContain("degraded", "successes only");
+  }
+
+  @Test
   void aClosedLoopShowsALargeFallOfItsThroughput() {
     String slow = "faults=[{ at: 4s, for: 4s, slow: { target: s1, factor: %s } }]";
 

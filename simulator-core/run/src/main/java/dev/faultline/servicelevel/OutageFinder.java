@@ -70,7 +70,8 @@ final class OutageFinder {
     BitSet explained = (BitSet) inOutage.clone();
     explained.or(inStartUp);
     OutageSignificance significance =
-        new OutageSignificance(table, objective, faults, partition, rowsBySubject, explained);
+        new OutageSignificance(
+            table, objective, faults, partition, rowsBySubject, explained, isClosedLoop);
     OutageMeasurability measurability =
         new OutageMeasurability(
             table, objective, faults, partition.size() == 1, explained, isClosedLoop);

@@ -26,9 +26,6 @@ record OutageMeasurability(
   /** Or it is as long as this many arrivals take on average, since a closed loop omits them. */
   private static final int MIN_OMITTED = 10;
 
-  /** A single success that waited for less than this may only be slow. */
-  private static final long MIN_OBSERVED = 500_000_000;
-
   /** Returns whether a gap is too short to be measurable, but has more than one bad operation. */
   boolean hasSeveralBad(int[] rows, SuccessGap gap) {
     return gap.length() >= objective.shortestOutage()
@@ -50,9 +47,10 @@ record OutageMeasurability(
             ? length >= (double) objective.shortestOutage()
             : objective.isMissedBy((long) length);
     // An operation that waits from a fault on shows the whole gap, however few others arrive.
+    // A success that misses the objective only narrowly is merely slow.
     boolean isObserved =
         isTotal
-            && (table.isLost(rows[gap.first()]) || gap.length() >= MIN_OBSERVED)
+            && (table.isLost(rows[gap.first()]) || objective.isMissedBy(gap.length() / 2))
             && faults.startUpTo(gap.to()) >= Math.max(faults.first(), gap.previousSuccess())
             && table.ended(rows[gap.first()]) >= gap.to()
             && isBad(rows[gap.first()], gap);

@@ -37,6 +37,7 @@ final class OutageSignificance {
   private final FaultTimeline faults;
   private final SubjectPartition partition;
   private final BitSet explained;
+  private final boolean isClosedLoop;
 
   /** For each row, the previous one of the same subject, or -1. */
   private final int[] previous;
@@ -82,12 +83,14 @@ final class OutageSignificance {
       FaultTimeline faults,
       SubjectPartition partition,
       int[][] rowsBySubject,
-      BitSet explained) {
+      BitSet explained,
+      boolean isClosedLoop) {
     this.table = table;
     this.objective = objective;
     this.faults = faults;
     this.partition = partition;
     this.explained = explained;
+    this.isClosedLoop = isClosedLoop;
     this.previous = new int[table.size()];
     Arrays.fill(previous, -1);
     for (int[] rows : rowsBySubject) {
@@ -181,8 +184,9 @@ final class OutageSignificance {
         continue;
       }
       boolean isLost = isLostAlike(row, streak);
-      // Waits that outlast the fault are the backlog of its outage, and no slowdown.
-      boolean isBacklog = table.scheduled(row) >= to && !faults.startsAt(to);
+      // In an open loop, waits that outlast the fault are the backlog of its outage, and no
+      // slowdown.
+      boolean isBacklog = !isClosedLoop && table.scheduled(row) >= to && !faults.startsAt(to);
       if (isLost || (isSlowAlike(row, streak) && !isBacklog)) {
         // A long outage nearby must not hide a short one.
         if (++consecutive <= streak.length()) {

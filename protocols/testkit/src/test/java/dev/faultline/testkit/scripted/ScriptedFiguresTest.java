@@ -23,6 +23,14 @@ class ScriptedFiguresTest {
     assertMostAreMeasured(findings);
   }
 
+  /** In these, a slowdown delays all clients of a closed loop at once, and outlasts its fault. */
+  @Test
+  @Tag("system")
+  void clientsThatAreSlowInStepHaveNoOutage() {
+    assertThat(compare(200_825, 1).mismatches()).isEmpty();
+    assertThat(compare(201_397, 1).mismatches()).isEmpty();
+  }
+
   /**
    * Bounds the rates of mismatches, which cannot all be zero: by chance, some error rates produce
    * what an outage or an earlier recovery would. {@code -Dfaultline.scripts.first=SEED} draws other

@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.Availability;
+import dev.faultline.reports.DominantDip;
 import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.servicelevel.DegradedPeriod;
 import dev.faultline.servicelevel.FailureReason;
@@ -66,7 +67,10 @@ final class AvailabilityPrinter {
       rows.items("regions", regions);
     }
     partialOutages().ifPresent(words -> rows.row("outage", words));
-    DegradedPeriod.of(levels, warmUp).ifPresent(period -> rows.row("degraded", period.inWords()));
+    DegradedPeriod.of(levels, warmUp)
+        .map(DegradedPeriod::inWords)
+        .or(() -> DominantDip.inWords(result))
+        .ifPresent(words -> rows.row("degraded", words));
     losses();
     rows.sentences("estimated", texts.estimates());
   }

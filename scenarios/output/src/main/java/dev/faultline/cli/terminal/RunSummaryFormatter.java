@@ -168,8 +168,8 @@ public final class RunSummaryFormatter {
   }
 
   /**
-   * Returns "successes only" for the latency row if the run has a latency gate and unanswered
-   * operations. The gate counts those too, so its figure can be far above the row's.
+   * Returns "successes only" for the latency row if unanswered operations would change its p99, or
+   * a latency gate counts them, so that its figure can be far above the row's.
    */
   private String ofSuccesses() {
     boolean hasGate =
@@ -178,7 +178,9 @@ public final class RunSummaryFormatter {
     boolean hidesLosses =
         PluginLoader.providers(RunSummaryPlugin.class).stream()
             .anyMatch(plugin -> plugin.latencyHidesLosses(run));
-    return hidesLosses || (hasGate && result.traffic().measured().unanswered().count() > 0)
+    long unanswered = result.traffic().measured().unanswered().count();
+    return hidesLosses
+            || (unanswered > 0 && (hasGate || 100 * unanswered >= result.availability().due()))
         ? " · successes only"
         : "";
   }
