@@ -101,6 +101,50 @@ class RecoveryFiguresTest {
         .isBetween(10 * SECOND, 11 * SECOND);
   }
 
+  @Test
+  void aSlowdownThatLastsUntilTheLoadPausesIsNotSeenToEnd() {
+    RunResult result =
+        run(
+            BURSTS,
+            "slo.latency=100ms",
+            "workload.rate=3/s",
+            "workload.work=5ms",
+            "workload.timeout=2s",
+            "workload.open=unlimited",
+            "faults=[{ at: 30s, for: 8s, slow: { target: s1, factor: 30x } }]",
+            "checks=[{ timeToRecover: '< 3s' }]");
+
+    assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
+  }
+
+  @Test
+  void earlierPausesDoNotHideTheOneAfterTheLastLoss() {
+    RunResult result =
+        run(
+            BURSTS,
+            "system.nodes=3",
+            "workload.rate=0.5/s",
+            "workload.open=unlimited",
+            "faults=[{ at: 32s, for: 27s, pause: { target: s1 } }]",
+            "checks=[{ timeToRecover: '< 22s' }]");
+
+    assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
+  }
+
+  @Test
+  void oneOperationThatWaitsOutAPauseShowsItsLength() {
+    String yaml =
+        """
+        duration: 60s
+        system: { protocol: balancer, nodes: 1 }
+        slo: { latency: 2s }
+        workload: { clients: 2, rate: 1/s, open: unlimited, work: 1ms, timeout: 20s }
+        faults: [{ at: 30s, for: 3900ms, pause: { target: s1 } }]
+        """;
+
+    assertThat(run(yaml).impacts().getFirst().recover().nanos() / 1e9).isBetween(3.9, 4.0);
+  }
+
   /** Three failed checks eject a server, so each crash causes errors for under two seconds. */
   @Test
   void aFaultFromWhichServiceRecoveredDoesNotShareTheNextDip() {

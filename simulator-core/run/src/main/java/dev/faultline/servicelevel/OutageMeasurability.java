@@ -47,10 +47,8 @@ record OutageMeasurability(
             ? length >= (double) objective.shortestOutage()
             : objective.isMissedBy((long) length);
     // An operation that waits from a fault on shows the whole gap, however few others arrive.
-    // A success that misses the objective only narrowly is merely slow.
     boolean isObserved =
         isTotal
-            && (table.isLost(rows[gap.first()]) || objective.isMissedBy(gap.length() / 2))
             && faults.startUpTo(gap.to()) >= Math.max(faults.first(), gap.previousSuccess())
             && table.ended(rows[gap.first()]) >= gap.to()
             && isBad(rows[gap.first()], gap);

@@ -2,6 +2,7 @@ package dev.faultline.servicelevel;
 
 import dev.faultline.values.NumberFormats;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -9,39 +10,55 @@ import java.util.stream.IntStream;
  * show the recovery. Times are nanoseconds from the start of the fault.
  */
 public record RecoveryRange(long least, long most) {
+  /** After a success, only a gap of this many medians is a pause; one in 1 000 random gaps is. */
+  private static final int MEDIAN_GAPS = 10;
+
   /** Returns the bounds for a fault that started at a time; empty if its recovery was observed. */
   public static Optional<RecoveryRange> of(ServiceLevels levels, long start, long recovery) {
     OperationTable table = levels.table();
     long end = start + recovery;
+    IntPredicate isBad =
+        row ->
+            table.isLost(row)
+                || (levels.isSlow(row)
+                    && (levels.objective().isStated() || table.ended(row) >= end));
     int first = table.rowAt(start);
-    int last = table.rowAt(end) - 1;
-    while (last >= first && !table.isLost(last) && !levels.isSlow(last)) {
-      last--;
-    }
-    // An operation that waited and then succeeded shows when service was back.
-    if (last < first || !table.isLost(last)) {
+    int[] bad = IntStream.range(first, table.rowAt(end)).filter(isBad).toArray();
+    if (bad.length == 0 || levels.dips().stream().noneMatch(dip -> dip.to() == end)) {
       return Optional.empty();
     }
-    int rows = last - first + 1;
-    double served =
-        1 - (double) IntStream.rangeClosed(first, last).filter(table::isLost).count() / rows;
-    long meanGap = (table.scheduled(last) - start) / rows;
+    int last = bad[bad.length - 1];
+    // An operation that waited for the end of a dip shows when service was back.
+    if (!table.isLost(last) && end > table.scheduled(last) + 1) {
+      return Optional.empty();
+    }
+    double goodShare = 1 - (double) bad.length / (last - first + 1);
+    long unusualGap = MEDIAN_GAPS * medianGap(table, first, last);
     long busyUntil = IntStream.rangeClosed(first, last).mapToLong(table::ended).max().orElseThrow();
     long least = Math.min(end, busyUntil) - start;
     long pause = SuccessGap.MIN_IDLE;
     double chance = 1;
     for (int next = last + 1;
-        next < table.size() && !table.isLost(next) && chance > Significance.LEVEL;
+        next < table.size() && !isBad.test(next) && chance > Significance.LEVEL;
         next++) {
       if (table.scheduled(next) - busyUntil > pause) {
         return Optional.of(new RecoveryRange(least, Math.max(end, table.ended(next)) - start));
       }
-      // After a success, only an unusual gap between arrivals is a pause.
-      pause = Math.max(pause, Significance.CONCLUSIVE * meanGap);
+      pause = Math.max(pause, unusualGap);
       busyUntil = Math.max(busyUntil, table.ended(next));
-      chance *= served;
+      chance *= goodShare;
     }
     return Optional.empty();
+  }
+
+  /** The mean would include the earlier pauses of a load that comes in bursts. */
+  private static long medianGap(OperationTable table, int first, int last) {
+    return IntStream.range(first, last)
+        .mapToLong(row -> table.scheduled(row + 1) - table.scheduled(row))
+        .sorted()
+        .skip(Math.max(0, last - first - 1) / 2)
+        .findFirst()
+        .orElse(0);
   }
 
   public boolean contains(long nanos) {

@@ -7,7 +7,6 @@ import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.MetricThresholdAlias;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -15,15 +14,8 @@ import java.util.stream.Stream;
 public record KafkaThresholdAlias() implements MetricThresholdAlias {
   static final String KEY = "log";
 
-  /** The share of the records that determines each figure of end-to-end latency. */
-  private static final Map<String, Double> TAILS =
-      Map.of(
-          KafkaMetric.END_TO_END_P50.metric().key(),
-          0.5,
-          KafkaMetric.END_TO_END_P99.metric().key(),
-          0.01,
-          KafkaMetric.END_TO_END_MAX.metric().key(),
-          0.0);
+  private static final List<KafkaMetric> END_TO_END =
+      List.of(KafkaMetric.END_TO_END_P50, KafkaMetric.END_TO_END_P99, KafkaMetric.END_TO_END_MAX);
 
   @Override
   public String key() {
@@ -53,8 +45,7 @@ public record KafkaThresholdAlias() implements MetricThresholdAlias {
   /** The measured part of a group's start-up explains a latency up to the length of that part. */
   @Override
   public Optional<String> doubtOfViolation(MetricThreshold gate, Ending ending) {
-    Double tail = TAILS.get(gate.key());
-    if (tail == null) {
+    if (END_TO_END.stream().noneMatch(figure -> figure.metric().key().equals(gate.key()))) {
       return Optional.empty();
     }
     LazyMeasurements figures = ending.readings().figures().orElseThrow();
@@ -64,9 +55,7 @@ public record KafkaThresholdAlias() implements MetricThresholdAlias {
         .filter(group -> gate.subject().isEmpty() || gate.subject().contains(group.name()))
         .map(KafkaRunMetrics.GroupFigures::startUp)
         .filter(startUp -> startUp.end() < ending.duration())
-        .filter(startUp ->
-            (double) (startUp.end() - startUp.measuredFrom())
-                >= Math.max(latency, tail * (double) (ending.duration() - startUp.measuredFrom())))
+        .filter(startUp -> (double) (startUp.end() - startUp.measuredFrom()) >= latency)
         .map(KafkaRunMetrics.StartUp::end)
         .max(Comparator.naturalOrder())
         .map(end ->
