@@ -35,9 +35,6 @@ final class ObjectiveProblemFinder {
   /** The share of good operations to suggest if the scenario states none. */
   private static final Share DEFAULT_OBJECTIVE = new Share(0.99);
 
-  /** The share of the error budget at which the alert for a fast burn pages. */
-  private static final Share NOTABLE_USAGE = new Share(0.02);
-
   private final RunResult result;
   private final ThresholdCheckCoverage gates;
   private final ServiceLevels levels;
@@ -60,16 +57,21 @@ final class ObjectiveProblemFinder {
 
   /** Finds a fault that uses more than the whole error budget; only its own gate covers that. */
   Optional<UncheckedProblem> exhaustedBudget() {
-    return gates.has(ErrorBudgetThreshold.KEY) ? Optional.empty() : usageAbove(Share.ALL);
+    return budget
+        .filter(any -> !gates.has(ErrorBudgetThreshold.KEY))
+        .flatMap(ErrorBudget::worst)
+        .filter(worst -> worst.share() > 1)
+        .map(worst ->
+            new UncheckedProblem(
+                ErrorBudgetThreshold.KEY,
+                "a fault used " + worst.inWords() + " of the error budget",
+                budget.map(all -> "the SLO allows " + all.inWords()),
+                Optional.of("{ " + ErrorBudgetThreshold.KEY + ": \"< 100%\" }")));
   }
 
-  /** Returns the problems with lost and with slow operations, or else with the error budget. */
+  /** Returns the problems with lost and with slow operations. */
   Stream<UncheckedProblem> missedObjectives() {
-    Optional<UncheckedProblem> losses = losses();
-    Optional<UncheckedProblem> slow = slowOperations();
-    return losses.isPresent() || slow.isPresent()
-        ? Stream.concat(losses.stream(), slow.stream())
-        : notableUsage().stream();
+    return Stream.concat(losses().stream(), slowOperations().stream());
   }
 
   Optional<UncheckedProblem> losses() {
@@ -127,29 +129,6 @@ final class ObjectiveProblemFinder {
         .mapToObj(percent -> "p" + percent)
         .findFirst()
         .orElseGet(LatencyThreshold.Quantile.MAX::key);
-  }
-
-  /** Any gate on lost or slow operations, or on the time to recover, covers a lesser usage. */
-  private Optional<UncheckedProblem> notableUsage() {
-    boolean isCovered =
-        gates.has(ThresholdCheckCoverage.AVAILABILITY)
-            || gates.has(ThresholdCheckCoverage.TIME_TO_RECOVER)
-            || (levels.objective().isStated() && gates.boundsLatency());
-    return isCovered || usageAbove(Share.ALL).isPresent()
-        ? Optional.empty()
-        : usageAbove(NOTABLE_USAGE);
-  }
-
-  private Optional<UncheckedProblem> usageAbove(Share limit) {
-    return budget
-        .flatMap(ErrorBudget::worst)
-        .filter(worst -> worst.share() > limit.value())
-        .map(worst ->
-            new UncheckedProblem(
-                ErrorBudgetThreshold.KEY,
-                "a fault used " + worst.inWords() + " of the error budget",
-                budget.map(all -> "the SLO allows " + all.inWords()),
-                Optional.of("{ " + ErrorBudgetThreshold.KEY + ": \"< " + limit + "\" }")));
   }
 
   private String worstUsage() {

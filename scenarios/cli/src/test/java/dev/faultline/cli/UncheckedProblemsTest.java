@@ -132,9 +132,6 @@ class UncheckedProblemsTest {
             NO_MAJORITY.replace("at: 4s", "at: 4s, for: 2500ms")
                 + "slo: { availability: 99.9%, window: 10m }\n"),
         arguments(
-            "a fault used 3.",
-            WITH_SLO.formatted("window: 1d", "{ at: 5s, for: 2400ms, kill: { target: servers } }")),
-        arguments(
             "% (SLO 99.9 %)",
             WITH_SLO
                 .formatted("window: 30d", "")

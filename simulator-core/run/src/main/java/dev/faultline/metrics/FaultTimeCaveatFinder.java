@@ -95,14 +95,14 @@ final class FaultTimeCaveatFinder {
               + ThresholdResultBuilder.time(slowdown.get() - slowdown.get() % MILLISECOND)
               + "; state slo.latency to decide whether that counts");
     }
-    if (isUnobserved(impact, limit, levels)) {
-      return Optional.of(
-          "no operation was sent around the time limit; a steady and higher workload.rate would show when service was back");
-    }
     long served = levels.firstSuccessFrom(impact.fault().from()).orElse(Long.MAX_VALUE);
-    return served > deadline && deadline < Math.min(impact.until(), undisturbed)
+    if (served > deadline && deadline < Math.min(impact.until(), undisturbed)) {
+      return Optional.of(
+          "no operation succeeded within the time limit; raise workload.rate to see when service was back");
+    }
+    return isUnobserved(impact, limit, levels)
         ? Optional.of(
-            "no operation succeeded within the time limit; raise workload.rate to see when service was back")
+            "no operation was sent around the time limit; a steady and higher workload.rate would show when service was back")
         : Optional.empty();
   }
 
