@@ -134,7 +134,7 @@ public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
                   Optional.empty(),
                   0,
                   EndToEndLatency.NONE,
-                  new StartUp(0, 0))),
+                  new StartUp(0, 0, EndToEndLatency.NONE))),
           100,
           false,
           false);

@@ -210,6 +210,28 @@ class RecoveryGateTest extends GateScenarios {
         .containsPattern("recovery after (1[5-9]|2[01])\\.");
   }
 
+  @ParameterizedTest
+  @CsvSource({"300x, 0.2/s, 1", "30x, 6/s, 2"})
+  void aSlowSuccessIsNoRecoveryWhileOthersWait(String factor, String rate, int seed) {
+    String bursts =
+        """
+        duration: 60s
+        system: { protocol: balancer, nodes: 1 }
+        slo: { latency: 100ms }
+        workload: { clients: 2, open: unlimited, work: 5ms, timeout: 20s, arrivals: { bursts: { on: 1s, off: 9s } } }
+        checks: [{ timeToRecover: "< 3s" }]
+        """;
+
+    assertThat(
+            run(
+                bursts,
+                "seed=" + seed,
+                "workload.rate=" + rate,
+                "faults=[{ at: 30s, for: 8s, slow: { target: s1, factor: " + factor + " } }]"))
+        .startsWith("UNDECIDED")
+        .contains("no operation was sent around the time limit");
+  }
+
   @Test
   void theWaitBeforeAFailbackIsNoTimeToRecover() {
     assertThat(

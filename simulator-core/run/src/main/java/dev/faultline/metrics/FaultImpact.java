@@ -71,7 +71,9 @@ public record FaultImpact(
   /** Returns the bounds on {@link #recover}, if service came back while the load paused. */
   @API(status = API.Status.INTERNAL)
   public Optional<RecoveryRange> recoveryRange(ServiceLevels levels) {
-    return recover.measured().flatMap(nanos -> RecoveryRange.of(levels, fault.from(), nanos));
+    return recover
+        .measured()
+        .flatMap(nanos -> RecoveryRange.of(levels, fault.from(), until, nanos));
   }
 
   /** Returns the phrase that names the fault in messages. */

@@ -1,5 +1,6 @@
 package dev.faultline.servicelevel;
 
+import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NumberFormats;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -7,16 +8,28 @@ import java.util.stream.IntStream;
 
 /**
  * The bounds on a time to recover, if the load paused before enough operations had succeeded to
- * show the recovery. Times are nanoseconds from the start of the fault.
+ * show the recovery. Times are nanoseconds, counted like the time to recover.
  */
 public record RecoveryRange(long least, long most) {
   /** After a success, only a gap of this many medians is a pause; one in 1 000 random gaps is. */
   private static final int MEDIAN_GAPS = 10;
 
-  /** Returns the bounds for a fault that started at a time; empty if its recovery was observed. */
-  public static Optional<RecoveryRange> of(ServiceLevels levels, long start, long recovery) {
+  /** Returns the bounds for the fault with an impact period; empty if its recovery was observed. */
+  public static Optional<RecoveryRange> of(
+      ServiceLevels levels, long from, long until, long recovery) {
+    return BinarySearch.since(from + recovery, levels.dips(), Dip::to).stream()
+        .takeWhile(dip -> dip.to() <= until)
+        .filter(dip -> isTimedFrom(dip.to() - recovery, dip, from, levels.faults()))
+        .findFirst()
+        .flatMap(dip -> between(dip.to() - recovery, dip.to(), levels));
+  }
+
+  private static boolean isTimedFrom(long time, Dip dip, long faultStart, FaultTimeline faults) {
+    return time == faultStart || time == dip.from() || time == faults.changeUpTo(dip.from());
+  }
+
+  private static Optional<RecoveryRange> between(long start, long end, ServiceLevels levels) {
     OperationTable table = levels.table();
-    long end = start + recovery;
     IntPredicate isBad =
         row ->
             table.isLost(row)
@@ -24,18 +37,21 @@ public record RecoveryRange(long least, long most) {
                     && (levels.objective().isStated() || table.ended(row) >= end));
     int first = table.rowAt(start);
     int[] bad = IntStream.range(first, table.rowAt(end)).filter(isBad).toArray();
-    if (bad.length == 0 || levels.dips().stream().noneMatch(dip -> dip.to() == end)) {
+    if (bad.length == 0) {
       return Optional.empty();
     }
     int last = bad[bad.length - 1];
+    boolean isStillSlow = isStillSlow(end, bad, levels);
     // An operation that waited for the end of a dip shows when service was back.
-    if (!table.isLost(last) && end > table.scheduled(last) + 1) {
+    if (!isStillSlow && !table.isLost(last) && end > table.scheduled(last) + 1) {
       return Optional.empty();
     }
     double goodShare = 1 - (double) bad.length / (last - first + 1);
     long unusualGap = MEDIAN_GAPS * medianGap(table, first, last);
     long busyUntil = IntStream.rangeClosed(first, last).mapToLong(table::ended).max().orElseThrow();
     long least = Math.min(end, busyUntil) - start;
+    // Operations that are still slow show no recovery, so the wait for them is part of a pause.
+    busyUntil = isStillSlow ? least + start : busyUntil;
     long pause = SuccessGap.MIN_IDLE;
     double chance = 1;
     for (int next = last + 1;
@@ -49,6 +65,15 @@ public record RecoveryRange(long least, long most) {
       chance *= goodShare;
     }
     return Optional.empty();
+  }
+
+  /** Returns whether a success that misses a stated objective ended well after its dip. */
+  private static boolean isStillSlow(long end, int[] bad, ServiceLevels levels) {
+    OperationTable table = levels.table();
+    return levels.objective().isStated()
+        && IntStream.of(bad)
+            .anyMatch(
+                row -> !table.isLost(row) && levels.objective().isMissedBy(table.ended(row) - end));
   }
 
   /** The mean would include the earlier pauses of a load that comes in bursts. */

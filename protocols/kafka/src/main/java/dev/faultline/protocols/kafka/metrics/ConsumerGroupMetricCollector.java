@@ -166,6 +166,7 @@ final class ConsumerGroupMetricCollector {
     if (startUp.isOver() || !hasFormed || !startUp.observe(lag.current(), processed, time)) {
       return;
     }
+    latency.endStartUp();
     if (warmUp == 0 && !hasFaultStarted && duration - time >= duration / 4) {
       measuredFrom = time;
       consumed = 0;
@@ -278,7 +279,7 @@ final class ConsumerGroupMetricCollector {
                 1e9 * (double) sum(backlog -> backlog.arrived) / (double) Math.min(end, duration)),
         consumed,
         latency.finish(measuredFrom, end),
-        new StartUp(startUp.end(), measuredFrom));
+        new StartUp(startUp.end(), measuredFrom, latency.afterStartUp()));
   }
 
   private long sum(ToLongFunction<ConsumerBacklog> figure) {

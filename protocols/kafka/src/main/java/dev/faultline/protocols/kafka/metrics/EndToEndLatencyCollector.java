@@ -13,6 +13,7 @@ final class EndToEndLatencyCollector {
   /** A run without a recovery phase always ends with its latest records in transit. */
   private static final long IN_TRANSIT_NANOS = 1_000_000_000;
 
+  private final Latencies startUp = Latencies.coarse();
   private final Latencies latencies = Latencies.coarse();
   private final RecordBitSet processed = new RecordBitSet();
   private final TopicMetricCollector topic;
@@ -27,7 +28,19 @@ final class EndToEndLatencyCollector {
 
   /** Leaves out the records that have been processed so far. */
   void clear() {
+    startUp.clear();
     latencies.clear();
+  }
+
+  /** Counts the records that have been processed so far as those of the group's start-up. */
+  void endStartUp() {
+    startUp.addAll(latencies);
+    latencies.clear();
+  }
+
+  /** Returns the latency without the records of the start-up; call it after {@link #finish}. */
+  EndToEndLatency afterStartUp() {
+    return summary(latencies, 0, Long.MAX_VALUE);
   }
 
   /** Notes that the records of a batch from one offset up to another were processed. */
@@ -59,12 +72,14 @@ final class EndToEndLatencyCollector {
         youngest = Math.min(youngest, age);
       }
     }
+    Latencies all = Latencies.coarse();
+    all.addAll(startUp);
+    all.addAll(latencies);
+    return summary(all, unprocessed, youngest);
+  }
+
+  private static EndToEndLatency summary(Latencies all, long unprocessed, long youngest) {
     return new EndToEndLatency(
-        latencies.count(),
-        latencies.percentile(50),
-        latencies.percentile(99),
-        latencies.max(),
-        unprocessed,
-        youngest);
+        all.count(), all.percentile(50), all.percentile(99), all.max(), unprocessed, youngest);
   }
 }

@@ -135,7 +135,7 @@ public record KafkaMetricCalculator(
     return metric.percentile(percent, amount, samples);
   }
 
-  private static long percentile(KafkaMetric measure, EndToEndLatency latency) {
+  static long percentile(KafkaMetric measure, EndToEndLatency latency) {
     return switch (measure) {
       case END_TO_END_P50 -> latency.p50();
       case END_TO_END_P99 -> latency.p99();

@@ -185,8 +185,9 @@ public record KafkaRunMetrics(
    *
    * @param end when it had caught up, or {@link #NEVER}
    * @param measuredFrom when the measurement of its throughput and latency begins
+   * @param latencyAfter the end-to-end latency without its records
    */
-  public record StartUp(long end, long measuredFrom) {
+  public record StartUp(long end, long measuredFrom, EndToEndLatency latencyAfter) {
     public static final long NEVER = Long.MAX_VALUE;
 
     /** Returns whether throughput and latency include a part of it. */

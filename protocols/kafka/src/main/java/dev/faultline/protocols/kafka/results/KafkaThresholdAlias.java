@@ -42,18 +42,34 @@ public record KafkaThresholdAlias() implements MetricThresholdAlias {
     return Stream.of(KafkaMetric.values()).map(KafkaThresholdAlias::limitOn).toList();
   }
 
-  /** The measured part of a group's start-up explains a latency up to the length of that part. */
+  /** The start-up of its groups explains a missed latency if they meet the limit without it. */
   @Override
   public Optional<String> doubtOfViolation(MetricThreshold gate, Ending ending) {
-    if (END_TO_END.stream().noneMatch(figure -> figure.metric().key().equals(gate.key()))) {
-      return Optional.empty();
-    }
+    return END_TO_END.stream()
+        .filter(figure -> figure.metric().key().equals(gate.key()))
+        .findFirst()
+        .flatMap(figure -> doubtOfLatency(figure, gate, ending));
+  }
+
+  private static Optional<String> doubtOfLatency(
+      KafkaMetric figure, MetricThreshold gate, Ending ending) {
     LazyMeasurements figures = ending.readings().figures().orElseThrow();
     double latency =
         figures.value(gate.metricName()).flatMap(MetricValue::knownAmount).orElseThrow();
-    return figures.details(KafkaMetricCalculator.class).orElseThrow().figures().groups().stream()
-        .filter(group -> gate.subject().isEmpty() || gate.subject().contains(group.name()))
-        .map(KafkaRunMetrics.GroupFigures::startUp)
+    List<KafkaRunMetrics.StartUp> startUps =
+        figures.details(KafkaMetricCalculator.class).orElseThrow().figures().groups().stream()
+            .filter(group -> gate.subject().isEmpty() || gate.subject().contains(group.name()))
+            .map(KafkaRunMetrics.GroupFigures::startUp)
+            .toList();
+    long after =
+        startUps.stream()
+            .mapToLong(startUp -> KafkaMetricCalculator.percentile(figure, startUp.latencyAfter()))
+            .max()
+            .orElse(0);
+    if (!gate.limits().stream().allMatch(it -> it.admits((double) after, figure.metric().unit()))) {
+      return Optional.empty();
+    }
+    return startUps.stream()
         .filter(startUp -> startUp.end() < ending.duration())
         .filter(startUp -> (double) (startUp.end() - startUp.measuredFrom()) >= latency)
         .map(KafkaRunMetrics.StartUp::end)

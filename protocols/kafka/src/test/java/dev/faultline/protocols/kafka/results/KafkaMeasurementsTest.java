@@ -81,7 +81,7 @@ class KafkaMeasurementsTest {
         5_500,
         new EndToEndLatency(
             5_500, SECONDS, (1 + number) * SECONDS, 4 * number * SECONDS, 3, 3 * number * SECONDS),
-        new StartUp(SECONDS, 5 * SECONDS));
+        new StartUp(SECONDS, 5 * SECONDS, EndToEndLatency.NONE));
   }
 
   private static List<String> text(KafkaMetricCalculator result) {

@@ -104,7 +104,7 @@ class KafkaThresholdAliasTest {
         Optional.empty(),
         0,
         EndToEndLatency.NONE,
-        new StartUp(0, 0));
+        new StartUp(0, 0, EndToEndLatency.NONE));
   }
 
   /** A meter that has found these figures. */
@@ -227,7 +227,7 @@ class KafkaThresholdAliasTest {
             Optional.empty(),
             0,
             EndToEndLatency.NONE,
-            new StartUp(0, 0));
+            new StartUp(0, 0, EndToEndLatency.NONE));
     KafkaRunMetrics figures =
         new KafkaRunMetrics(List.of(), List.of(), List.of(), List.of(group), 100, false, false);
     MetricThreshold gate = gate(KafkaMetric.STALL, null, "< 5s");

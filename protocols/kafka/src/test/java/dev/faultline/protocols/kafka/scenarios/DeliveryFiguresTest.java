@@ -113,6 +113,15 @@ class DeliveryFiguresTest {
     assertThat(run.result().verdict().name()).isEqualTo("VIOLATION");
   }
 
+  @ParameterizedTest
+  @CsvSource({"'[]', UNDECIDED", "'[{ at: 20s, for: 1500ms, pause: { target: r1 } }]', VIOLATION"})
+  void aLimitThatIsMissedAfterTheStartUpTooIsViolated(String faults, String verdict) {
+    LibraryRun run =
+        run("measure.from=1s", "faults=" + faults, "checks=[{ log: { endToEndMax: '< 500ms' } }]");
+
+    assertThat(run.result().verdict().name()).isEqualTo(verdict);
+  }
+
   @Test
   void aStartUpWithinTheWarmUpIsNotMentioned() {
     assertThat(startUpRow(run())).isEmpty();
