@@ -28,6 +28,7 @@
     <module>scenarios</module>
     <module>src-test</module>
     <module>src-test/example</module>
+    <module>src-test/user-protocols</module>
     <module>src-test/guests/microraft</module>
     <module>src-test/guests/kafka-raft</module>
     <module>src-test/guests/zookeeper</module>
