@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Removes silent servers from the chain, and adds returning ones at its tail (section 3.1). */
+/** Removes silent servers from the chain, and adds returning ones at its tail (section 3). */
 final class Master extends DurableServer<Message, Chain> {
   record Reconfigured(long epoch, List<NodeId> route) implements Fact {}
 
