@@ -810,7 +810,6 @@
         <forbiddenapis.skip>true</forbiddenapis.skip>
         <license.skipAddThirdParty>true</license.skipAddThirdParty>
         <maven.javadoc.skip>true</maven.javadoc.skip>
-        <maven.source.skip>true</maven.source.skip>
         <spotless.skip>true</spotless.skip>
       </properties>
       <build>

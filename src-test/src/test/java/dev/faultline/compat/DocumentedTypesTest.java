@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,9 +37,11 @@ class DocumentedTypesTest {
   void theManualNamesOnlyStableTypes() throws IOException {
     List<Path> pages = new ArrayList<>(DeclaredApi.files(Release.ROOT.resolve("docs"), ".md"));
     pages.add(Release.ROOT.resolve("README.md"));
-    // Pages show excerpts of the example and the guests, which name those programs' own types.
+    // Pages show excerpts of the example, the guests and the templates, which name their own types.
+    List<Path> excerpted = new ArrayList<>(exampleAndGuestSources());
+    excerpted.addAll(templateSources());
     StringBuilder programs = new StringBuilder();
-    for (Path file : exampleAndGuestSources()) {
+    for (Path file : excerpted) {
       programs.append(Files.readString(file));
     }
     Set<String> own = groups(DECLARED, programs.toString()).collect(Collectors.toSet());
@@ -60,8 +63,24 @@ class DocumentedTypesTest {
 
   @Test
   void theTemplateUsesOnlyStableTypes() throws IOException {
-    Path resources = Release.ROOT.resolve("scenarios/cli/src/main/resources");
-    assertNone(DeclaredApi.files(resources, ".java.txt"), DocumentedTypesTest::internalInCode);
+    assertNone(templateSources(), DocumentedTypesTest::internalInCode);
+  }
+
+  @Test
+  void theManualListsThePackageOfEveryTypeThatTheTutorialImports() throws IOException {
+    String page = Files.readString(Release.ROOT.resolve("docs/reference/node-api.md"));
+    Pattern imported = Pattern.compile("import dev\\.faultline\\.([a-z.]+)\\.([A-Z]\\w*)");
+    for (Path file : templateSources()) {
+      if (!file.getParent().endsWith("program")) {
+        for (MatchResult type : imported.matcher(Files.readString(file)).results().toList()) {
+          assertThat(page.lines())
+              .as("a row for %s", type.group())
+              .anyMatch(row ->
+                  row.startsWith("| `" + type.group(1) + "` |")
+                      && row.contains("`" + type.group(2) + "`"));
+        }
+      }
+    }
   }
 
   @Test
@@ -155,6 +174,10 @@ class DocumentedTypesTest {
         .or(() -> DeclaredApi.find(binary.replaceFirst("\\$[A-Z_\\d]+$", "")))
         .filter(DeclaredApi::isStable)
         .isPresent();
+  }
+
+  private static List<Path> templateSources() throws IOException {
+    return DeclaredApi.files(Release.ROOT.resolve("scenarios/cli/src/main/resources"), ".java.txt");
   }
 
   private static List<Path> exampleAndGuestSources() throws IOException {

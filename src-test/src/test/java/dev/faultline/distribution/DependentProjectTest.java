@@ -3,6 +3,7 @@ package dev.faultline.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.faultline.cli.InProcess;
 import dev.faultline.documentation.Modules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,13 +17,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Somebody else's project, built with Maven on a machine that has only what we installed there. */
 @Tag("system")
+@Execution(ExecutionMode.SAME_THREAD) // The builds share a local repository.
 class DependentProjectTest {
   private static final Path ROOT = Path.of(System.getProperty("faultline.root", "."));
   private static final Path MAVEN = Path.of(System.getProperty("faultline.maven", "missing"));
@@ -32,11 +39,10 @@ class DependentProjectTest {
   private static final Path FETCHED =
       Path.of(System.getProperty("faultline.repository", "missing"));
 
-  @TempDir private Path folder;
+  @TempDir private static Path folder;
 
-  @Test
-  @DisplayName("after `mvn install`, the README's lines are all that a project needs")
-  void dependsOnInstalledModules() throws Exception {
+  @BeforeAll
+  static void install() throws Exception {
     assumeThat(MAVEN).isExecutable();
     Path checkout = folder.resolve("checkout");
     copy(ROOT.resolve("pom.xml"), checkout.resolve("pom.xml"));
@@ -61,13 +67,35 @@ class DependentProjectTest {
         "--projects=:scenarios",
         "--also-make",
         "-Dquick",
-        "-Dmaven.source.skip=false",
         "-Dmaven.main.skip=true",
         "-Dmaven.test.skip=true",
         "-Dassembly.skipAssembly=true");
-    assertThat(folder.resolve("repository/dev/faultline/simulator-core"))
-        .isDirectoryRecursivelyContaining("glob:**/simulator-core-*-sources.jar");
+  }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"simulator-engine", "simulator-core", "protocols-kit"})
+  void theSourcesWithTheirJavadocAreInstalled(String artifact) {
+    assertThat(folder.resolve("repository/dev/faultline").resolve(artifact))
+        .isDirectoryRecursivelyContaining("glob:**/" + artifact + "-*-sources.jar");
+  }
+
+  @Test
+  void aGeneratedProtocolBuildsAndPassesItsSimulationTests() throws Exception {
+    Path project = folder.resolve("my-cluster");
+    InProcess.Done generated =
+        InProcess.run("new", "protocol", project.toString(), "--template=replicated", "--maven");
+    assertThat(generated.exit()).as(generated.output()).isZero();
+
+    maven(project, "test", "-Dfaultline.seeds=20");
+
+    assertThat(project.resolve("target/surefire-reports/TEST-mycluster.ScenarioTest.xml"))
+        .content()
+        .containsPattern("<testsuite [^>]*tests=\"2\"");
+  }
+
+  @Test
+  @DisplayName("after `mvn install`, the README's lines are all that a project needs")
+  void dependsOnInstalledModules() throws Exception {
     assertThat(jarsNamedByTheInstalledJar())
         .as("compilers warn of jars that are not there")
         .isNull();
@@ -117,7 +145,8 @@ class DependentProjectTest {
     return dependency.matcher(pom).replaceFirst(Matcher.quoteReplacement(readme.group()));
   }
 
-  private void maven(Path project, String... arguments) throws IOException, InterruptedException {
+  private static void maven(Path project, String... arguments)
+      throws IOException, InterruptedException {
     Path settings = folder.resolve("settings.xml");
     Files.writeString(settings, settings());
     List<String> command = new ArrayList<>(List.of(MAVEN.toString(), "-B", "-q", "-s"));

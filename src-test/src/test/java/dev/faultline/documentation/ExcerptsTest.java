@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A page that explains a program of this checkout shows it as it is. */
 class ExcerptsTest {
@@ -25,13 +27,13 @@ class ExcerptsTest {
         .allSatisfy(block -> assertThat(sources).contains(words(block.text())));
   }
 
-  @Test
+  @ParameterizedTest
+  @CsvSource({"writing-a-protocol.md, single", "replicating-a-protocol.md, replicated"})
   @DisplayName("the tutorial's excerpts are code of the template that it generates")
-  void template() throws IOException {
-    Path template =
-        Path.of("scenarios/cli/src/main/resources/dev/faultline/cli/new/Protocol.java.txt");
-    String source = words(Files.readString(Page.ROOT.resolve(template)));
-    assertThat(Page.read(Page.ROOT.resolve("docs/guides/writing-a-protocol.md")).blocks())
+  void template(String page, String template) throws IOException {
+    Path templates = Page.ROOT.resolve("scenarios/cli/src/main/resources/dev/faultline/cli/new");
+    String source = words(sources(templates.resolve(template)));
+    assertThat(Page.read(Page.ROOT.resolve("docs/guides").resolve(page)).blocks())
         .filteredOn(block -> block.language().equals("java") && block.title().isEmpty())
         .isNotEmpty()
         .allSatisfy(block -> assertThat(source).contains(words(block.text())));
@@ -40,7 +42,8 @@ class ExcerptsTest {
   private static String sources(Path folder) throws IOException {
     StringBuilder text = new StringBuilder();
     try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(file -> file.toString().endsWith(".java")).toList()) {
+      for (Path file :
+          files.filter(file -> file.toString().matches(".*\\.java(\\.txt)?")).toList()) {
         text.append(Files.readString(file));
       }
     }

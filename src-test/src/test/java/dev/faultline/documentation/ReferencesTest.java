@@ -70,7 +70,7 @@ class ReferencesTest {
   @ParameterizedTest(name = "{0} has at most {1} lines")
   @CsvSource({
     "README.md, 120",
-    "scenarios/cli/src/main/resources/dev/faultline/cli/new/Protocol.java.txt, 100",
+    "scenarios/cli/src/main/resources/dev/faultline/cli/new/single/Protocol.java.txt, 100",
     "ARCHITECTURE.md, 250",
     "docs/guides/writing-a-protocol.md, 300"
   })

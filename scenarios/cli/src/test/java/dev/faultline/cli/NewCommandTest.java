@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code faultline new}: what it writes can be used at once. */
@@ -74,6 +75,64 @@ class NewCommandTest {
     assertThat(misplaced.err()).isEqualTo("--protocol: only 'new scenario' has this option\n");
     assertThat(folder.resolve("shop.yaml")).doesNotExist();
     assertThat(folder.resolve("shop")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"scenario, --maven, --maven", "program, --template=single, --template"})
+  void theOptionsOfAProtocolAreRefusedForOtherKinds(String kind, String argument, String option) {
+    Answer answer = shell.run("new", kind, folder.resolve("new/shop").toString(), argument);
+
+    assertThat(answer.code()).isEqualTo(64);
+    assertThat(answer.err()).isEqualTo(option + ": only 'new protocol' has this option\n");
+    assertThat(folder.resolve("new")).doesNotExist();
+  }
+
+  @Test
+  void theReplicatedTemplatePassesACampaign() throws IOException {
+    // The template has a class Leader of its own.
+    Path made = folder.resolve("leader");
+    shell.run("new", "protocol", made.toString(), "--template", "replicated");
+    assertThat(compile(sources(made), made.resolve("classes"))).isEmpty();
+
+    Answer campaign =
+        shell.run(
+            "fuzz",
+            made.resolve("leader.yaml").toString(),
+            "--classpath=" + made.resolve("classes"),
+            "--seeds=100",
+            "--no-canary",
+            "--out=" + folder.resolve("out"));
+
+    assertThat(campaign.out()).startsWith("PASS  leader  ").contains("leader/read-locally");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"single", "replicated"})
+  void aMavenProjectHasTheStandardLayout(String template) throws IOException {
+    Path made = folder.resolve("mine");
+    Answer answer =
+        shell.run("new", "protocol", made.toString(), "--maven", "--template", template);
+
+    assertThat(answer.out())
+        .contains("mvn -f " + made + " test", "--classpath " + made.resolve("target/classes"));
+    assertThat(
+            made.resolve("src/main/resources/META-INF/services/dev.faultline.simulation.Protocol"))
+        .hasContent("mine.Mine");
+    assertThat(sources(made))
+        .contains(
+            made.resolve("src/main/java/mine/Mine.java"),
+            made.resolve("src/test/java/mine/ScenarioTest.java"));
+    assertThat(made.resolve("pom.xml")).content().contains("<artifactId>mine</artifactId>");
+  }
+
+  @Test
+  void mavenProjectsDependOnTheReleaseNumberWithoutTheCommit() {
+    shell.run("new", "protocol", folder.resolve("one").toString(), "--maven");
+    shell.run("new", "program", folder.resolve("two").toString());
+
+    assertThat(List.of("one/pom.xml", "two/pom.xml"))
+        .allSatisfy(
+            pom -> assertThat(folder.resolve(pom)).content().contains("<version>9.9</version>"));
   }
 
   @Test
@@ -174,8 +233,12 @@ class NewCommandTest {
   }
 
   private static Path source(Path made) throws IOException {
+    return sources(made).getFirst();
+  }
+
+  private static List<Path> sources(Path made) throws IOException {
     try (Stream<Path> files = Files.walk(made)) {
-      return files.filter(file -> file.toString().endsWith(".java")).findFirst().orElseThrow();
+      return files.filter(file -> file.toString().endsWith(".java")).toList();
     }
   }
 

@@ -34,13 +34,15 @@ final class JavacCommandBuilder {
     this.environment = environment;
   }
 
-  /** Returns a shell command that compiles a source file. */
-  String command(Path source, Path classes) throws IOException {
+  /** Returns a shell command that compiles a source file and the sources that it uses. */
+  String command(Path sourceRoot, Path source, Path classes) throws IOException {
     return String.join(
         " ",
         ShellCommand.quoted(program()),
         "-cp",
         ShellCommand.quoted(classPath()),
+        "-sourcepath",
+        ShellCommand.quoted(sourceRoot.toString()),
         "-d",
         ShellCommand.quoted(classes.toString()),
         ShellCommand.quoted(source.toString()));

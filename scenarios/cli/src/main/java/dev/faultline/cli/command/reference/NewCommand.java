@@ -15,10 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
@@ -39,6 +41,8 @@ import picocli.CommandLine.Parameters;
       "  faultline new scenario shop --protocol services",
       "                                          writes shop.yaml, with three tiers",
       "  faultline new protocol my-register      writes the folder my-register",
+      "  faultline new protocol my-cluster --template replicated --maven",
+      "                                          writes a Maven project with three servers",
       "  faultline new program my-store          writes a Maven project with an ordinary server"
     })
 public final class NewCommand implements Callable<Integer> {
@@ -46,6 +50,8 @@ public final class NewCommand implements Callable<Integer> {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([a-z]+)\\}");
 
   private static final Set<String> YAML_LITERALS = Set.of("true", "false", "null");
+
+  private static final String INSTALL = "'mvn -Dquick -DskipTests install' in Faultline's checkout";
 
   /** The files of a new program; the template of each is {@code program/FILE_NAME.txt}. */
   private static final List<String> PROGRAM_FILES =
@@ -74,6 +80,19 @@ public final class NewCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description = "the protocol of a new scenario: raft (default) or services")
   private @Nullable String protocol;
+
+  @Option(
+      names = "--template",
+      paramLabel = "NAME",
+      description =
+          "what a new protocol starts as: single (default), a register on one server, or"
+              + " replicated, a register on several servers with elections and a lease")
+  private @Nullable ProtocolTemplate template;
+
+  @Option(
+      names = "--maven",
+      description = "write a new protocol as a Maven project with simulation tests")
+  private boolean maven;
 
   enum Kind {
     SCENARIO,
@@ -111,6 +130,10 @@ public final class NewCommand implements Callable<Integer> {
     if (kind != Kind.SCENARIO && protocol != null) {
       throw new ScenarioException("--protocol: only 'new scenario' has this option");
     }
+    if (kind != Kind.PROTOCOL && (template != null || maven)) {
+      String option = maven ? "--maven" : "--template";
+      throw new ScenarioException(option + ": only 'new protocol' has this option");
+    }
     switch (kind) {
       case SCENARIO -> scenario(path.resolveSibling(name + ".yaml"), name);
       case PROTOCOL -> protocol(path, name);
@@ -123,7 +146,7 @@ public final class NewCommand implements Callable<Integer> {
     requireNew(file);
     Map<String, String> values =
         Map.of("name", name, "file", file.toString(), "command", environment.command());
-    write(file, template(scenarioTemplate()), values);
+    write(file, resource(scenarioTemplate()), values);
     report("wrote", file.toString());
     report("run it", environment.command() + " run " + ShellCommand.quoted(file.toString()));
   }
@@ -146,58 +169,89 @@ public final class NewCommand implements Callable<Integer> {
           "the protocol '" + name + "' already exists; choose another name");
     }
     requireNew(folder);
-    String template = template("Protocol.java.txt");
-    GeneratedClassNames names = GeneratedClassNames.of(name, template);
-    Path source =
-        folder.resolve("src").resolve(names.packageName()).resolve(names.className() + ".java");
+    ProtocolTemplate chosen = Objects.requireNonNullElse(template, ProtocolTemplate.SINGLE);
+    String main = resource(chosen + "/Protocol.java.txt");
+    String test = resource("maven/ScenarioTest.java.txt");
+    SequencedMap<String, String> others = new LinkedHashMap<>();
+    for (String file : chosen.otherSources()) {
+      others.put(file, resource(chosen + "/" + file + ".txt"));
+    }
+    GeneratedClassNames names =
+        GeneratedClassNames.of(name, main + String.join("", others.values()) + (maven ? test : ""));
+    Path sourceRoot = folder.resolve(maven ? "src/main/java" : "src");
+    Path source = sourceRoot.resolve(names.packageName()).resolve(names.className() + ".java");
+    Path classes = folder.resolve(maven ? "target/classes" : "classes");
     Path scenario = folder.resolve(name + ".yaml");
-    Path classes = folder.resolve("classes");
     String compile =
-        new JavacCommandBuilder(Path.of(System.getProperty("java.home")), environment.variables())
-            .command(source, classes);
-    String run =
-        ShellCommand.of(
-            environment.command(),
-            List.of("run", scenario.toString(), "--classpath", classes.toString()));
+        maven
+            ? mavenCommand(folder, "compile")
+            : new JavacCommandBuilder(
+                    Path.of(System.getProperty("java.home")), environment.variables())
+                .command(sourceRoot, source, classes);
+    String run = runCommand(scenario, classes.toString());
     Map<String, String> values =
         Map.ofEntries(
             Map.entry("name", name),
+            Map.entry("version", artifactVersion()),
             Map.entry("package", names.packageName()),
             Map.entry("class", names.className()),
             Map.entry("compile", inComment(compile)),
             Map.entry("run", inComment(run)));
-    write(source, template, values);
-    write(scenario, template("protocol.yaml"), values);
-    Path services = classes.resolve("META-INF").resolve("services");
-    Files.createDirectories(services);
-    Files.writeString(
-        services.resolve(Protocol.class.getName()),
-        names.packageName() + "." + names.className() + "\n");
+    write(source, main, values);
+    for (Map.Entry<String, String> other : others.entrySet()) {
+      write(source.resolveSibling(other.getKey()), other.getValue(), values);
+    }
+    write(scenario, resource(chosen + "/protocol.yaml"), values);
+    Path resources = maven ? folder.resolve("src/main/resources") : classes;
+    write(
+        resources.resolve("META-INF/services").resolve(Protocol.class.getName()),
+        "${package}.${class}\n",
+        values);
+    if (maven) {
+      Path tests = folder.resolve("src/test/java").resolve(names.packageName());
+      write(tests.resolve("ScenarioTest.java"), test, values);
+      write(folder.resolve("pom.xml"), resource("maven/pom.xml.txt"), values);
+    }
     report("wrote", folder.toString());
-    report("compile it", compile);
+    if (maven) {
+      report("it needs", INSTALL);
+      report("test it", mavenCommand(folder, "test"));
+    } else {
+      report("compile it", compile);
+    }
     report("run it", run);
   }
 
   private void program(Path folder, String name) throws IOException {
     requireNew(folder);
-    Map<String, String> values = Map.of("name", name, "version", environment.version());
+    Map<String, String> values = Map.of("name", name, "version", artifactVersion());
     for (String each : PROGRAM_FILES) {
       Path file = folder.resolve(each);
-      write(file, template("program/" + file.getFileName() + ".txt"), values);
+      write(file, resource("program/" + file.getFileName() + ".txt"), values);
     }
-    String scenario = folder.resolve("scenarios/crashes.yaml").toString();
     String classes =
         folder.resolve("target/classes")
             + File.pathSeparator
             + folder.resolve("target/test-classes");
     report("wrote", folder.toString());
-    report(
-        "it needs", "Linux, JDK 25, and 'mvn -Dquick -DskipTests install' in Faultline's checkout");
-    report("test it", ShellCommand.of("mvn", List.of("-f", folder.toString(), "test")));
-    report(
-        "run it",
-        ShellCommand.of(environment.command(), List.of("run", scenario, "--classpath", classes)));
+    report("it needs", "Linux, JDK 25, and " + INSTALL);
+    report("test it", mavenCommand(folder, "test"));
+    report("run it", runCommand(folder.resolve("scenarios/crashes.yaml"), classes));
     report("break it", "add --set system.config.properties.skipFsync=true");
+  }
+
+  /** Returns the version without the commit of the build, which Maven's artifacts do not have. */
+  private String artifactVersion() {
+    return environment.version().replaceFirst("\\+.*", "");
+  }
+
+  private static String mavenCommand(Path folder, String phase) {
+    return ShellCommand.of("mvn", List.of("-f", folder.toString(), phase));
+  }
+
+  private String runCommand(Path scenario, String classPath) {
+    return ShellCommand.of(
+        environment.command(), List.of("run", scenario.toString(), "--classpath", classPath));
   }
 
   /** Escapes a command for a Java comment, where a backslash and a 'u' start a Unicode escape. */
@@ -221,7 +275,7 @@ public final class NewCommand implements Callable<Integer> {
         file, fill(template, values), StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
   }
 
-  private static String template(String name) throws IOException {
+  private static String resource(String name) throws IOException {
     try (InputStream text =
         NewCommand.class.getResourceAsStream("/dev/faultline/cli/new/" + name)) {
       if (text == null) {
