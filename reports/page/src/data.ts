@@ -1,4 +1,5 @@
 import type { ReportData } from './anomalies/data.ts';
+import type { LikelihoodData } from './likelihood/data.ts';
 import type { MeasurementsData } from './measurements/data.ts';
 import type { ImpactData, ServiceLevelData } from './service-levels/data.ts';
 import type { CallGraphData } from './services/data.ts';
@@ -63,6 +64,12 @@ export interface RunData {
   story: Story;
   /** Null unless a history checker found the violation. */
   anomalies?: ReportData | null;
+  /** Present if the failure was forked, by `likelihood` or by a campaign. */
+  likelihood?: LikelihoodData;
+  /** The command that runs the nearest passing run, if that was saved. */
+  runPassing?: string | null;
+  /** The command that analyses a campaign's failure as it was before shrinking. */
+  forkAsFound?: string | null;
   /** Why the violated invariant matters; may be empty. */
   reason: string;
   /** The stack trace of a handler that threw; may be empty. */

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { RunData } from './data.ts';
 import { Diagram } from './diagram.tsx';
+import { Curve } from './likelihood/curve.tsx';
 import { Panels } from './panels/index.tsx';
 import { Run } from './run.ts';
 import { StoryText } from './story.tsx';
@@ -21,6 +22,7 @@ export function RunPage({ data: written, program }: { data: RunData; program: st
       <div class={data.story.steps.length > FEW_STEPS ? 'first detailed' : 'first'}>
         <StoryText data={data} view={view} />
         <section class="seen" aria-label="Diagram">
+          {data.likelihood && <Curve of={data.likelihood} view={view} />}
           {run && <Diagram run={run} view={view} />}
         </section>
       </div>

@@ -1,5 +1,6 @@
 import './panels.css';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { LikelihoodPanel } from '../likelihood/panel.tsx';
 import { NodeLogs } from '../node-logs/index.tsx';
 import type { Run } from '../run.ts';
 import { Availability } from '../service-levels/rows.tsx';
@@ -66,6 +67,12 @@ function All({ run, view, program = '' }: Props) {
             />
           ),
         [run, view.event],
+      )}
+      {useMemo(
+        () => (
+          <LikelihoodPanel data={run.data} choose={choose} />
+        ),
+        [run, choose],
       )}
       <div class="inspector">
         <section ref={chosen} id="chosen" class="chosen" aria-label="Chosen event">

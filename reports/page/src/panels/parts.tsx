@@ -6,6 +6,8 @@ export function Parts({ data, charts }: { data: RunData; charts: number }) {
     ['services', 'Service map', Boolean(data.families?.callGraph)],
     ['traces', 'Traces', Boolean(data.families?.callGraph)],
     ['logs', 'Logs', Boolean(data.nodeLogs)],
+    ['likelihood', 'Likelihood', Boolean(data.likelihood)],
+    ['passing', 'Passing run', Boolean(data.likelihood)],
     ['chosen', 'Chosen event', true],
     ['events', 'All events', true],
     ['charts', 'Charts', charts > 0],

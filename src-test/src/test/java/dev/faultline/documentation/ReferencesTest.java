@@ -32,6 +32,7 @@ class ReferencesTest {
           "reference/faults",
           "reference/checks",
           "reference/swarm",
+          "reference/likelihood",
           "reference/service-settings",
           "reference/kafka-settings",
           "systems/consensus",

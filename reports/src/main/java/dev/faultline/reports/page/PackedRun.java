@@ -1,6 +1,7 @@
 package dev.faultline.reports.page;
 
 import dev.faultline.reports.story.ExplanationBuilder;
+import java.util.Optional;
 
 /**
  * A run serialized for the page in a few megabytes, so that its recording can be released.
@@ -30,6 +31,22 @@ public record PackedRun(String program, String json) {
       case OUTAGE, LOAD, FAULTS -> of(run, share);
     };
   }
+
+  /**
+   * Returns a copy with the likelihood of its failure.
+   *
+   * @param runPassing the command that runs the nearest passing run
+   * @param forkAsFound the command that analyses a campaign's failure as it was before shrinking
+   */
+  public PackedRun with(
+      Likelihood likelihood, Optional<String> runPassing, Optional<String> forkAsFound) {
+    String members = JsonValues.text(new Analysis(likelihood, runPassing, forkAsFound));
+    return new PackedRun(
+        program, json.substring(0, json.length() - 1) + "," + members.substring(1));
+  }
+
+  record Analysis(
+      Likelihood likelihood, Optional<String> runPassing, Optional<String> forkAsFound) {}
 
   private static PackedRun of(PageRun run, int share, boolean hasServiceLevels) {
     return new PackedRun(

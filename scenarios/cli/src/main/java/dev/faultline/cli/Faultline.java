@@ -12,6 +12,7 @@ import dev.faultline.cli.command.find.ShrinkCommand;
 import dev.faultline.cli.command.find.ToleratesCommand;
 import dev.faultline.cli.command.inspect.DebugCommand;
 import dev.faultline.cli.command.inspect.ExplainCommand;
+import dev.faultline.cli.command.inspect.LikelihoodCommand;
 import dev.faultline.cli.command.inspect.ListCommand;
 import dev.faultline.cli.command.inspect.ShowCommand;
 import dev.faultline.cli.command.inspect.TraceCommand;
@@ -139,6 +140,7 @@ public final class Faultline {
         new ValidateCommand(environment),
         new ShowCommand(environment),
         new ExplainCommand(environment),
+        new LikelihoodCommand(environment),
         new TraceCommand(environment),
         new DebugCommand(environment),
         new NewCommand(environment));

@@ -36,7 +36,9 @@ final class HelpLayout {
     Map<String, List<String>> groups = new LinkedHashMap<>();
     groups.put("Run", List.of("run", "replay", "compare", "sweep"));
     groups.put("Find", List.of("fuzz", "merge", "shrink", "bisect", "tolerates", "score", "check"));
-    groups.put("Understand", List.of("explain", "debug", "trace", "show", "validate", "list"));
+    groups.put(
+        "Understand",
+        List.of("explain", "likelihood", "debug", "trace", "show", "validate", "list"));
     groups.put("Set up", List.of("new", "import", "schema", "generate-completion"));
     // The subcommands of import; a group is shown only under the command that has its members.
     groups.put("Sources", List.of("kubernetes", "traces"));

@@ -5,6 +5,7 @@ import dev.faultline.disk.DiskSettings;
 import dev.faultline.network.Domains;
 import dev.faultline.network.MessageDelay;
 import dev.faultline.random.Chance;
+import dev.faultline.random.EventFork;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
@@ -208,14 +209,16 @@ record ScenarioGrammar(
   private Codec<Chance> chance() {
     Codec<List<Duration>> changes = Codecs.listOrNone(Codecs.DURATION, "a list of times");
     return codecs
-        .record(Chance.PLAIN)
+        .record(RandomnessSection.of(Chance.PLAIN))
         .with("salts", Codecs.listOrNone(codecs.record(Chance.Salt.class), "a list of salts"))
         .with(
             "priorities",
             codecs
                 .record(Chance.Priorities.class)
                 .with("changes", changes)
-                .orElse("changes", List.of()));
+                .orElse("changes", List.of()))
+        .with("forks", Codecs.listOrNone(codecs.record(EventFork.class), "a list of forks"))
+        .as(RandomnessSection::chance, RandomnessSection::of);
   }
 
   private Codec<List<PlannedOperation>> operations() {

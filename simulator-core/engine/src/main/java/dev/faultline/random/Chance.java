@@ -1,11 +1,13 @@
 package dev.faultline.random;
 
 import dev.faultline.values.About;
+import dev.faultline.values.RecordExtensions;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Overrides of the random draws that a run's seed would produce. A search strategy generates them
@@ -21,7 +23,19 @@ public record Chance(
   public static final Chance PLAIN = new Chance(List.of(), Optional.empty());
 
   public Chance {
-    salts = salts.stream().sorted(Comparator.comparing(Salt::from)).toList();
+    salts =
+        RecordExtensions.in(salts)
+            .storedIn(salts.stream().sorted(Comparator.comparing(Salt::from)).toList());
+  }
+
+  @Override
+  public final boolean equals(@Nullable Object other) {
+    return other instanceof Chance that && RecordExtensions.areEqual(this, that, Chance::salts);
+  }
+
+  @Override
+  public final int hashCode() {
+    return RecordExtensions.hash(this);
   }
 
   /**

@@ -88,6 +88,7 @@ public final class Simulation {
     this.recorder = wiring.recorder;
     this.invariantRunner = wiring.invariantRunner;
     this.contract = wiring.contract;
+    this.beforeEach = wiring.beforeEntry();
     this.onSetUpStep = null;
   }
 
@@ -225,7 +226,8 @@ public final class Simulation {
    * @param visitor gets the time of the entry, virtual nanoseconds
    */
   public void beforeEach(LongConsumer visitor) {
-    beforeEach = visitor;
+    LongConsumer own = wiring.beforeEntry();
+    beforeEach = own == null ? visitor : own.andThen(visitor);
   }
 
   /** Turns the trace or trace listener of the options on or off; while off, it costs no time. */

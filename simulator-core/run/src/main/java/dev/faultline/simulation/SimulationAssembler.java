@@ -25,6 +25,7 @@ import dev.faultline.node.SimulatorFailureException;
 import dev.faultline.node.World;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Distribution;
+import dev.faultline.random.EventFork;
 import dev.faultline.random.Ordinals;
 import dev.faultline.service.Service;
 import dev.faultline.trace.Crashed;
@@ -51,6 +52,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +78,8 @@ final class SimulationAssembler {
 
   /** Whether clients use session pools to keep several operations open. */
   private final boolean pooled;
+
+  private long eventsBeforeEntry;
 
   /**
    * Builds the run.
@@ -114,9 +118,12 @@ final class SimulationAssembler {
     recorder.watch(invariantRunner.watched(), node -> cluster.get(node).disk().unsynced());
     recorder.reportHandlers(needs.handlerFacts());
     Choices choices =
-        options
-            .choices()
-            .orElseGet(() -> settings.chance().choices(settings.seed(), settings.duration()));
+        EventFork.apply(
+            EventFork.in(settings.chance()),
+            options
+                .choices()
+                .orElseGet(() -> settings.chance().choices(settings.seed(), settings.duration())),
+            this::drawingEvent);
     Ordinals ordinals = new Ordinals();
     NetworkSettings links = needs.applyTo(settings.network());
     Placement placement = settings.placement();
@@ -179,6 +186,21 @@ final class SimulationAssembler {
         throw thrown;
       }
     }
+  }
+
+  /**
+   * Returns the event that a draw made now belongs to. One that precedes the event of its queue
+   * entry, such as that of a fault's target, belongs to that event.
+   */
+  private long drawingEvent() {
+    return Math.max(eventsBeforeEntry + 1, recorder.events());
+  }
+
+  /** Returns what must run before each queue entry; null unless the run has forks. */
+  @Nullable LongConsumer beforeEntry() {
+    return EventFork.in(settings.chance()).isEmpty()
+        ? null
+        : time -> eventsBeforeEntry = recorder.events();
   }
 
   void releaseNodes() {

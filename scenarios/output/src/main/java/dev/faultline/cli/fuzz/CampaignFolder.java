@@ -20,6 +20,12 @@ public final class CampaignFolder implements AutoCloseable {
   /** The file with the recorded run of a failure, before shrinking. */
   public static final String FOUND = "found.yaml";
 
+  /** The file with the scenario of that run, which has the rules that drew its faults. */
+  public static final String GENERATED = "generated.yaml";
+
+  /** The file with the scenario of the nearest run that passes. */
+  public static final String PASSING = "passing.yaml";
+
   /** The file with the human-readable description of a failure. */
   public static final String TEXT = "failure.txt";
 

@@ -23,9 +23,14 @@ public final class SelectedScenario {
 
   /** Finds and loads the scenario, or throws {@link dev.faultline.scenario.ScenarioException}. */
   public SelectedScenario(CliEnvironment environment, ScenarioOptions options) {
+    this(environment, options, environment.findScenario(options.scenario()));
+  }
+
+  /** Loads this file in place of the one that the options name. */
+  public SelectedScenario(CliEnvironment environment, ScenarioOptions options, Path file) {
     this.environment = environment;
     this.protocols = options.classPath().protocols();
-    this.file = environment.findScenario(options.scenario());
+    this.file = file;
     this.overrides = options.overrides();
     // The parent JVM has printed the same notes.
     Consumer<String> notes = OptimizingJvmLauncher.isChild() ? note -> {} : environment::remark;

@@ -28,12 +28,19 @@ final class CampaignHtmlReport {
   private final Protocols protocols;
   private final String version;
   private final Duration hangTimeout;
+  private final FuzzLikelihood likelihood;
   private final int shown;
   private final List<PackedRun> runs = new ArrayList<>();
   private final List<String> diverged = new ArrayList<>();
 
   /** Creates an empty report; {@code failures} is the number that will be added. */
-  CampaignHtmlReport(Protocols protocols, String version, int failures, Duration hangTimeout) {
+  CampaignHtmlReport(
+      Protocols protocols,
+      String version,
+      int failures,
+      Duration hangTimeout,
+      FuzzLikelihood likelihood) {
+    this.likelihood = likelihood;
     this.shown = Math.min(failures, MAX_FAILURES);
     this.version = version;
     this.protocols = protocols;
@@ -41,7 +48,7 @@ final class CampaignHtmlReport {
   }
 
   /** Reruns a failure to record it, and adds it with the command that replays it. */
-  void add(String name, FuzzFailure failure, String replay) {
+  void add(String name, FuzzFailure failure, String replay) throws IOException {
     if (runs.size() < MAX_FAILURES) {
 
       Execution execution = new Execution(failure.scenario(), protocols, false);
@@ -57,7 +64,11 @@ final class CampaignHtmlReport {
         String mark =
             FaultBudgetExcess.of(failure, protocols).isPresent() ? FaultBudgetExcess.MARK : "";
         PageRun page = ReportPageDataAssembler.of(recorded, version, replay);
-        runs.add(PackedRun.ofFinding(page.labelled(name + mark), shown));
+        PackedRun packed = PackedRun.ofFinding(page.labelled(name + mark), shown);
+        runs.add(
+            OutOfMemoryReserve.isNeededAfter(failure.result())
+                ? packed
+                : likelihood.addTo(packed, name, failure.scenario(), shown));
       } else {
         diverged.add(name);
       }

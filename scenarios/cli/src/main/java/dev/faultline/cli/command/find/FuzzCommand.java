@@ -288,7 +288,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       FuzzPlan plan = plan(scenario, protocols, budget, corpus, shrinking);
       Function<Seeds, String> rerun =
           seeds -> options.rerunCommand(environment.command(), entry.getKey(), seeds);
-      FuzzReporter reporter = new FuzzReporter(environment, options.classPath, plan, folder, rerun);
+      FuzzReporter reporter = new FuzzReporter(environment, options, plan, folder, rerun);
       RemoteExecutionCluster.Campaign done = campaign.run(plan, reporter);
       FuzzFailureWriter writer =
           new FuzzFailureWriter(

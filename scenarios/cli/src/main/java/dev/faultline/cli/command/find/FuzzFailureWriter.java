@@ -95,6 +95,12 @@ record FuzzFailureWriter(
     Scenario recording = run.scenario().recording(run.result(), environment.version());
     Map<String, String> files = new TreeMap<>();
     files.put(CampaignFolder.FOUND, yaml(recording));
+    // Programs run too slowly to be forked before they are shrunk.
+    if (!run.scenario().system().hasExternalProcesses()) {
+      files.put(
+          CampaignFolder.GENERATED,
+          yaml(run.scenario().edited(draft -> draft.fuzz = Optional.empty())));
+    }
     files.put(CampaignFolder.TEXT, text(finding, minimal, found));
     minimal.ifPresent(small ->
         files.put(

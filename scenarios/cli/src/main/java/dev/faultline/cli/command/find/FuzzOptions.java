@@ -3,6 +3,7 @@ package dev.faultline.cli.command.find;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.FuzzPlan;
+import dev.faultline.campaign.likelihood.LikelihoodAnalysis.Budget;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.cli.fuzz.SeedsOption;
 import dev.faultline.cli.shard.ShardOption;
@@ -104,6 +105,19 @@ final class FuzzOptions {
   @Mixin ShrinkOptions shrinkOptions;
 
   @Option(
+      names = "--no-likelihood",
+      description =
+          "leaves the likelihood of failure and the nearest passing run out of the report")
+  boolean noLikelihood;
+
+  @Option(
+      names = "--likelihood-runs",
+      paramLabel = "N",
+      description =
+          "the most runs for these, per failure (default: up to 900 short ones; none for programs)")
+  @Nullable Long likelihoodRuns;
+
+  @Option(
       names = "--no-canary",
       description = "skips the determinism check, which reruns a sample of seeds in a second JVM")
   boolean noCanary;
@@ -157,6 +171,13 @@ final class FuzzOptions {
     }
     if (stopAfter != null && stopAfter < 1) {
       throw new IllegalArgumentException("--stop-after: expected at least 1, got " + stopAfter);
+    }
+    if (likelihoodRuns != null && noLikelihood) {
+      throw new IllegalArgumentException("--likelihood-runs cannot be used with --no-likelihood");
+    }
+    if (likelihoodRuns != null && likelihoodRuns < Budget.LEAST_RUNS) {
+      throw new IllegalArgumentException(
+          "--likelihood-runs: expected at least " + Budget.LEAST_RUNS + ", got " + likelihoodRuns);
     }
     return new CampaignSettings(
         seeds(),

@@ -16,7 +16,6 @@ import dev.faultline.campaign.publish.Finding;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.fuzz.FuzzFailureFormatter;
-import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
@@ -33,13 +32,14 @@ final class FuzzReporter extends TerminalFuzzListener {
   private final CampaignFolder folder;
   private final Function<Seeds, String> rerun;
   private final FuzzFailureWriter writer;
+  private final FuzzLikelihood likelihood;
   private final List<Finding> findings = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final List<Integer> codes = new ArrayList<>();
 
   FuzzReporter(
       CliEnvironment environment,
-      ClassPathOption classPath,
+      FuzzOptions options,
       FuzzPlan plan,
       CampaignFolder folder,
       Function<Seeds, String> rerun) {
@@ -47,10 +47,11 @@ final class FuzzReporter extends TerminalFuzzListener {
     this.plan = plan;
     this.folder = folder;
     this.rerun = rerun;
+    this.likelihood = new FuzzLikelihood(environment, options, plan, folder, notes::add);
     this.writer =
         new FuzzFailureWriter(
             environment,
-            classPath,
+            options.classPath,
             plan.protocols(),
             folder,
             new FailureReplayVerifier(plan.protocols(), plan.settings().patience()),
@@ -142,10 +143,15 @@ final class FuzzReporter extends TerminalFuzzListener {
   private void writePage(List<Reported> reported) {
     CampaignHtmlReport page =
         new CampaignHtmlReport(
-            plan.protocols(), environment.version(), reported.size(), plan.settings().patience());
+            plan.protocols(),
+            environment.version(),
+            reported.size(),
+            plan.settings().patience(),
+            likelihood);
     try {
-      reported.forEach(
-          each -> page.add(each.finding().name(), each.failure(), each.finding().replay()));
+      for (Reported each : reported) {
+        page.add(each.finding().name(), each.failure(), each.finding().replay());
+      }
       page.diverged().forEach(this::reportDivergence);
       page.write(folder.path(), "fuzz " + plan.scenario().name());
     } catch (HangException stuck) {

@@ -1,0 +1,204 @@
+package dev.faultline.campaign.likelihood;
+
+import dev.faultline.campaign.likelihood.StepLog.Step;
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Verdict;
+import dev.faultline.execution.SimulationStartListener;
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.random.EventFork;
+import dev.faultline.reports.page.Likelihood.PassingRun;
+import dev.faultline.reports.page.Likelihood.Row;
+import dev.faultline.scenario.Check;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioValidator;
+import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.Options;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.Simulation;
+import dev.faultline.values.NumberFormats;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the passing run that has the longest prefix in common with a failing one. */
+record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener listener) {
+  private static final int MAX_ROWS = 30;
+
+  /** Leaves room for a suffix within the limit on the names of scenarios. */
+  private static final int MAX_NAME_LENGTH = 90;
+
+  /** The share of the budget after which no further fault is removed. */
+  private static final double BUDGET_SHARE = 1.0 / 3;
+
+  /** The passing run as a scenario, and compared with the failing run. */
+  record Found(Scenario scenario, PassingRun comparison) {}
+
+  /** Removes one fault at a time, the latest first, because the runs agree until it begins. */
+  Optional<Found> withoutOneFault() {
+    List<FaultAction> actions = run.result().actions();
+    for (FaultSpan fault : run.result().faults().reversed()) {
+      if (!fault.skipped().isEmpty() || fault.from() > run.violation().time()) {
+        continue;
+      }
+      if (futures.usedShare() > BUDGET_SHARE || !futures.affords(1)) {
+        break;
+      }
+      List<FaultAction> others = new ArrayList<>(actions);
+      others.removeIf(action -> action.id().equals(fault.id()));
+      Scenario variant = withFaults(run.scenario(), others);
+      Simulation simulation = run.simulate(variant, listener);
+      futures.spend(simulation.events());
+      String change = "without " + fault.title() + " at " + NumberFormats.moment(fault.from());
+      Optional<Found> found =
+          simulation.violations().isEmpty()
+              ? found(variant, change, Optional.of(fault.id()), fault.from())
+              : Optional.empty();
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the run of a fork, unless it violates some check. */
+  Optional<Found> of(EventFork fork) {
+    Scenario forked = run.forked(List.of(fork));
+    RunResult result = run.finish(run.start(forked, Options.DEFAULT, listener));
+    futures.spend(result.events());
+    if (!result.violations().isEmpty()) {
+      return Optional.empty();
+    }
+    String change =
+        "with other random draws"
+            + (fork.after() == 0 ? "" : " after event " + NumberFormats.count(fork.after()));
+    return found(
+        withFaults(forked, result.actions()),
+        change,
+        Optional.empty(),
+        run.index().time(fork.after()));
+  }
+
+  private static Scenario withFaults(Scenario scenario, List<FaultAction> actions) {
+    return scenario.edited(
+        draft -> draft.faults = actions.stream().<Fault>map(Fault.Once::new).toList());
+  }
+
+  private Optional<Found> found(
+      Scenario variant, String change, Optional<String> fault, long from) {
+    Scenario whole = standalone(variant, change);
+    // A frequent bug may strike again after the horizon; the scenario then has to end there.
+    List<Scenario> candidates = new ArrayList<>(List.of(whole));
+    run.horizon().ifPresent(horizon -> candidates.add(endingAt(whole, horizon)));
+    // Expecting a violation turns off the invariants that detect its cause, which may still fail.
+    List<String> active = invariants(variant);
+    if (!active.containsAll(invariants(whole))) {
+      candidates.addAll(
+          candidates.stream().map(each -> withViolatedInvariantOnly(each, active)).toList());
+    }
+    return candidates.stream()
+        .flatMap(candidate -> passing(candidate).stream())
+        .findFirst()
+        .map(passing -> new Found(passing, compare(variant, change, fault, from)));
+  }
+
+  private static Scenario standalone(Scenario variant, String change) {
+    String name = variant.name();
+    return variant.edited(draft -> {
+      draft.name = name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)) + "-passing";
+      draft.about = "The failing run of " + name + " " + change + ".";
+      draft.recorded = Optional.empty();
+      draft.found = Optional.empty();
+      draft.fuzz = Optional.empty();
+      draft.expect = new Expectation.Pass();
+    });
+  }
+
+  private Scenario withViolatedInvariantOnly(Scenario scenario, List<String> invariants) {
+    List<Check> checks = new ArrayList<>(scenario.checks());
+    checks.removeIf(check -> check instanceof Check.Rules || check instanceof Check.Rule);
+    if (invariants.contains(run.violation().check())) {
+      checks.addFirst(new Check.Rule(run.violation().check()));
+    }
+    return scenario.edited(draft -> draft.checks = checks);
+  }
+
+  private List<String> invariants(Scenario scenario) {
+    return scenario.prepare(run.protocols()).invariants().stream().map(Invariant::name).toList();
+  }
+
+  private static Scenario endingAt(Scenario scenario, Duration end) {
+    return scenario.edited(draft -> {
+      draft.duration = end;
+      draft.recovery = Healing.NONE;
+      draft.measure = Optional.empty();
+      draft.operations =
+          scenario.operations().stream().filter(each -> each.at().compareTo(end) < 0).toList();
+      draft.faults = scenario.faults().stream().filter(each -> beginsBefore(each, end)).toList();
+      draft.checks =
+          scenario.checks().stream().filter(check -> !(check instanceof Check.Limit)).toList();
+    });
+  }
+
+  private static boolean beginsBefore(Fault fault, Duration end) {
+    return !(fault instanceof Fault.Once(FaultAction action)
+        && action.anchor() instanceof Anchor.At(Duration time)
+        && time.compareTo(end) >= 0);
+  }
+
+  /** Runs a valid scenario to its end, and returns it with its verdict unless it fails. */
+  private Optional<Scenario> passing(Scenario scenario) {
+    if (!new ScenarioValidator(run.protocols()).accepts(scenario)) {
+      return Optional.empty();
+    }
+    RunResult result = run.start(scenario, Options.DEFAULT, listener).run();
+    futures.spend(result.events());
+    // A check may have nothing to evaluate without the fault; an aborted run does not count.
+    if (result.verdict() == Verdict.UNDECIDED && result.end() >= scenario.duration().toNanos()) {
+      return Optional.of(scenario.edited(draft -> draft.expect = new Expectation.Undecided()));
+    }
+    return Optional.of(scenario).filter(passed -> result.verdict() == Verdict.PASS);
+  }
+
+  private PassingRun compare(Scenario variant, String change, Optional<String> fault, long from) {
+    StepLog.Steps failing = StepLog.of(run, run.scenario(), time -> time >= from, listener);
+    StepLog.Steps passing = StepLog.of(run, variant, time -> time >= from, listener);
+    futures.spend(failing.events());
+    futures.spend(passing.events());
+    long traced = Math.min(failing.until(), passing.until());
+    long end = run.violation().time();
+    List<Row> rows =
+        Stream.concat(onlyIn(failing, passing, true), onlyIn(passing, failing, false))
+            .filter(row -> row.timeNanos() < traced)
+            // The failing run stops at its violation, so all later steps would differ.
+            .filter(row -> row.timeNanos() <= end)
+            .sorted(Comparator.comparingLong(Row::timeNanos))
+            .toList();
+    return new PassingRun(
+        change,
+        fault,
+        rows.stream().limit(MAX_ROWS).toList(),
+        rows.size() > MAX_ROWS || traced <= end);
+  }
+
+  private static Stream<Row> onlyIn(StepLog.Steps one, StepLog.Steps other, boolean failing) {
+    Set<String> shared =
+        other.steps().stream().map(PassingRunFinder::key).collect(Collectors.toSet());
+    return one.steps().stream()
+        .filter(step -> !shared.contains(key(step)))
+        .map(step -> new Row(failing, step.event(), step.time(), step.text()));
+  }
+
+  /** Identifies a step in both runs, whose events have different numbers. */
+  private static String key(Step step) {
+    return step.time() + " " + step.text();
+  }
+}

@@ -1,0 +1,256 @@
+package dev.faultline.cli.command.inspect;
+
+import dev.faultline.campaign.CancellableTasks;
+import dev.faultline.campaign.WatchdogTaskRunner;
+import dev.faultline.campaign.likelihood.LikelihoodAnalysis;
+import dev.faultline.campaign.likelihood.LikelihoodAnalysis.Budget;
+import dev.faultline.campaign.likelihood.LikelihoodAnalysis.Result;
+import dev.faultline.cli.fuzz.CampaignFolder;
+import dev.faultline.cli.record.AtomicDirectoryWriter;
+import dev.faultline.cli.record.LikelihoodJson;
+import dev.faultline.cli.record.ReportPageDataAssembler;
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.ParallelJobLimit;
+import dev.faultline.cli.support.ScenarioOptions;
+import dev.faultline.cli.support.SelectedScenario;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.support.VirtualTimeConverter;
+import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.LikelihoodSummary;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.Progress;
+import dev.faultline.reports.page.PackedRun;
+import dev.faultline.reports.page.ReportPage;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioWriter;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The {@code likelihood} command: finds the events that decided a failure. */
+@Command(
+    name = "likelihood",
+    description = {
+      "Finds the events that decided a failure, and the nearest passing run.",
+      "It forks the run after many of its events, and counts the forks that fail too."
+    },
+    exitCodeList = {
+      "0:the failure was analysed",
+      "1:code hung or exited",
+      "2:interrupted",
+      "3:nondeterminism detected: the same seed gave a different run",
+      "4:the scenario violates no check",
+      ExitCode.BAD_INPUT_HELP,
+      ExitCode.INTERNAL_ERROR_HELP
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  faultline likelihood raft/flaw-r40-late-sync",
+      "  faultline likelihood faultline-out/my-scenario/latest --runs 10000"
+    })
+public final class LikelihoodCommand implements Callable<Integer> {
+  private static final Budget DEFAULT_BUDGET = new Budget(3_000, 10_000_000);
+  private static final Budget PROGRAM_BUDGET = new Budget(500, DEFAULT_BUDGET.events());
+
+  private final CliEnvironment environment;
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private ScenarioOptions options;
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description =
+          "the most runs, at least 200 (default: 3000, or 500 for programs, with at most 10 million events)")
+  private @Nullable Long runs;
+
+  @Option(
+      names = "--horizon",
+      paramLabel = "T",
+      converter = VirtualTimeConverter.class,
+      description =
+          "the virtual time by which a fork must fail (default: shortly after the violation)")
+  private @Nullable Duration horizon;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "J",
+      description = "forks to run in parallel; does not affect results (default: one per core)")
+  private int jobs = Runtime.getRuntime().availableProcessors();
+
+  @Mixin private HangTimeoutOption hangTimeout;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "writes to DIR/<name>/likelihood-seed-<n>/ (default: faultline-out)")
+  private Path out = Path.of("faultline-out");
+
+  @Option(names = "--no-files", description = "writes nothing")
+  private boolean noFiles;
+
+  @Option(names = "--json", description = "prints the result as one JSON object")
+  private boolean json;
+
+  public LikelihoodCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (jobs < 1) {
+      throw badOption("--jobs: expected at least 1, got " + jobs);
+    }
+    if (runs != null && runs < Budget.LEAST_RUNS) {
+      throw badOption("--runs: expected at least " + Budget.LEAST_RUNS + ", got " + runs);
+    }
+    SelectedScenario selected = new SelectedScenario(environment, options, file());
+    environment.interruption().listen();
+    Optional<Result> result;
+    try (DelayedProgressBar bar = environment.startTask("forking")) {
+      result = analysis(selected).of(selected.scenario(), Optional.ofNullable(horizon), bar);
+    } catch (LikelihoodAnalysis.HorizonTooEarlyException early) {
+      throw badOption("--horizon: " + early.getMessage());
+    } catch (LikelihoodAnalysis.DivergedException diverged) {
+      environment.complain("faultline: nondeterminism: " + diverged.getMessage());
+      return ExitCode.NONDETERMINISM;
+    }
+    if (environment.isCancelled()) {
+      environment.complain("faultline: " + options.scenario() + ": interrupted");
+      return ExitCode.UNDECIDED;
+    }
+    if (result.isEmpty()) {
+      environment.complain(
+          "faultline: "
+              + options.scenario()
+              + ": violates no check, so there is nothing to analyse");
+      return ExitCode.NOTHING_MATCHED;
+    }
+    if (horizon != null && result.get().horizon().isEmpty()) {
+      environment.warn(
+          "--horizon has no effect: it must be within the fault phase, and this check must be"
+              + " decided by then; forks run to their end");
+    }
+    report(selected, result.get());
+    return ExitCode.AS_EXPECTED;
+  }
+
+  /** Prefers the scenario with its rules in a failure's folder, so that faults are redrawn too. */
+  private Path file() {
+    Path found = environment.findScenario(options.scenario());
+    Path generated = found.resolveSibling(CampaignFolder.GENERATED);
+    return Files.isDirectory(Path.of(options.scenario())) && Files.exists(generated)
+        ? generated
+        : found;
+  }
+
+  private ParameterException badOption(String message) {
+    return new ParameterException(spec.commandLine(), message);
+  }
+
+  private LikelihoodAnalysis analysis(SelectedScenario selected) {
+    Scenario scenario = selected.scenario();
+    Budget usual = scenario.system().hasExternalProcesses() ? PROGRAM_BUDGET : DEFAULT_BUDGET;
+    return new LikelihoodAnalysis(
+        selected.protocols(),
+        new CancellableTasks(
+            environment::isCancelled,
+            ParallelJobLimit.apply(jobs, List.of(scenario), environment::warn),
+            hangTimeout.duration(),
+            CancellableTasks.SHORT_GRACE),
+        runs == null ? usual : Budget.ofRuns(runs));
+  }
+
+  private void report(SelectedScenario selected, Result result) throws IOException {
+    Scenario scenario = selected.scenario();
+    Path folder =
+        RunFolder.ofScenario(out, scenario.name()).resolve("likelihood-seed-" + scenario.seed());
+    Optional<Path> passing =
+        result
+            .passing()
+            .filter(found -> !noFiles)
+            .map(found -> folder.resolve(CampaignFolder.PASSING));
+    Optional<String> runPassing =
+        passing.map(file -> environment.commandLine(options.classPath(), "run", file));
+    if (!noFiles) {
+      write(folder, selected, result, runPassing);
+    }
+    if (json) {
+      environment.print(LikelihoodJson.of(scenario.name(), result, passing, environment.version()));
+      return;
+    }
+    Rows rows = LikelihoodSummary.of(result, environment.ink());
+    if (Files.isDirectory(Path.of(options.scenario()))) {
+      rows.whole("scenario", selected.file().toString());
+    }
+    if (!noFiles) {
+      rows.whole("report", folder.resolve(ReportPage.FILE).toString());
+    }
+    runPassing.ifPresent(command -> rows.whole("passing run", command));
+    environment.print(rows.toString());
+  }
+
+  private void write(
+      Path folder, SelectedScenario selected, Result result, Optional<String> runPassing)
+      throws IOException {
+    Scenario scenario = selected.scenario();
+    String replay =
+        ShellCommand.of(
+            environment.command(),
+            options.arguments(
+                "run",
+                selected.file().endsWith(CampaignFolder.GENERATED)
+                    ? selected.file().toString()
+                    : options.scenario(),
+                Optional.of(scenario.seed()),
+                false));
+    Execution execution = new Execution(scenario, selected.protocols(), false);
+    PackedRun page =
+        WatchdogTaskRunner.call(
+            hangTimeout.duration(),
+            listener ->
+                PackedRun.ofFinding(
+                    ReportPageDataAssembler.of(
+                        execution.withListener(listener).record(Progress.NONE),
+                        environment.version(),
+                        replay),
+                    1));
+    try {
+      AtomicDirectoryWriter.write(
+          folder,
+          fresh -> {
+            ReportPage.write(
+                fresh.resolve(ReportPage.FILE),
+                scenario.name(),
+                List.of(page.with(result.likelihood(), runPassing, Optional.empty())));
+            if (result.passing().isPresent()) {
+              Files.writeString(
+                  fresh.resolve(CampaignFolder.PASSING),
+                  new ScenarioWriter(selected.protocols())
+                      .print(result.passing().get(), Optional.empty()));
+            }
+          });
+    } catch (FileSystemException e) {
+      throw FileErrors.cannotWrite(out, e);
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.campaign.likelihood.LikelihoodAnalysis;
+import dev.faultline.check.Violation;
+import dev.faultline.reports.page.Likelihood;
+import dev.faultline.values.NumberFormats;
+import java.util.List;
+
+/** Formats the terminal summary of {@code likelihood}. */
+public final class LikelihoodSummary {
+  private static final int WIDTH = 92;
+  private static final int SHARES_WIDTH = 32;
+  private static final int DIFFERENCES = 3;
+
+  private LikelihoodSummary() {}
+
+  /** Returns the rows, to which the caller adds those about files. */
+  public static Rows of(LikelihoodAnalysis.Result result, Ink ink) {
+    Likelihood likelihood = result.likelihood();
+    Violation violation = result.failure().violations().getFirst();
+    Rows rows = new Rows(ink);
+    rows.line(0, ink.strong(violation.check()) + " at " + NumberFormats.moment(violation.time()));
+    Rows.wrap(violation.headline(), WIDTH).forEach(line -> rows.line(2, line));
+    rows.gap();
+    if (!likelihood.curve().isEmpty()) {
+      add(rows, ink.legible(likelihood.curve().getFirst().text()), "at the start");
+    }
+    for (Likelihood.Jump jump : likelihood.jumps()) {
+      Likelihood.Point after = jump.after();
+      String time = NumberFormats.moment(after.timeNanos());
+      add(
+          rows,
+          ink.legible(jump.before().text() + " → " + after.text()),
+          "at " + time + ", event " + NumberFormats.count(after.event()) + ": " + jump.text());
+      jump.decisions().forEach(decision -> add(rows, "", "decides " + decision));
+    }
+    likelihood
+        .remarks()
+        .forEach(remark -> Rows.wrap(remark, WIDTH).forEach(line -> rows.line(2, line)));
+    rows.gap();
+    likelihood
+        .passing()
+        .ifPresentOrElse(
+            passing -> {
+              rows.row("nearest pass", "the run " + passing.change());
+              rows.sentences("only failing", differences(passing, true));
+              rows.sentences("only passing", differences(passing, false));
+            },
+            () -> rows.row("nearest pass", "none of the runs that were tried passes"));
+    rows.gap();
+    rows.row("shares", likelihood.measure());
+    rows.row("held fixed", likelihood.fixed());
+    return rows.row(
+        "runs",
+        NumberFormats.count(result.runs()) + (result.complete() ? "" : "; allow more with --runs"));
+  }
+
+  private static void add(Rows rows, String shares, String text) {
+    String left = shares;
+    for (String line : Rows.wrap(text, WIDTH - SHARES_WIDTH)) {
+      rows.line(2, Rows.pad(left, SHARES_WIDTH) + line);
+      left = "";
+    }
+  }
+
+  private static List<String> differences(Likelihood.PassingRun passing, boolean failing) {
+    return passing.rows().stream()
+        .filter(row -> row.failing() == failing)
+        .limit(DIFFERENCES)
+        .map(row -> NumberFormats.moment(row.timeNanos()) + "  " + row.text())
+        .toList();
+  }
+}
