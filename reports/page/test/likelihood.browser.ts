@@ -23,11 +23,9 @@ const likelihood: LikelihoodData = {
   curve,
   jumps: [{ before: curve[1], after: curve[2], text: 'crash n3', decisions: ['the target'] }],
   passing: {
-    change: 'without crash n3 at 0.012 s',
-    rows: [
-      { failing: true, event: 14, timeNanos: 12_000_000, text: MARKUP },
-      { failing: false, event: 15, timeNanos: 13_000_000, text: 'n3 receives Vote' },
-    ],
+    change: 'without crash n3',
+    onlyFailing: [{ event: 14, timeNanos: 12_000_000, text: MARKUP }],
+    onlyPassing: [{ event: 15, timeNanos: 13_000_000, text: 'n3 receives Vote' }],
     omitted: false,
   },
 };
@@ -55,13 +53,13 @@ test('the curve is above the diagram, rises at the jump, and a click selects the
 
 test('the two runs are side by side, and a step of the failing one selects its event', async () => {
   const { page, errors } = await open(browser, url, PHONE);
-  await page.getByText('without crash n3 at 0.012 s').waitFor();
+  await page.locator('.likelihood').getByText('without crash n3').waitFor();
   await page.getByText('faultline run passing.yaml').waitFor();
   await page.getByText('All forks have the settings.').waitFor();
   const column = (number: number) =>
-    page.locator(`.side-by-side tbody td:nth-child(${number})`).allInnerTexts();
-  assert.deepEqual(await column(2), [MARKUP, '']);
-  assert.deepEqual(await column(3), ['', 'n3 receives Vote']);
+    page.locator(`.side-by-side > :nth-child(${number}) bdi`).allInnerTexts();
+  assert.deepEqual(await column(1), [MARKUP]);
+  assert.deepEqual(await column(2), ['n3 receives Vote']);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
 
   await page.getByRole('button', { name: MARKUP }).click();

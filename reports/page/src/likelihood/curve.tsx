@@ -31,6 +31,11 @@ export function Curve({ of, view }: { of: LikelihoodData; view: View }) {
         )}
       </p>
       {curve.length > 1 && <Plot of={of} view={view} />}
+      {of.passing && (
+        <p>
+          <a href="#passing">Nearest passing run</a> <bdi>{of.passing.change}</bdi>
+        </p>
+      )}
     </div>
   );
 }

@@ -33,10 +33,18 @@ export interface JumpData {
 }
 
 export interface PassingData {
-  /** How it was derived from the failing run: "without crash n3 at 2.708 s". */
+  /** How it was derived from the failing run: "without crash n3". */
   change: string;
-  /** The steps that only one of the runs has, in order of time. */
-  rows: { failing: boolean; event: number; timeNanos: number; text: string }[];
+  /** The first steps that only one of the runs has, up to the time of the violation. */
+  onlyFailing: StepData[];
+  onlyPassing: StepData[];
   /** Whether later differences are left out. */
   omitted: boolean;
+}
+
+/** A step of one of the two runs, with the number of its event in that run. */
+export interface StepData {
+  event: number;
+  timeNanos: number;
+  text: string;
 }

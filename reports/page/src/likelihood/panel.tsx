@@ -1,5 +1,5 @@
 import type { RunData } from '../data.ts';
-import type { LikelihoodData, PassingData } from './data.ts';
+import type { LikelihoodData, PassingData, StepData } from './data.ts';
 import { place, shareText, timeText } from './text.ts';
 
 interface Props {
@@ -74,46 +74,41 @@ function SideBySide({ of, data, choose }: Props & { of: PassingData }) {
         <b>
           <bdi>{of.change}</bdi>
         </b>
-        . The table starts at the first difference, and leaves out the steps that both runs have.
+        {'. From the first difference to the violation, only one of the runs has these steps'}
+        {of.omitted ? '; later ones are left out.' : '.'}
       </p>
+      <div class="side-by-side">
+        <div>
+          <h3 class="failing">Failing run</h3>
+          <Steps of={of.onlyFailing} choose={choose} />
+        </div>
+        <div>
+          <h3 class="passing">Passing run</h3>
+          <Steps of={of.onlyPassing} />
+        </div>
+      </div>
       {data.runPassing && <pre class="faint">{data.runPassing}</pre>}
-      <table class="side-by-side">
-        <thead>
-          <tr>
-            <th>Time</th>
-            <th class="failing">Only in the failing run</th>
-            <th class="passing">Only in the passing run</th>
-          </tr>
-        </thead>
-        <tbody>
-          {of.rows.map(({ failing, event, timeNanos, text }, index) => (
-            <tr key={index}>
-              <td class="faint">{timeText(timeNanos)}</td>
-              <td>
-                {failing && (
-                  <button type="button" class="event-link" onClick={() => choose(event)}>
-                    <bdi>{text}</bdi>
-                  </button>
-                )}
-              </td>
-              <td>{!failing && <bdi>{text}</bdi>}</td>
-            </tr>
-          ))}
-          {of.omitted && (
-            <tr class="faint">
-              <td>…</td>
-              <td colSpan={2}>Later differences are left out.</td>
-            </tr>
-          )}
-        </tbody>
-        <tfoot>
-          <tr>
-            <td />
-            <td class="failing">{`violates ${data.check}`}</td>
-            <td class="passing">violates no check</td>
-          </tr>
-        </tfoot>
-      </table>
     </>
+  );
+}
+
+/** Only the steps of the failing run can be selected, because the page has no other events. */
+function Steps({ of, choose }: { of: StepData[]; choose?: Props['choose'] }) {
+  if (of.length === 0) return <p class="faint">No step that the other run lacks.</p>;
+  return (
+    <ul>
+      {of.map(({ event, timeNanos, text }, index) => (
+        <li key={index}>
+          <span class="faint">{timeText(timeNanos)}</span>
+          {choose ? (
+            <button type="button" class="event-link" onClick={() => choose(event)}>
+              <bdi>{text}</bdi>
+            </button>
+          ) : (
+            <bdi>{text}</bdi>
+          )}
+        </li>
+      ))}
+    </ul>
   );
 }

@@ -61,19 +61,19 @@ public record Likelihood(
   /**
    * The nearest passing run.
    *
-   * @param change how it was derived from the failing run: {@code without crash n3 at 2.708 s}
+   * @param change how it was derived from the failing run: {@code without crash n3}
    * @param removedFault the id of the removed fault; empty if the run is a fork
-   * @param rows the steps that only one of the runs has, in order of time
-   * @param omitted whether later differences are left out of the rows
+   * @param onlyFailing the first steps that only the failing run has, up to its violation
+   * @param onlyPassing the first steps that only the passing run has, up to the same time
+   * @param omitted whether later differences are left out
    */
   public record PassingRun(
-      String change, Optional<String> removedFault, List<Row> rows, boolean omitted) {}
+      String change,
+      Optional<String> removedFault,
+      List<Row> onlyFailing,
+      List<Row> onlyPassing,
+      boolean omitted) {}
 
-  /**
-   * A step of only one of the two runs.
-   *
-   * @param failing whether it belongs to the failing run
-   * @param event its event in that run
-   */
-  public record Row(boolean failing, long event, long timeNanos, String text) {}
+  /** A step of one of the two runs, with the number of its event in that run. */
+  public record Row(long event, long timeNanos, String text) {}
 }

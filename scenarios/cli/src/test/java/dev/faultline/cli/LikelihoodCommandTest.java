@@ -69,7 +69,7 @@ class LikelihoodCommandTest extends Fuzzing {
     assertThat(json.at("/horizonMillis").asInt()).isEqualTo(3_950);
     assertThat(json.at("/complete").asBoolean()).isFalse();
     assertThat(json.at("/curve/0/forks").asInt()).isEqualTo(30);
-    assertThat(json.at("/passing/differences/0/run").asString()).isEqualTo("failing");
+    assertThat(json.at("/passing/onlyFailing/0/text").asString()).startsWith("partition");
     assertThat(json.at("/passing/file").isNull()).isTrue();
   }
 

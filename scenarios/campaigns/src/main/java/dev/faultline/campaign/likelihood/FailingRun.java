@@ -7,7 +7,6 @@ import dev.faultline.random.Chance;
 import dev.faultline.random.EventFork;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
@@ -57,7 +56,7 @@ record FailingRun(
     // A shrunk scenario ends at its violation, so a future would pass just by being slower.
     boolean isCut =
         scenario.found().isPresent()
-            && scenario.recovery() == Healing.NONE
+            && time.compareTo(scenario.duration()) < 0
             && scenario.thresholds().isEmpty();
     Scenario longer =
         isCut && limit.compareTo(scenario.duration()) > 0
@@ -67,7 +66,16 @@ record FailingRun(
       return Optional.of(whole);
     }
     FailingRun limited = new FailingRun(longer, protocols, result, index, Optional.of(limit));
-    return Optional.of(limited.violates(limited.simulate(longer, listener)) ? limited : whole);
+    return Optional.of(limited.reproduces(listener) ? limited : whole);
+  }
+
+  /** Returns whether the run stays the same, and fails, with this duration and horizon. */
+  private boolean reproduces(SimulationStartListener listener) {
+    try {
+      return fork(List.of(new EventFork(lastEvent(), 0, Optional.empty())), listener).fails();
+    } catch (LikelihoodAnalysis.DivergedException dependsOnDuration) {
+      return false;
+    }
   }
 
   Violation violation() {

@@ -54,8 +54,10 @@ final class Futures {
 
   /** Returns whether the budget covers this many runs, and remembers a refusal. */
   boolean affords(int more) {
+    // A future may go on long after the event of the violation, as in a recovery phase.
+    long eventsPerRun = Math.max(run.lastEvent(), events / Math.max(1, runs));
     boolean affords =
-        runs + more <= budget.runs() && more * run.lastEvent() <= budget.events() - events;
+        runs + more <= budget.runs() && more * eventsPerRun <= budget.events() - events;
     cutShort |= !affords;
     return affords;
   }

@@ -138,7 +138,7 @@ public record LikelihoodAnalysis(Protocols protocols, CancellableTasks tasks, Bu
                 search.point(event),
                 steps.stream()
                     .filter(step -> step.isEvent() && step.event() == event)
-                    .map(StepLog.Step::text)
+                    .map(StepLog.Step::brief)
                     .findFirst()
                     .orElse("an event"),
                 search.decisions(event).stream().map(LikelihoodSentences::decision).toList()))

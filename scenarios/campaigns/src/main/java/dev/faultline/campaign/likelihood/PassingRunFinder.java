@@ -22,16 +22,14 @@ import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NumberFormats;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finds the passing run that has the longest prefix in common with a failing one. */
 record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener listener) {
-  private static final int MAX_ROWS = 30;
+  private static final int MAX_ROWS = 20;
 
   /** Leaves room for a suffix within the limit on the names of scenarios. */
   private static final int MAX_NAME_LENGTH = 90;
@@ -57,7 +55,7 @@ record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener
       Scenario variant = withFaults(run.scenario(), others);
       Simulation simulation = run.simulate(variant, listener);
       futures.spend(simulation.events());
-      String change = "without " + fault.title() + " at " + NumberFormats.moment(fault.from());
+      String change = "without " + fault.title();
       Optional<Found> found =
           simulation.violations().isEmpty()
               ? found(variant, change, Optional.of(fault.id()), fault.from())
@@ -94,7 +92,9 @@ record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener
 
   private Optional<Found> found(
       Scenario variant, String change, Optional<String> fault, long from) {
-    Scenario whole = standalone(variant, change);
+    Scenario whole =
+        standalone(
+            variant, fault.isPresent() ? change + " at " + NumberFormats.moment(from) : change);
     // A frequent bug may strike again after the horizon; the scenario then has to end there.
     List<Scenario> candidates = new ArrayList<>(List.of(whole));
     run.horizon().ifPresent(horizon -> candidates.add(endingAt(whole, horizon)));
@@ -174,27 +174,26 @@ record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener
     futures.spend(failing.events());
     futures.spend(passing.events());
     long traced = Math.min(failing.until(), passing.until());
-    long end = run.violation().time();
-    List<Row> rows =
-        Stream.concat(onlyIn(failing, passing, true), onlyIn(passing, failing, false))
-            .filter(row -> row.timeNanos() < traced)
-            // The failing run stops at its violation, so all later steps would differ.
-            .filter(row -> row.timeNanos() <= end)
-            .sorted(Comparator.comparingLong(Row::timeNanos))
-            .toList();
+    // The failing run stops at its violation, so all later steps would differ.
+    long end = Math.min(traced - 1, run.violation().time());
+    List<Row> onlyFailing = onlyIn(failing, passing, end);
+    List<Row> onlyPassing = onlyIn(passing, failing, end);
     return new PassingRun(
         change,
         fault,
-        rows.stream().limit(MAX_ROWS).toList(),
-        rows.size() > MAX_ROWS || traced <= end);
+        onlyFailing.stream().limit(MAX_ROWS).toList(),
+        onlyPassing.stream().limit(MAX_ROWS).toList(),
+        Math.max(onlyFailing.size(), onlyPassing.size()) > MAX_ROWS
+            || end < run.violation().time());
   }
 
-  private static Stream<Row> onlyIn(StepLog.Steps one, StepLog.Steps other, boolean failing) {
+  private static List<Row> onlyIn(StepLog.Steps one, StepLog.Steps other, long end) {
     Set<String> shared =
         other.steps().stream().map(PassingRunFinder::key).collect(Collectors.toSet());
     return one.steps().stream()
-        .filter(step -> !shared.contains(key(step)))
-        .map(step -> new Row(failing, step.event(), step.time(), step.text()));
+        .filter(step -> step.time() <= end && !shared.contains(key(step)))
+        .map(step -> new Row(step.event(), step.time(), step.brief()))
+        .toList();
   }
 
   /** Identifies a step in both runs, whose events have different numbers. */

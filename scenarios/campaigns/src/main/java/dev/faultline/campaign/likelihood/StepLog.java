@@ -33,7 +33,14 @@ final class StepLog {
    *
    * @param time virtual nanoseconds
    */
-  record Step(long event, long time, boolean isEvent, String text) {}
+  record Step(long event, long time, boolean isEvent, String text) {
+    private static final int MAX_LENGTH = 160;
+
+    /** Returns the start of the text; one event may report hundreds of facts. */
+    String brief() {
+      return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
+    }
+  }
 
   /**
    * The steps of a run.

@@ -77,9 +77,11 @@ class LikelihoodAnalysisTest {
         analyse(Scenarios.load("raft/flaw-r04-forgotten-vote"), new Budget(20, 100_000), 1);
     Likelihood.PassingRun passing = result.likelihood().passing().orElseThrow();
 
-    assertThat(passing.change()).isEqualTo("without crash n1 at 8.146 s");
-    assertThat(passing.rows().getFirst().text()).isEqualTo("crash n1");
-    assertThat(passing.rows()).noneMatch(row -> row.text().contains("n2 receives Vote from n1"));
+    assertThat(passing.change()).isEqualTo("without crash n1");
+    assertThat(passing.onlyFailing().getFirst().timeNanos() / 1_000_000).isEqualTo(8_146);
+    assertThat(passing.onlyFailing().getFirst().text()).isEqualTo("crash n1");
+    assertThat(passing.onlyFailing())
+        .noneMatch(row -> row.text().contains("n2 receives Vote from n1"));
     assertThat(assertPasses(result).faults().stream().map(Fault::id))
         .hasSize(result.failure().actions().size() - 1)
         .doesNotContain(passing.removedFault().orElseThrow());
@@ -96,7 +98,10 @@ class LikelihoodAnalysisTest {
 
     assertThat(passing.removedFault()).isEmpty();
     assertThat(passing.change()).startsWith("with other random draws after event ");
-    assertThat(passing.rows()).anyMatch(Likelihood.Row::failing).anyMatch(row -> !row.failing());
+    assertThat(passing.onlyFailing()).isNotEmpty();
+    assertThat(passing.onlyPassing())
+        .isNotEmpty()
+        .doesNotContainAnyElementsOf(passing.onlyFailing());
     assertPasses(result);
   }
 
@@ -126,6 +131,20 @@ class LikelihoodAnalysisTest {
         .asString()
         .startsWith("No jump: no single event");
     assertPasses(result);
+  }
+
+  @Test
+  void aShrunkScenarioIsExtendedSoThatSlowerForksStillFail() {
+    Scenario cut =
+        Scenarios.load(
+            "paxos/flaw-p01-forgotten-promise",
+            "found={ check: paxos/promises-grow, version: test, witness: [a promise] }");
+    Duration end = Duration.ofNanos(Scenarios.run(cut).violations().getFirst().time() + 1);
+    Result result = analyse(cut.edited(draft -> draft.duration = end), AMPLE, 2);
+
+    assertThat(result.horizon()).contains(end.minusNanos(1).plusMillis(500));
+    assertThat(result.likelihood().curve().getFirst().share()).isGreaterThan(0.9);
+    assertThat(assertPasses(result).duration()).isGreaterThan(end);
   }
 
   @Test

@@ -61,16 +61,14 @@ public final class LikelihoodJson {
     JsonValues.value(json, passing.removedFault());
     json.writeName("file");
     JsonValues.value(json, file.map(Path::toString));
-    JsonHelpers.objects(
-        json,
-        "differences",
-        passing.rows(),
-        row -> {
-          json.writeStringProperty("run", row.failing() ? "failing" : "passing");
-          event(json, row.event(), row.timeNanos());
-          json.writeStringProperty("text", row.text());
-        });
+    JsonHelpers.objects(json, "onlyFailing", passing.onlyFailing(), row -> row(json, row));
+    JsonHelpers.objects(json, "onlyPassing", passing.onlyPassing(), row -> row(json, row));
     json.writeEndObject();
+  }
+
+  private static void row(JsonGenerator json, Likelihood.Row row) {
+    event(json, row.event(), row.timeNanos());
+    json.writeStringProperty("text", row.text());
   }
 
   private static void event(JsonGenerator json, long event, long nanos) {

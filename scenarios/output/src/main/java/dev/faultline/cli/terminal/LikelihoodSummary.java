@@ -43,8 +43,8 @@ public final class LikelihoodSummary {
         .ifPresentOrElse(
             passing -> {
               rows.row("nearest pass", "the run " + passing.change());
-              rows.sentences("only failing", differences(passing, true));
-              rows.sentences("only passing", differences(passing, false));
+              rows.sentences("only failing", first(passing.onlyFailing()));
+              rows.sentences("only passing", first(passing.onlyPassing()));
             },
             () -> rows.row("nearest pass", "none of the runs that were tried passes"));
     rows.gap();
@@ -63,9 +63,8 @@ public final class LikelihoodSummary {
     }
   }
 
-  private static List<String> differences(Likelihood.PassingRun passing, boolean failing) {
-    return passing.rows().stream()
-        .filter(row -> row.failing() == failing)
+  private static List<String> first(List<Likelihood.Row> steps) {
+    return steps.stream()
         .limit(DIFFERENCES)
         .map(row -> NumberFormats.moment(row.timeNanos()) + "  " + row.text())
         .toList();

@@ -67,7 +67,7 @@ import picocli.CommandLine.Spec;
       "  faultline likelihood faultline-out/my-scenario/latest --runs 10000"
     })
 public final class LikelihoodCommand implements Callable<Integer> {
-  private static final Budget DEFAULT_BUDGET = new Budget(3_000, 10_000_000);
+  private static final Budget DEFAULT_BUDGET = new Budget(3_000, 5_000_000);
   private static final Budget PROGRAM_BUDGET = new Budget(500, DEFAULT_BUDGET.events());
 
   private final CliEnvironment environment;
@@ -80,7 +80,7 @@ public final class LikelihoodCommand implements Callable<Integer> {
       names = "--runs",
       paramLabel = "N",
       description =
-          "the most runs, at least 200 (default: 3000, or 500 for programs, with at most 10 million events)")
+          "the most runs, at least 200 (default: 3000, or 500 for programs, with at most 5 million events)")
   private @Nullable Long runs;
 
   @Option(
