@@ -189,6 +189,14 @@ public record Account(
     return service.flatMap(Service::model).map(model -> (Model<Object, Object, Object>) model);
   }
 
+  /** Returns whether the service's model says that an operation changes nothing. */
+  boolean isRead(Operation operation) {
+    return model()
+        .filter(model ->
+            model.effect(operation.operation(), result(operation)) instanceof Model.Effect.Nothing)
+        .isPresent();
+  }
+
   /** Returns an operation's result; empty if it failed or its outcome is unknown. */
   static Optional<Object> result(Operation operation) {
     return operation.outcome() instanceof Outcome.Ok<?> ok

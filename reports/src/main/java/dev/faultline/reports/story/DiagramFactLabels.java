@@ -5,6 +5,7 @@ import dev.faultline.trace.TraceEntry.Reported;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The labels in a diagram for the facts about what was violated, such as one log entry. */
 record DiagramFactLabels(List<Mark> all) {
@@ -12,7 +13,8 @@ record DiagramFactLabels(List<Mark> all) {
     all = List.copyOf(all);
   }
 
-  static DiagramFactLabels of(ViolationSubject subject, List<Reported> facts) {
+  static DiagramFactLabels of(
+      ViolationSubject subject, List<Reported> facts, Function<Reported, String> words) {
     return new DiagramFactLabels(
         facts.stream()
             .map(fact ->
@@ -20,7 +22,7 @@ record DiagramFactLabels(List<Mark> all) {
                     fact.event(),
                     fact.node(),
                     subject.value(fact).orElse(""),
-                    fact.fact().inWords(),
+                    words.apply(fact),
                     subject.isEvidence(fact)))
             .toList());
   }

@@ -66,6 +66,9 @@ public class ExplanationBuilder {
     if (StallExplainer.appliesTo(account, broken)) {
       return new StallExplainer(account, broken).story();
     }
+    if (account.rule(broken.check()).isPresent() && !account.faults().isEmpty()) {
+      return new FactConflictExplainer(account, broken).story();
+    }
     String outage =
         broken.check().equals(StallExplainer.AVAILABILITY)
             ? account.worstOutage().map(worst -> "; " + worst.inWords()).orElse("")

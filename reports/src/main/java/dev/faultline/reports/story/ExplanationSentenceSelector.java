@@ -8,10 +8,21 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Collects candidate sentences for a run's explanation, and keeps the most important ones. */
 public final class ExplanationSentenceSelector {
   private final List<ExplanationSentence> sentences = new ArrayList<>();
+
+  private final Function<Reported, String> factWords;
+
+  public ExplanationSentenceSelector() {
+    this(fact -> fact.fact().inWords());
+  }
+
+  ExplanationSentenceSelector(Function<Reported, String> factWords) {
+    this.factWords = factWords;
+  }
 
   public void fact(Reported fact, Priority priority) {
     fact(fact, "", priority);
@@ -22,12 +33,7 @@ public final class ExplanationSentenceSelector {
     List<Long> events = fact.event() > 0 ? List.of(fact.event()) : List.of();
     Set<NodeId> who = new LinkedHashSet<>(List.of(fact.node()));
     sentences.add(
-        new ExplanationSentence(fact.time(), events, who, fact.fact().inWords(), value, priority));
-  }
-
-  /** Adds a sentence that covers several events and is never merged with another. */
-  void add(long time, List<Long> events, String text, Priority priority) {
-    sentences.add(new ExplanationSentence(time, events, new LinkedHashSet<>(), text, "", priority));
+        new ExplanationSentence(fact.time(), events, who, factWords.apply(fact), value, priority));
   }
 
   /** Adds a complete sentence about one event (0 for none). */
@@ -40,10 +46,6 @@ public final class ExplanationSentenceSelector {
     List<Long> events = event > 0 ? List.of(event) : List.of();
     sentences.add(
         new ExplanationSentence(time, events, new LinkedHashSet<>(who), words, "", priority));
-  }
-
-  int size() {
-    return sentences.size();
   }
 
   public List<Story.Step> steps() {

@@ -2,11 +2,11 @@ package dev.faultline.reports.story;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
-import dev.faultline.check.ViolationMessageTimeEditor;
 import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
+import dev.faultline.reports.story.CausalSlice.Criterion;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.Story.Picture;
 import dev.faultline.trace.EventKind;
@@ -26,10 +26,13 @@ import java.util.stream.Stream;
 
 /**
  * Explains a violation in which reported facts contradict each other. It shows the causal chain of
- * each fact, and other facts about the same subject, such as a log entry. It does not show the full
- * causal past, which would be nearly the whole run.
+ * each fact, and other facts about the same subject, such as a log entry, and their {@link
+ * CausalSlice}. It does not show the full causal past, which would be nearly the whole run.
  */
 final class FactConflictExplainer {
+  /** An invariant's claims select the facts that matter, which leaves less for the slice to say. */
+  private static final int MAX_SLICE_BESIDE_CLAIMS = 7;
+
   private final Account account;
   private final Recording recording;
   private final Violation violation;
@@ -47,24 +50,32 @@ final class FactConflictExplainer {
   Story story() {
     List<Reported> about = subject.facts(knownFacts());
     gatherEvents(about);
-    Set<Long> senders = about.stream().map(Reported::event).collect(Collectors.toSet());
-    Optional<ReplyBeforeLostWrite> unsynced =
-        ReplyBeforeLostWrite.first(account, senders, violation.time());
-    unsynced.ifPresent(reply -> events.add(reply.arrival().event()));
-    DiagramNodeOrder participants = new DiagramNodeOrder(account, events);
-    long from = events.isEmpty() ? violation.time() : recording.timeOf(events.first());
+    long from = events.isEmpty() ? 0 : recording.timeOf(events.first());
     long since = about.isEmpty() ? from : about.getFirst().time();
-    RelevantFaultSelector relevant =
-        new RelevantFaultSelector(account, participants.nodes(), from, since, violation.time());
-    List<Story.Step> steps = steps(about, unsynced, relevant);
+    CausalSlice slice =
+        new CausalSlice(
+            account,
+            new Criterion(
+                violation.evidence().stream().map(Sighting::event).toList(),
+                about.stream().map(Reported::event).toList(),
+                violation.evidence().stream().map(Sighting::fact).toList(),
+                List.of(),
+                since,
+                violation.time()),
+            subject.isNamed() ? MAX_SLICE_BESIDE_CLAIMS : CausalSlice.MAX_SENTENCES);
+    SortedSet<Long> shown = slice.events();
+    shown.addAll(events);
+    RelevantFaultSelector relevant = slice.faults(shown, from, since);
+    List<Story.Step> steps = slice.mergedWith(steps(about, relevant, slice), relevant);
+    events.addAll(shown);
     return new Story(
         Story.Opening.FACTS,
-        ViolationMessageTimeEditor.abbreviated(violation.message()),
+        slice.headline(violation),
         account.reason(violation.check()),
         "",
         steps,
         Picture.of(account, events, relevant.faults())
-            .with(subject.name(), DiagramFactLabels.of(subject, about)));
+            .with(subject.name(), DiagramFactLabels.of(subject, about, slice::words)));
   }
 
   /** Returns the recorded facts, preceded by evidence that is older than the recording. */
@@ -101,10 +112,8 @@ final class FactConflictExplainer {
   }
 
   private List<Story.Step> steps(
-      List<Reported> about,
-      Optional<ReplyBeforeLostWrite> unsynced,
-      RelevantFaultSelector relevant) {
-    ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
+      List<Reported> about, RelevantFaultSelector relevant, CausalSlice slice) {
+    ExplanationSentenceSelector builder = new ExplanationSentenceSelector(slice::words);
     about.forEach(
         fact -> builder.fact(fact, subject.value(fact).orElse(""), priority(fact, about)));
     leaders(about).forEach(fact -> builder.fact(fact, Priority.LEADER));
@@ -113,29 +122,24 @@ final class FactConflictExplainer {
         .distinct()
         .forEach(fact -> builder.fact(fact, Priority.CAUSE));
     Set<FaultSpan> causes = new HashSet<>();
-    unsynced.ifPresent(reply -> {
-      causes.add(reply.crash());
-      builder.add(reply.arrival().time(), reply.arrival().event(), reply.text(), Priority.CAUSE);
-    });
+    relevant.faults().stream().filter(slice::showsRestartAfter).forEach(causes::add);
     relevant.faults().stream()
         .filter(this::pausesChain)
         .max(Comparator.comparingLong(fault -> fault.to() - fault.from()))
         .ifPresent(pause -> {
           causes.add(pause);
-          describeConclusion(pause, about, builder);
+          describeConclusion(pause, about, slice, builder);
         });
     relevant.describe(
         builder, fault -> causes.contains(fault) ? Priority.CAUSE : priority(fault, about));
-    if (relevant.faults().stream().noneMatch(fault -> fault.effectKind() == EffectKind.DUPLICATE)) {
-      MessageFaultDescriber.duplicateDeliveries(recording, step -> chain.contains(step.event()))
-          .forEach(
-              again -> builder.add(again.time(), again.event(), again.text(), Priority.SUBJECT));
-    }
     return builder.steps();
   }
 
   private void describeConclusion(
-      FaultSpan pause, List<Reported> about, ExplanationSentenceSelector builder) {
+      FaultSpan pause,
+      List<Reported> about,
+      CausalSlice slice,
+      ExplanationSentenceSelector builder) {
     List<Reported> same = PauseConsequenceFinder.conclusion(recording, pause);
     if (same.isEmpty() || about.contains(same.getFirst())) {
       return;
@@ -143,7 +147,7 @@ final class FactConflictExplainer {
     Reported first = same.getFirst();
     events.add(first.event());
     List<NodeId> who = same.stream().map(Reported::node).toList();
-    builder.add(first.time(), first.event(), who, first.fact().inWords(), Priority.CAUSE);
+    builder.add(first.time(), first.event(), who, slice.words(first), Priority.CAUSE);
   }
 
   /** Returns whether the fault paused a node in the middle of the violation's causal chain. */

@@ -8,6 +8,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.Lie;
 import dev.faultline.recording.Recording.Stop;
 import dev.faultline.values.Durations;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Share;
 import java.util.List;
 import java.util.OptionalLong;
@@ -20,7 +21,7 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
     String names = NodeListFormatter.joined(fault.nodes()) + domains();
     String length = " for " + Durations.format(fault.to() - fault.from());
     return switch (fault.effectKind()) {
-      case PARTITION -> partition(NodeListFormatter.joined(fault.nodes()));
+      case PARTITION -> partition(NodeListFormatter.joined(fault.nodes())) + end();
       case CRASH -> names + verb(" crashes", " crash") + lostWrites() + restart();
       case KILL -> names + verb(" is killed", " are killed") + restart();
       case STOP -> names + verb(" is asked to stop", " are asked to stop") + exit() + restart();
@@ -32,8 +33,15 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
       case ADD, REMOVE, REPLACE, MEMBERS, TRANSFER, ROLLOUT, DRAIN ->
           "Admin command: " + fault.label();
       case CLOG, NETWORK, DROP, DELAY, DUPLICATE, CORRUPT, SLOW, DISK, CLOCK, ERRORS, OTHER ->
-          "A fault: " + fault.label();
+          "A fault: " + fault.label() + end();
     };
+  }
+
+  /** Says when a lasting fault ended, if it did so in the explained period. */
+  private String end() {
+    return fault.to() > fault.from() && fault.to() < until
+        ? ", until " + NumberFormats.moment(fault.to())
+        : "";
   }
 
   /** Names the zones or other domains that a fault of a system of services hits as a whole. */
@@ -116,7 +124,7 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
   }
 
   /** Rounds down to whole milliseconds, unless the duration is shorter than one. */
-  private static long rounded(long nanos) {
+  static long rounded(long nanos) {
     return nanos < 1_000_000 ? nanos : nanos - nanos % 1_000_000;
   }
 }

@@ -4,10 +4,11 @@ import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessageTimeEditor;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
+import dev.faultline.reports.story.CausalSlice.Criterion;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.Story.Picture;
-import dev.faultline.trace.TraceEntry.Reported;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 
 /** Explains a handler that threw, hung or broke determinism, by the events that led to it. */
@@ -21,29 +22,36 @@ record HandlerFailureExplainer(Account account, Violation violation) {
   Story story() {
     Recording recording = account.recording();
     SortedSet<Long> events = CausalChainWalker.of(recording, violation.event());
-    ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
-    for (long event : events) {
-      recording
-          .step(event)
-          .filter(step -> !step.isFault())
-          .ifPresent(step -> describe(step, builder));
-    }
-    for (Reported fact : recording.facts()) {
-      if (events.contains(fact.event())) {
-        builder.fact(fact, Priority.SUBJECT);
-      }
-    }
-    DiagramNodeOrder participants = new DiagramNodeOrder(account, events);
     long from = events.isEmpty() ? 0 : recording.timeOf(events.first());
-    RelevantFaultSelector relevant =
-        new RelevantFaultSelector(account, participants.nodes(), from, from, violation.time());
+    Optional<Step> last = recording.step(violation.event()).filter(step -> !step.isFault());
+    CausalSlice slice =
+        new CausalSlice(
+            account,
+            new Criterion(
+                last.map(Step::event).stream().toList(),
+                List.of(),
+                last.map(Step::content).stream().toList(),
+                List.of(),
+                violation.time(),
+                violation.time()),
+            CausalSlice.MAX_SENTENCES);
+    events.addAll(slice.events());
+    ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
+    last.ifPresent(step ->
+        builder.add(
+            step.time(),
+            step.event(),
+            List.of(step.node()),
+            NodeEventDescriber.of(step) + end(),
+            Priority.CULPRIT));
+    RelevantFaultSelector relevant = slice.faults(events, from, from);
     relevant.describe(builder);
     return new Story(
         Story.Opening.EXCEPTION,
         ViolationMessageTimeEditor.abbreviated(violation.message()),
         isDeterminismViolation() ? REASON_FOR_DETERMINISM : REASON,
         violation.stack().orElse(""),
-        builder.steps(),
+        slice.mergedWith(builder.steps(), relevant),
         Picture.of(account, events, relevant.faults()));
   }
 
@@ -58,15 +66,5 @@ record HandlerFailureExplainer(Account account, Violation violation) {
     return violation.check().equals(ExplanationBuilder.HANG)
         ? ", and never returns"
         : ", and throws";
-  }
-
-  private void describe(Step step, ExplanationSentenceSelector builder) {
-    boolean last = step.event() == violation.event();
-    builder.add(
-        step.time(),
-        step.event(),
-        List.of(step.node()),
-        NodeEventDescriber.of(step) + (last ? end() : ""),
-        last ? Priority.CULPRIT : Priority.CONTEXT);
   }
 }

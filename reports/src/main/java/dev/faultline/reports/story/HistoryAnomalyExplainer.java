@@ -9,8 +9,8 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Recording;
+import dev.faultline.reports.story.CausalSlice.Criterion;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
-import dev.faultline.reports.story.OperationDescriber.Detail;
 import dev.faultline.reports.story.Story.Bar;
 import dev.faultline.reports.story.Story.Picture;
 import dev.faultline.trace.Leadership;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * Explains an inconsistent history. It shows the conflicting operations, the writes whose values
- * they read, the messages of each operation, and the leaders at the time.
+ * they read, the leaders at the time, and the {@link CausalSlice} of the answers.
  */
 public final class HistoryAnomalyExplainer {
   private static final String REASON =
@@ -35,6 +35,12 @@ public final class HistoryAnomalyExplainer {
 
   /** The most operations on the same key that are drawn beside the conflicting ones. */
   private static final int MAX_OTHERS = 8;
+
+  /** The most other writes to the same key whose values are followed. */
+  private static final int MAX_OTHER_WRITES = 2;
+
+  /** The most sentences for operations, leaders and faults, which leaves room for the slice. */
+  private static final int MAX_OWN_STEPS = 10;
 
   private final Account account;
   private final Recording recording;
@@ -105,6 +111,24 @@ public final class HistoryAnomalyExplainer {
     SortedSet<Long> events = new TreeSet<>();
     traces.forEach(trace -> trace.steps().forEach(step -> events.add(step.event())));
     leaders.forEach(fact -> events.add(fact.event()));
+    List<Long> answers =
+        traces.stream()
+            .filter(trace -> isDeciding(trace.operation()))
+            .flatMap(trace -> trace.answers().stream())
+            .toList();
+    long since =
+        culprits.stream().filter(this::isDeciding).mapToLong(Operation::invoked).min().orElse(from);
+    CausalSlice slice =
+        new CausalSlice(
+            account,
+            new Criterion(answers, List.copyOf(events), List.of(), tracked(), since, to),
+            CausalSlice.MAX_SENTENCES);
+    events.addAll(slice.events());
+    RelevantFaultSelector relevant = slice.faults(events, from, 0);
+    ExplanationSentenceSelector builder = new ExplanationSentenceSelector(slice::words);
+    new OperationDescriber(account, traces, values).describe(culprits, builder);
+    leaders.forEach(fact -> builder.fact(fact, Priority.LEADER));
+    relevant.describe(builder);
     DiagramNodeOrder participants = new DiagramNodeOrder(account, events);
     events.stream()
         .flatMap(event -> sentMessages.of(event).stream())
@@ -112,18 +136,35 @@ public final class HistoryAnomalyExplainer {
         .map(Sending::to)
         .filter(account.system()::contains)
         .forEach(participants::add);
-    RelevantFaultSelector relevant =
-        new RelevantFaultSelector(account, participants.nodes(), from, 0, to);
     return assemble(
-        steps(new OperationDescriber(account, sentMessages, traces, values), leaders, relevant),
+        slice.headline(violation),
+        slice.mergedWith(
+            builder.steps(account.minimal() ? Story.MAX_DETAILED_STEPS : MAX_OWN_STEPS), relevant),
         Picture.of(events, participants.lanes(relevant.faults()), relevant.faults()));
+  }
+
+  /** Returns the included operations, and a few concurrent writes that may have interfered. */
+  private List<Operation> tracked() {
+    Stream<Operation> writes =
+        others().filter(operation -> !account.isRead(operation)).limit(MAX_OTHER_WRITES);
+    return Stream.concat(included.stream(), writes).toList();
+  }
+
+  /** Returns whether an operation is one of the last two in conflict; earlier ones only prepare. */
+  private boolean isDeciding(Operation operation) {
+    return isCulprit(operation)
+        && culprits.stream().filter(other -> other.invoked() > operation.invoked()).count() < 2;
   }
 
   /** Returns the story of these sentences and this picture, to which it adds the operations. */
   public Story assemble(List<Story.Step> steps, Picture picture) {
+    return assemble(ViolationMessageTimeEditor.abbreviated(violation.headline()), steps, picture);
+  }
+
+  private Story assemble(String headline, List<Story.Step> steps, Picture picture) {
     return new Story(
         Story.Opening.OPERATIONS,
-        ViolationMessageTimeEditor.abbreviated(violation.headline()),
+        headline,
         report.map(HistoryReport::model).map(ConsistencyGuaranteeDescriber::of).orElse(REASON),
         "",
         steps,
@@ -152,26 +193,6 @@ public final class HistoryAnomalyExplainer {
     return traces;
   }
 
-  /**
-   * Returns the steps of the explanation at the highest level of detail that fits the step limit. A
-   * whole level is dropped at a time, because dropping single messages would leave gaps.
-   */
-  private List<Story.Step> steps(
-      OperationDescriber words, List<Reported> leaders, RelevantFaultSelector relevant) {
-    ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
-    for (Detail detail : Detail.values()) {
-      builder = words.describe(detail, culprits);
-      for (Reported fact : leaders) {
-        builder.fact(fact, Priority.LEADER);
-      }
-      relevant.describe(builder);
-      if (builder.size() <= Story.MAX_DETAILED_STEPS) {
-        break;
-      }
-    }
-    return builder.steps(Story.MAX_DETAILED_STEPS);
-  }
-
   /** Returns the latest operation that may have written the value that the reader saw. */
   private Optional<Operation> source(Operation reader) {
     return account.result().history().stream()
@@ -193,7 +214,7 @@ public final class HistoryAnomalyExplainer {
       case Model.Effect.MayLeave<Object> may -> may.state().equals(found.get());
       // The last append is the source of a value only if all conflicting operations are reads.
       case Model.Effect.Varies<Object> varies ->
-          culprits.stream().allMatch(this::isRead)
+          culprits.stream().allMatch(account::isRead)
               && ((varies.mayLeave().test(found.get())
                       && varies.from().apply(found.get()).isPresent())
                   || sawValueOf(writer, result));
@@ -203,11 +224,6 @@ public final class HistoryAnomalyExplainer {
   private static boolean sawValueOf(Operation writer, Optional<Object> result) {
     return !Collections.disjoint(
         ClientValueFinder.in(result), ClientValueFinder.in(writer.operation()));
-  }
-
-  private boolean isRead(Operation operation) {
-    return account.model().orElseThrow().effect(operation.operation(), Account.result(operation))
-        instanceof Model.Effect.Nothing;
   }
 
   private boolean sharePartition(Operation one, Operation other) {
@@ -232,14 +248,17 @@ public final class HistoryAnomalyExplainer {
     return leaders;
   }
 
+  /** Returns the other operations on the same key in the explained time range. */
+  private Stream<Operation> others() {
+    return account.result().history().stream()
+        .filter(operation -> operation.completed() >= from && operation.invoked() <= to)
+        .filter(operation ->
+            sharePartition(operation, culprits.getFirst()) && !included.contains(operation))
+        .limit(report.isPresent() ? 0 : MAX_OTHERS);
+  }
+
   private List<Bar> bars() {
-    Stream<Operation> others =
-        account.result().history().stream()
-            .filter(operation -> operation.completed() >= from && operation.invoked() <= to)
-            .filter(operation ->
-                sharePartition(operation, culprits.getFirst()) && !included.contains(operation))
-            .limit(report.isPresent() ? 0 : MAX_OTHERS);
-    return Stream.of(culprits.stream(), included.stream(), others)
+    return Stream.of(culprits.stream(), included.stream(), others())
         .flatMap(some -> some)
         .distinct()
         .map(operation -> new Bar(operation, culprits.contains(operation)))

@@ -28,7 +28,7 @@ record MessageFaultDescriber(Recording recording, Set<NodeId> nodes, long from, 
       case DROP -> orRetransmitted(lost("dropped", " is lost"), fault);
       case CORRUPT ->
           orRetransmitted(lost("corrupt", " arrives damaged and is thrown away"), fault);
-      case DUPLICATE -> duplicateDeliveries(recording, this::isInScope);
+      case DUPLICATE -> duplicateDeliveries();
       case DELAY -> late(wait -> wait.why().equals(Tape.DELAYED), " late, after ");
       default -> List.of();
     };
@@ -48,16 +48,16 @@ record MessageFaultDescriber(Recording recording, Set<NodeId> nodes, long from, 
     return affected;
   }
 
-  /** Returns the second and later deliveries of messages, among the {@code wanted} events. */
-  static List<AffectedMessage> duplicateDeliveries(Recording recording, Predicate<Step> wanted) {
+  /** Returns the second and later deliveries of messages. */
+  private List<AffectedMessage> duplicateDeliveries() {
     List<Step> arrivals =
         recording.steps().stream().filter(step -> step.kind() == EventKind.MESSAGE).toList();
     Set<Long> numbers =
-        arrivals.stream().filter(wanted).map(Step::message).collect(Collectors.toSet());
+        arrivals.stream().filter(this::isInScope).map(Step::message).collect(Collectors.toSet());
     Set<Long> arrived = new HashSet<>();
     return arrivals.stream()
         .filter(step -> numbers.contains(step.message()) && !arrived.add(step.message()))
-        .filter(wanted)
+        .filter(this::isInScope)
         .map(step -> describe(step, " a second time"))
         .toList();
   }

@@ -126,7 +126,7 @@ final class OperationTrace {
   }
 
   /** Returns the event that sent a reply's request: its nearest cause on the receiving node. */
-  Optional<Step> request(Step reply) {
+  private Optional<Step> request(Step reply) {
     return steps(CausalChainWalker.of(recording, reply.cause()).reversed().stream())
         .filter(step -> step.node().equals(reply.node()))
         .findFirst();
@@ -208,6 +208,11 @@ final class OperationTrace {
   /** Returns the events in order; empty if the operation began before the recording. */
   List<Step> steps() {
     return steps(events.stream()).toList();
+  }
+
+  /** Returns the events in which servers gave the answers that ended the operation. */
+  List<Long> answers() {
+    return lastReplies().stream().map(Step::cause).toList();
   }
 
   /** Returns the replies to the operation's final round of requests. */

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -192,6 +193,14 @@ public final class RelevantFaultSelector {
 
   private List<AffectedMessage> affected(FaultSpan fault) {
     return new MessageFaultDescriber(recording, nodes, begin(fault), to).of(fault);
+  }
+
+  /** Returns the sentences that {@link #describe} may add for single messages. */
+  Set<String> messageSentences() {
+    return faults.stream()
+        .flatMap(fault -> affected(fault).stream())
+        .map(message -> message.text() + ".")
+        .collect(Collectors.toSet());
   }
 
   public void describe(ExplanationSentenceSelector builder) {

@@ -54,6 +54,7 @@ record RepeatedEventFinder(Recording recording, Gap gap) {
   /** Returns the repeated facts, the most unusual first. Gauges are charted separately. */
   List<Repetition> facts() {
     Map<Kind, Count> counts = new LinkedHashMap<>();
+    ContentFormatter formatter = new ContentFormatter(part -> false);
     for (Reported fact : recording.facts()) {
       if (fact.fact() instanceof Level) {
         continue;
@@ -65,7 +66,7 @@ record RepeatedEventFinder(Recording recording, Gap gap) {
       Kind kind = new Kind(fact.node(), meaning);
       Count count = count(counts, kind, fact.time(), fact.event());
       if (count.within == 1 && count.first == fact.event()) {
-        count.words = fact.fact().inWords();
+        count.words = formatter.fact(fact.fact());
       }
     }
     return repetitions(counts);

@@ -6,6 +6,8 @@ import dev.faultline.history.Operation;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Availability.Outage;
 import dev.faultline.recording.Recording;
+import dev.faultline.recording.StateChange;
+import dev.faultline.reports.story.CausalSlice.Criterion;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.RepeatedEventFinder.Repetition;
 import dev.faultline.reports.story.Story.Bar;
@@ -18,12 +20,16 @@ import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Leadership;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Explains a run in which the system stalled or was slow. It shows the last successful operation,
@@ -41,6 +47,9 @@ final class StallExplainer {
       "For a client, a response that comes too late may be as bad as none.";
 
   private static final int MAX_FACTS = 3;
+  private static final int MAX_SLICE = 9;
+  private static final int MAX_STATES = 3;
+  private static final int MAX_FIELDS = 6;
 
   /** How many causes are shown for the first occurrence of a repeated event. */
   private static final int CAUSE_DEPTH = 4;
@@ -138,8 +147,13 @@ final class StallExplainer {
   }
 
   Story story() {
-    ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
-    SortedSet<Long> events = new TreeSet<>();
+    CausalSlice slice =
+        new CausalSlice(
+            account,
+            new Criterion(List.of(), List.of(), List.of(), stalled(), gap.from(), gap.to()),
+            MAX_SLICE);
+    ExplanationSentenceSelector builder = new ExplanationSentenceSelector(slice::words);
+    SortedSet<Long> events = slice.events();
     if (slowest.isEmpty()) {
       lastSuccess(gap.from())
           .ifPresent(operation -> describeLastSuccess(operation, builder, events));
@@ -157,6 +171,9 @@ final class StallExplainer {
         .limit(MAX_FACTS)
         .forEach(fact -> builder.fact(fact, Priority.LEADER));
     describeLosses(builder);
+    if (violation.check().equals(LIVENESS)) {
+      describeFinalStates(new DiagramNodeOrder(account, events).nodes(), builder);
+    }
     builder.add(gap.to(), 0, ending(), Priority.CULPRIT);
     long from = gap.from() - (gap.to() - gap.from()) / 4;
     Set<NodeId> all = account.servers();
@@ -169,11 +186,55 @@ final class StallExplainer {
         ViolationMessageTimeEditor.abbreviated(violation.message()),
         slowest.isPresent() ? LATENCY_REASON : STALL_REASON,
         "",
-        builder.steps(),
+        slice.mergedWith(builder.steps(), relevant),
         Picture.of(account, events, relevant.faults())
             .with(
                 slowest.map(operation -> new Bar(operation, true)).stream().toList(),
                 List.of(gap)));
+  }
+
+  /** Returns the slowest operation, or else the first that the stall kept from succeeding. */
+  private List<Operation> stalled() {
+    return slowest
+        .or(() ->
+            account.result().history().stream()
+                .filter(operation -> !operation.succeeded() && operation.completed() >= gap.from())
+                .findFirst())
+        .stream()
+        .toList();
+  }
+
+  /** Describes the state in which some servers are stuck, preferring those that stand out. */
+  private void describeFinalStates(List<NodeId> shown, ExplanationSentenceSelector builder) {
+    Map<NodeId, Map<String, StateChange>> states = new TreeMap<>();
+    for (StateChange change : recording.changes()) {
+      if (change.field().isEmpty()) {
+        states.remove(change.node());
+      } else if (shown.contains(change.node()) && account.system().contains(change.node())) {
+        states
+            .computeIfAbsent(change.node(), node -> new LinkedHashMap<>())
+            .put(change.field(), change);
+      }
+    }
+    ContentFormatter formatter = new ContentFormatter(part -> false);
+    Map<String, List<NodeId>> alike = new LinkedHashMap<>();
+    states.forEach((node, fields) -> {
+      String state =
+          fields.values().stream()
+              .limit(MAX_FIELDS)
+              .map(field -> field.field() + " " + formatter.of(field.value()))
+              .collect(Collectors.joining(", "));
+      alike.computeIfAbsent(state, first -> new ArrayList<>()).add(node);
+    });
+    alike.entrySet().stream()
+        .sorted(Comparator.comparingInt(each -> each.getValue().size()))
+        .limit(MAX_STATES)
+        .map(each ->
+            "The final state of "
+                + NodeListFormatter.joined(each.getValue())
+                + ": "
+                + each.getKey())
+        .forEach(text -> builder.add(gap.to(), 0, text, Priority.CAUSE));
   }
 
   /** Reports message loss if most messages were lost, since that explains the stall. */

@@ -13,8 +13,7 @@ import java.util.SortedSet;
  * @param headline the violation, or the run's result, in one sentence
  * @param reason why the violated invariant matters; may be empty
  * @param stack the stack trace of a handler that threw; may be empty
- * @param steps in time order; at most {@link #MOST_STEPS} plus the essential faults, except in a
- *     story of operations, which includes their messages
+ * @param steps in time order; at most {@link #MAX_TOTAL_STEPS}
  * @param picture the content of the diagram
  */
 public record Story(
@@ -24,11 +23,14 @@ public record Story(
     String stack,
     List<Step> steps,
     Picture picture) {
-  /** The most sentences in an explanation, not counting those for essential faults and messages. */
+  /** The most sentences in an explanation, not counting essential faults and the causal slice. */
   public static final int MOST_STEPS = 7;
 
-  /** The most sentences in an explanation, counting those for faults and messages. */
+  /** The most sentences in an explanation, counting essential faults but not the causal slice. */
   public static final int MAX_DETAILED_STEPS = 20;
+
+  /** The most sentences in an explanation, counting those of its causal slice too. */
+  public static final int MAX_TOTAL_STEPS = 22;
 
   public Story {
     steps = List.copyOf(steps);

@@ -47,6 +47,11 @@ final class ViolationSubject {
         && value(fact).filter(disputed::contains).isEmpty();
   }
 
+  /** Returns whether the invariant's claims say what the violation is about. */
+  boolean isNamed() {
+    return !names.isEmpty();
+  }
+
   /** Returns what was violated, such as {@code "entry 15"}; empty unless it is one thing. */
   String name() {
     return names.size() == 1 ? names.getFirst() : "";

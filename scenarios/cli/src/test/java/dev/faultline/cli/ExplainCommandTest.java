@@ -40,7 +40,8 @@ class ExplainCommandTest {
   void facts() {
     assertThat(explained(shell.scenario(FORGETTING)))
         .startsWith("Wrote[version=3] comes after Wrote[version=4]\n\n  1  ")
-        .containsPattern("  2  0\\.[0-9]{3} s  n1 .*3")
+        .containsPattern("  3  0\\.[0-9]{3} s  n1 gets Request.*: number 4 → 5")
+        .containsPattern("  4  0\\.[0-9]{3} s  n1 wrote \\(version 3\\)")
         .contains("\n  replay        ./faultline run ");
   }
 
@@ -69,7 +70,7 @@ class ExplainCommandTest {
   void exception() {
     assertThat(explained(shell.scenario(THROWING)))
         .startsWith("n1 threw java.lang.IllegalStateException: five is too many while handling")
-        .containsPattern("  [1-7]  0\\.[0-9]{3} s  n1 .*Request.*throws")
+        .containsPattern(" [0-9]+  0\\.[0-9]{3} s  n1 .*Request.*throws")
         .contains("at dev.faultline.testkit.ProbeProtocol$Server.receive(ProbeProtocol.java:");
   }
 

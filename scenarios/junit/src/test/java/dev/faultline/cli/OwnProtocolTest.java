@@ -71,21 +71,24 @@ class OwnProtocolTest {
     assertThat(steps(STALE))
         .containsExactly(
             "n3 crashes, and starts again after 270ms.",
+            "c1 begins Write(apple): sends Fetch(round 1) to n1 and n2, and to n3 (lost: down).",
             "c1 asks: write apple; it is still open at the end.",
-            "Fetch from c1 reaches n1 and n2, but not n3.",
-            "c1 gets Fetched from n1 and n2 without apple.",
+            "c1 gets Fetched(round 1, Copy(version 0, value none)) from n2, after the same from n1:"
+                + " spreading (value apple); sends Keep to n1, and to n2 and n3 (lost: down).",
             "n2 crashes, and starts again after 220ms.",
-            "Keep from c1 with apple reaches n1, but not n2 and n3.",
-            "c1 gets Kept from n1.",
-            "c2 asks: read.",
-            "Fetch from c2 reaches n1, but not n2 and n3.",
-            "c2 gets Fetched from n1 with apple.",
-            "The timer 'again' of c2 fires.",
-            "Fetch from c2 reaches n2, but not n3.",
+            "n1 gets Keep(round 2, Copy(version 1, apple)) from c1: version 0 → 1, value none →"
+                + " apple; after a sync, sends Kept(round 2) to c1.",
+            "c2 begins Read: sends Fetch to n1, and to n2 and n3 (lost: down).",
+            "n1 gets Fetch(round 1) from c2: after a sync, sends Fetched(round 1, Copy(version 1,"
+                + " apple)) to c2.",
+            "n2 restarts with version 0, value none.",
+            "n2 gets Fetch(round 1) from c2: after a sync, sends Fetched(round 1, Copy(version 0,"
+                + " value none)) to c2.",
             "c2 read apple, after Fetched from n1 with apple, and Fetched from n2 without apple.",
+            "n3 restarts with version 0, value none.",
             "n1 pauses for 50ms.",
-            "c2 asks: read.",
-            "Fetch from c2 reaches n2 and n3.",
+            "n2 and n3 get Fetch(round 3) from c2: after a sync, send Fetched(round 3, Copy(version"
+                + " 0, value none)) to c2.",
             "c2 read nothing, after Fetched from n2 and n3 without apple.");
   }
 
@@ -122,10 +125,13 @@ class OwnProtocolTest {
         """;
 
     assertThat(steps(scenario))
+        .anyMatch(step -> step.endsWith("sends Keep to n1, and to n2 and n3 (lost)."))
+        .anyMatch(
+            step -> step.startsWith("n4 gets Fetched(round 3, Copy(version 1, apple)) from n1"))
         .contains(
-            "Keep from n4 with apple reaches n1, but not n2 and n3.",
-            "n4 gets Fetched from n1 with apple, and Fetched from n2 without apple.",
-            "n4 gets Fetched from n2 and n3 without apple.");
+            "n4 gets Fetched(round 3, Copy(version 0, value none)) from n2: sends Response(apple) to c2.",
+            "n4 gets Fetched(round 5, Copy(version 0, value none)) from n3, after the same from n2:"
+                + " sends Response(value none) to c2.");
   }
 
   @Test
@@ -139,8 +145,9 @@ class OwnProtocolTest {
     assertThat(steps(scenario))
         .contains(
             "n3 is killed, and starts again after 270ms.",
-            "Keep from c1 with apple reaches n1, but not n2, and is refused by n3.",
-            "n1 is asked to stop, and exits after 20ms.");
+            "n1 is asked to stop, and exits after 20ms.")
+        .anyMatch(
+            step -> step.endsWith("Keep to n1, and to n2 (lost: down), and to n3 (refused)."));
     assertThat(steps(scenario.replace("stop: { target: n1", "stop: { grace: 5ms, target: n1")))
         .contains("n1 is asked to stop, and is killed after 5ms.");
   }
@@ -174,7 +181,8 @@ class OwnProtocolTest {
 
     assertThat(steps(scenario))
         .containsSubsequence(
-            "n1 handles Keep from c1, and answers Kept without waiting for a sync.",
+            "n1 gets Keep(round 2, Copy(version 1, apple)) from c1: version 0 → 1, value none →"
+                + " apple; sends Kept(round 2) to c1; no sync covers this before the crash.",
             "n1 crashes, losing a write that was not yet durable.");
   }
 

@@ -36,11 +36,11 @@ class StoriesTest {
         "two-phase-commit/flaw-t04-abandoned",
         "paxos/flaw-p02-own-value"
       })
-  @DisplayName("a story has at most seven steps, in order, and all its events are in the picture")
+  @DisplayName("a story has at most 16 steps, in order, and all its events are in the picture")
   void steps(String name) {
     Story story = Told.library(name).story();
 
-    assertThat(story.steps()).hasSizeBetween(2, 7).isSortedAccordingTo(BY_TIME);
+    assertThat(story.steps()).hasSizeBetween(2, 16).isSortedAccordingTo(BY_TIME);
     assertThat(story.reason()).isNotEmpty();
     List<Long> told =
         culprits(story).stream().flatMap(step -> step.events().stream()).distinct().toList();
@@ -145,12 +145,47 @@ class StoriesTest {
 
     assertThat(story.steps())
         .extracting(step -> step.text().replaceAll(" = \\d+| #\\d+", ""))
-        .startsWith(
+        .noneMatch(text -> text.contains("c3"))
+        .containsSubsequence(
             "c2 got the lock k1.",
             "r1 let c2 read k1.",
             "c2 pauses for 4s.",
             "n1 found that k1 of c2 had run out.")
         .endsWith("r1 let c2 write k1.");
+  }
+
+  private static List<String> sentences(String scenario) {
+    return Told.library(scenario).story().steps().stream().map(Step::text).toList();
+  }
+
+  @Test
+  void aLateMessageThatChangedTheDecidingNodeIsShownWithItsContentAndAge() {
+    assertThat(sentences("raft/flaw-r07-old-vote"))
+        .anyMatch(text ->
+            text.matches(
+                "n3 gets Vote\\(term 77, .* sent 190ms earlier: role CANDIDATE → LEADER.*"));
+  }
+
+  @Test
+  void aRestartIsShownWithTheStateThatItLost() {
+    assertThat(sentences("two-phase-commit/flaw-t05-voted-early"))
+        .anyMatch(
+            text -> text.matches("n2 gets Prepare.*; no sync covers this before the crash\\."))
+        .contains("n2 restarts with inDoubt 0 (was 1), locks 0 (was 1), waiting 0.");
+  }
+
+  @Test
+  void aRetryIsShownAsTheSameMessageAgain() {
+    assertThat(sentences("saga/flaw-t12-charged-twice"))
+        .anyMatch(text -> text.matches("n3 gets Do.* again \\(as at 0.006 s\\).*"));
+  }
+
+  @Test
+  void aStallIsShownWithTheEventThatBeganItAndTheFinalState() {
+    assertThat(sentences("two-phase-commit/flaw-t04-abandoned"))
+        .anyMatch(
+            text -> text.matches("n2 gets Prepare.*inDoubt 0 → 1.* to n1 \\(lost: down\\)\\."))
+        .contains("The final state of n2 and n3: inDoubt 1, locks 1, waiting 0.");
   }
 
   @Test

@@ -1,0 +1,261 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.recording.Happening.Sending;
+import dev.faultline.recording.Happening.Step;
+import dev.faultline.reports.story.CausalGraph.Change;
+import dev.faultline.reports.story.CausalGraph.Handler;
+import dev.faultline.trace.EventKind;
+import dev.faultline.trace.TraceEntry.Lost;
+import dev.faultline.trace.TraceEntry.Reported;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Describes what a node handled and what it did then: {@code n2 gets Prepare(op 1) from n1: op 0 →
+ * 1; after a sync, sends PrepareOk to n1}.
+ *
+ * @param isShown whether another sentence describes a handler, and so the message that it got
+ * @param factWords the words for a fact; empty if another sentence has it
+ * @param isBrief whether to omit the contents of sent messages, and most facts and changes
+ */
+record HandlerDescriber(
+    CausalGraph graph,
+    TrackedValues values,
+    ContentFormatter formatter,
+    Predicate<Handler> isShown,
+    Function<Reported, Optional<String>> factWords,
+    boolean isBrief) {
+  /** A longer description is replaced by a brief one. */
+  private static final int MAX_LENGTH = 260;
+
+  private static final int MAX_FIELDS = 4;
+  private static final int MAX_FACTS = 2;
+  private static final int MAX_MESSAGES = 3;
+
+  private HandlerDescriber brief() {
+    return new HandlerDescriber(graph, values, formatter, isShown, factWords, true);
+  }
+
+  /**
+   * Describes a handler and the syncs that follow it, as a phrase that follows the names of one or
+   * several nodes.
+   *
+   * @param times how often the node handled the same and sent the same
+   * @param isComplete whether the handler returned, as opposed to throwing
+   */
+  String describe(List<Handler> handlers, int times, boolean isComplete, boolean isPlural) {
+    Handler first = handlers.getFirst();
+    List<String> clauses = effects(first, isPlural);
+    for (Handler sync : handlers.subList(1, handlers.size())) {
+      List<String> effects = effects(sync, isPlural);
+      if (!effects.isEmpty()) {
+        clauses.add("after a sync, " + String.join("; ", effects));
+      }
+    }
+    if (graph.isUnsynced(first) && (first.changesState() || !values.of(first).isEmpty())) {
+      clauses.add("no sync covers this before the crash");
+    }
+    boolean isIgnored =
+        first.step().kind() == EventKind.MESSAGE && handlers.stream().noneMatch(Handler::hasEffect);
+    if (isIgnored && isComplete) {
+      clauses.add(isPlural ? "send nothing" : "sends nothing");
+    }
+    String text =
+        trigger(first, isPlural)
+            + (times > 1 ? " (" + (graph.isComplete() ? "" : "at least ") + times + " times)" : "")
+            + (clauses.isEmpty() ? "" : ": " + String.join("; ", clauses));
+    return isBrief || text.length() <= MAX_LENGTH
+        ? text
+        : brief().describe(handlers, times, isComplete, isPlural);
+  }
+
+  private String trigger(Handler handler, boolean isPlural) {
+    Step step = handler.step();
+    String s = isPlural ? "" : "s";
+    return switch (step.kind()) {
+      case MESSAGE -> "get" + s + " " + message(handler);
+      case START -> (graph.isRestart(handler) ? "restart" : "start") + s + state(handler);
+      case TIMER ->
+          NodeEventDescriber.signal(step).orElse("run" + s + " the timer '" + step.type() + "'");
+      case SYNC ->
+          "complete"
+              + s
+              + " a sync"
+              + graph.cause(handler).map(cause -> sync(cause, step)).orElse("");
+      case OPERATION -> "begin" + s + " " + formatter.message(step.type(), step.content());
+      case SYNC_FAILED, FAULT, FAULT_END -> NodeEventDescriber.of(step);
+    };
+  }
+
+  private String message(Handler handler) {
+    Step step = handler.step();
+    return formatter.message(step.type(), step.content())
+        + " from "
+        + step.peer()
+        + (graph.isDuplicate(handler) ? " a second time" : again(handler))
+        + (graph.isLate(handler) ? ", sent " + length(graph.transit(handler)) + " earlier" : "")
+        + (handler.hasEffect() ? earlierReplies(handler) : "");
+  }
+
+  /** Says when the node first got an equal message, if it is about the violation's values. */
+  private String again(Handler handler) {
+    Object content = handler.step().content();
+    return values.isIn(content)
+        ? graph.before(handler).reversed().stream()
+            .filter(each -> Objects.equals(each.step().content(), content))
+            .filter(each -> Objects.equals(each.step().peer(), handler.step().peer()))
+            .findFirst()
+            .map(first -> " again (as at " + NumberFormats.moment(first.step().time()) + ")")
+            .orElse("")
+        : "";
+  }
+
+  /** Describes the rest of a quorum: a node acts on its last reply, which may matter least. */
+  private String earlierReplies(Handler last) {
+    Map<String, List<NodeId>> senders = new LinkedHashMap<>();
+    for (Handler reply : graph.earlierReplies(last)) {
+      Step step = reply.step();
+      if (!isShown.test(reply) && step.peer() != null) {
+        String text =
+            Objects.equals(step.content(), last.step().content())
+                ? "the same"
+                : formatter.message(step.type(), step.content());
+        senders.computeIfAbsent(text, first -> new ArrayList<>()).add(step.peer());
+      }
+    }
+    return senders.entrySet().stream()
+        .limit(MAX_MESSAGES)
+        .map(each ->
+            ", after " + each.getKey() + " from " + NodeListFormatter.joined(each.getValue()))
+        .collect(Collectors.joining());
+  }
+
+  private static String sync(Handler cause, Step sync) {
+    String what =
+        cause.step().kind() == EventKind.MESSAGE
+            ? " for " + cause.step().type() + " from " + cause.step().peer()
+            : "";
+    return what + " after " + length(sync.time() - cause.step().time());
+  }
+
+  private static String length(long nanos) {
+    return Durations.format(FaultDescriber.rounded(nanos));
+  }
+
+  /** Describes the state after a restart, beginning with what differs from before the crash. */
+  private String state(Handler handler) {
+    if (!graph.isRestart(handler) || handler.changes().isEmpty()) {
+      return "";
+    }
+    return handler.changes().stream()
+        .sorted(Comparator.comparing(change -> Objects.equals(change.before(), change.after())))
+        .limit(MAX_FIELDS)
+        .map(change -> {
+          String before = formatter.of(change.before());
+          String after = formatter.of(change.after());
+          return change.field()
+              + " "
+              + after
+              + (before.equals(after) ? "" : " (was " + before + ")");
+        })
+        .collect(Collectors.joining(", ", " with ", ""));
+  }
+
+  /** Describes a handler's state changes, facts and messages, in clauses without a subject. */
+  private List<String> effects(Handler handler, boolean isPlural) {
+    List<String> clauses = new ArrayList<>();
+    if (handler.step().kind() != EventKind.START) {
+      clauses.add(
+          handler.changes().stream()
+              .flatMap(change -> change(change).stream())
+              .limit(isBrief ? MAX_FIELDS / 2 : MAX_FIELDS)
+              .collect(Collectors.joining(", ")));
+    }
+    clauses.addAll(facts(handler));
+    sent(handler).forEach(messages -> clauses.add((isPlural ? "send " : "sends ") + messages));
+    clauses.removeIf(String::isEmpty);
+    return clauses;
+  }
+
+  /** Of a batch of facts, describes those about the violation's values, or else the first. */
+  private List<String> facts(Handler handler) {
+    List<Reported> all =
+        handler.facts().stream().filter(fact -> factWords.apply(fact).isPresent()).toList();
+    int most = isBrief ? 1 : MAX_FACTS;
+    boolean hasTracked = handler.facts().stream().anyMatch(fact -> values.isIn(fact.fact()));
+    List<Reported> shown =
+        all.size() <= most + 1
+            ? all
+            : all.stream()
+                .filter(fact -> !hasTracked || values.isIn(fact.fact()))
+                .limit(most)
+                .toList();
+    List<String> clauses = new ArrayList<>();
+    shown.forEach(fact -> factWords.apply(fact).ifPresent(clauses::add));
+    if (shown.size() < all.size()) {
+      clauses.add("reports " + NumberFormats.count(all.size() - shown.size(), "other fact"));
+    }
+    return clauses;
+  }
+
+  private Optional<String> change(Change change) {
+    String before = formatter.of(change.before());
+    String after = formatter.of(change.after());
+    return before.equals(after)
+        ? Optional.empty()
+        : Optional.of(change.field() + " " + before + " → " + after);
+  }
+
+  private List<String> sent(Handler handler) {
+    Map<String, List<Sending>> byType = new LinkedHashMap<>();
+    for (Sending sending : handler.sent()) {
+      byType.computeIfAbsent(sending.type(), first -> new ArrayList<>()).add(sending);
+    }
+    return byType.values().stream().limit(MAX_MESSAGES).map(this::sent).toList();
+  }
+
+  /** Describes messages of one type, with the content unless it differs or is shown on arrival. */
+  private String sent(List<Sending> all) {
+    Sending first = all.getFirst();
+    boolean showsContent =
+        !isBrief
+            && all.stream().allMatch(each -> each.content().equals(first.content()))
+            && all.stream().noneMatch(each -> graph.delivery(each).filter(isShown).isPresent());
+    Map<String, List<NodeId>> byFate = new LinkedHashMap<>();
+    for (Sending sending : all) {
+      byFate.computeIfAbsent(fate(sending), fate -> new ArrayList<>()).add(sending.to());
+    }
+    return (showsContent ? formatter.message(first.type(), first.content()) : first.type())
+        + byFate.entrySet().stream()
+            .map(each ->
+                " to "
+                    + NodeListFormatter.joined(each.getValue().stream().distinct().toList())
+                    + each.getKey())
+            .collect(Collectors.joining(", and"));
+  }
+
+  private String fate(Sending sending) {
+    if (graph.delivery(sending).isPresent()) {
+      return "";
+    }
+    return switch (graph.loss(sending).map(Lost::why).orElse("")) {
+      case "" -> graph.isOverdue(sending) ? " (not yet delivered)" : "";
+      case "down" -> " (lost: down)";
+      case "cut" -> " (lost: cut off)";
+      case "corrupt" -> " (lost: damaged)";
+      case "refused" -> " (refused)";
+      default -> " (lost)";
+    };
+  }
+}
