@@ -21,6 +21,13 @@ import java.util.function.Function;
 record ChunkRemovalPass<T>(
     Function<Scenario, List<T>> items, BiFunction<Scenario, List<T>, Scenario> with, int maxChunks)
     implements ShrinkPass {
+  /** Returns a pass that removes unnecessary faults and operations. */
+  static ShrinkPass ofFaultsAndOperations(int maxChunks) {
+    return FixedPointPass.of(
+        new ChunkRemovalPass<>(ScenarioEditor::actions, ScenarioEditor::withActions, maxChunks),
+        new ChunkRemovalPass<>(Scenario::operations, ScenarioEditor::withOperations, maxChunks));
+  }
+
   @Override
   public ScenarioWithResult shrink(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     ScenarioWithResult smallest = sample;
@@ -38,7 +45,7 @@ record ChunkRemovalPass<T>(
     ScenarioWithResult smallest = sample;
     int from = 0;
     List<T> left = items.apply(smallest.scenario());
-    while (from < left.size()) {
+    while (from < left.size() && !runner.isExhausted()) {
       Scenario candidate = with.apply(smallest.scenario(), without(left, from, chunk));
       Optional<ScenarioWithResult> failed = runner.attempt(candidate);
       if (failed.isPresent()) {

@@ -22,6 +22,9 @@ record ExplicitMessageFaultsPass(Scenario defaults, ShrinkPass fewer, ScenarioCo
   private static final List<Duration> DELAY_THRESHOLDS =
       List.of(Duration.ofMillis(50), Duration.ofMillis(10), Duration.ofMillis(3), Duration.ZERO);
 
+  private static final ShrinkPass COARSE_REMOVAL =
+      new ChunkRemovalPass<>(ScenarioEditor::actions, ScenarioEditor::withActions, 8);
+
   private static final int MAX_FAULTS = 1_500;
 
   private static final long DEFAULT_LATENCY_NANOS = Duration.ofMillis(1).toNanos();
@@ -34,6 +37,9 @@ record ExplicitMessageFaultsPass(Scenario defaults, ShrinkPass fewer, ScenarioCo
     RunTrace trace = RunTrace.of(sample, runner);
     return candidates(sample.scenario(), trace)
         .flatMap(candidate -> runner.attempt(candidate).stream())
+        .map(found -> COARSE_REMOVAL.shrink(found, runner))
+        // Removing hundreds of faults one by one is expensive, and rarely leaves few enough.
+        .filter(found -> cost.of(found) < 2 * cost.of(sample))
         .map(found -> fewer.shrink(found, runner))
         .filter(found -> cost.of(found) < cost.of(sample))
         .findFirst()
@@ -52,7 +58,8 @@ record ExplicitMessageFaultsPass(Scenario defaults, ShrinkPass fewer, ScenarioCo
                 .map(threshold ->
                     explicit(scenario, trace, DEFAULT_LATENCY_NANOS, threshold.toNanos())),
             Stream.of(explicit(scenario, trace, fastest, 0)))
-        .flatMap(Optional::stream);
+        .flatMap(Optional::stream)
+        .distinct();
   }
 
   private Optional<Scenario> explicit(

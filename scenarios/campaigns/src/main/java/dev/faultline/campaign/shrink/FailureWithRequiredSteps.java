@@ -1,23 +1,55 @@
 package dev.faultline.campaign.shrink;
 
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.Optional;
 
 /**
  * A failing run, and the steps that its violation requires.
  *
- * @param complete whether every delivered message was tested for being necessary before shrinking
- *     reached a limit
+ * @param end the limit that was reached before every delivered message was tested, if any
  */
-record FailureWithRequiredSteps(ScenarioWithResult sample, List<Step> steps, boolean complete) {
+record FailureWithRequiredSteps(ScenarioWithResult sample, List<Step> steps, Minimal.End end) {
   /** The number of other seeds under which the scenario is tried. */
   private static final long SEEDS = 1_000;
 
-  private static final int MAX_EXAMINED = 10;
+  private static final int MAX_EXAMINED = 4;
 
-  static FailureWithRequiredSteps of(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
-    List<Step> steps = MessageDeliveryPruner.needed(sample, runner).steps();
-    return new FailureWithRequiredSteps(sample, steps, !runner.isExhausted());
+  /** The work after which no other seed is tried, counted from the last gain. */
+  private static final long SEED_WORK = 80_000;
+
+  /** Also tries other seeds, and returns the run with the fewest steps. */
+  static FailureWithRequiredSteps underBestSeed(
+      ScenarioWithResult sample, ShrinkCandidateRunner runner) {
+    ScenarioWithResult best = sample;
+    MessageDeliveryPruner fewest = MessageDeliveryPruner.firstRound(sample, runner);
+    fewest.finish();
+    Minimal.End end = runner.end();
+    long limit = runner.work() + SEED_WORK;
+    // The steps grow with the events, so a much longer run does not need fewer.
+    long maxEvents = sample.result().events() * 9 / 8;
+    int examined = 0;
+    for (long seed = 1;
+        seed <= SEEDS && examined < MAX_EXAMINED && runner.work() < limit && !runner.isExhausted();
+        seed++) {
+      Optional<ScenarioWithResult> other =
+          seed == sample.scenario().seed()
+              ? Optional.empty()
+              : runner.attempt(sample.scenario().withSeed(seed), maxEvents);
+      if (other.isEmpty()) {
+        continue;
+      }
+      examined++;
+      MessageDeliveryPruner pruner = MessageDeliveryPruner.firstRound(other.get(), runner);
+      if (pruner.steps().size() < fewest.steps().size()) {
+        pruner.finish();
+        if (!runner.isExhausted()) {
+          best = other.get();
+          fewest = pruner;
+          limit = runner.work() + SEED_WORK;
+        }
+      }
+    }
+    return new FailureWithRequiredSteps(best, fewest.steps(), end);
   }
 
   /**
@@ -30,17 +62,6 @@ record FailureWithRequiredSteps(ScenarioWithResult sample, List<Step> steps, boo
         ViolationStepLister.of(sample, runner).steps().stream()
             .filter(step -> !step.isRoutine())
             .toList(),
-        true);
-  }
-
-  /** Tries other seeds, and returns the run with the fewest steps among the first that fail. */
-  FailureWithRequiredSteps underBestSeed(ShrinkCandidateRunner runner) {
-    return LongStream.rangeClosed(1, SEEDS)
-        .mapToObj(sample.scenario()::withSeed)
-        .flatMap(candidate -> runner.attempt(candidate).stream())
-        .limit(MAX_EXAMINED)
-        .map(other -> of(other, runner))
-        .filter(FailureWithRequiredSteps::complete)
-        .reduce(this, (best, other) -> other.steps.size() < best.steps.size() ? other : best);
+        runner.end());
   }
 }

@@ -15,17 +15,13 @@ record FixedPointPass(List<ShrinkPass> passes) implements ShrinkPass {
   @Override
   public ScenarioWithResult shrink(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     ScenarioWithResult smallest = sample;
-    ScenarioWithResult before;
-    do {
-      before = smallest;
-      for (ShrinkPass pass : passes) {
-        // A pass builds its candidates first, which for a long run can exhaust the memory.
-        if (runner.isExhausted()) {
-          return smallest;
-        }
-        smallest = runner.apply(pass, smallest);
-      }
-    } while (!smallest.scenario().equals(before.scenario()) && !runner.isExhausted());
+    int unchanged = 0;
+    // A pass builds its candidates first, which for a long run can exhaust the memory.
+    for (int i = 0; unchanged < passes.size() && !runner.isExhausted(); i++) {
+      ScenarioWithResult next = runner.apply(passes.get(i % passes.size()), smallest);
+      unchanged = next.scenario().equals(smallest.scenario()) ? unchanged + 1 : 0;
+      smallest = next;
+    }
     return smallest;
   }
 }

@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A shrinking pass that repeatedly takes the first candidate that still fails and costs less. Its
- * runs are limited, so that other passes get their turn.
+ * A shrinking pass that goes once through the candidates, and takes each that still fails and costs
+ * less. It does not start over after a gain, because most rejected candidates would be rejected
+ * again. Its runs are limited, so that other passes get their turn.
  *
  * @param neighbours generates the candidates for a scenario, simplest first
  */
@@ -18,21 +19,25 @@ record GreedyShrinkPass(Function<Scenario, List<Scenario>> neighbours, ScenarioC
   @Override
   public ScenarioWithResult shrink(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     ScenarioWithResult simplest = sample;
-    Optional<ScenarioWithResult> simpler = Optional.of(sample);
+    List<Scenario> candidates = neighbours.apply(sample.scenario());
     long last = runner.runs() + MAX_RUNS;
-    while (simpler.isPresent() && runner.runs() < last) {
-      simplest = simpler.get();
-      simpler = simpler(simplest, runner);
+    int next = 0;
+    while (next < candidates.size() && runner.runs() < last && !runner.isExhausted()) {
+      Optional<ScenarioWithResult> simpler = ifSimpler(candidates.get(next), simplest, runner);
+      if (simpler.isPresent()) {
+        simplest = simpler.get();
+        candidates = neighbours.apply(simplest.scenario());
+      } else {
+        next++;
+      }
     }
-    return simpler.orElse(simplest);
+    return simplest;
   }
 
-  private Optional<ScenarioWithResult> simpler(
-      ScenarioWithResult sample, ShrinkCandidateRunner runner) {
-    long points = cost.of(sample);
-    return neighbours.apply(sample.scenario()).stream()
-        .flatMap(candidate -> runner.attempt(candidate).stream())
-        .filter(found -> cost.of(found) < points)
-        .findFirst();
+  private Optional<ScenarioWithResult> ifSimpler(
+      Scenario candidate, ScenarioWithResult sample, ShrinkCandidateRunner runner) {
+    return runner
+        .attempt(candidate, cost.maxEvents(candidate, sample))
+        .filter(found -> cost.of(found) < cost.of(sample));
   }
 }

@@ -9,19 +9,27 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds the steps that a violation requires, by dropping every message that it does not depend on.
- * It starts with the last messages, whose loss changes the run least. It doubles the number of
- * messages dropped at once while the violation persists, so a long run takes little longer than a
- * short one.
+ * It first tries all messages of a node or of a type. It continues with the last messages, whose
+ * loss changes the run least, and doubles the number of messages dropped at once while the
+ * violation persists, so a long run takes little longer than a short one.
  */
 final class MessageDeliveryPruner {
   /** The id prefix of the faults that drop the messages which the violation does not need. */
   static final String LOST = "not-needed-";
 
+  /**
+   * Allows for the retries in a short run; beyond twice its events, a run rarely has fewer steps.
+   */
+  private static final long RETRY_EVENTS = 100;
+
   private final ShrinkCandidateRunner runner;
   private final String violation;
+  private final long maxEvents;
 
   /** The messages that proved necessary for the violation in the current round. */
   private final Set<Key> needed = new HashSet<>();
@@ -38,18 +46,43 @@ final class MessageDeliveryPruner {
   private MessageDeliveryPruner(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     this.runner = runner;
     this.violation = withoutTimes(sample);
+    this.maxEvents = 2 * sample.result().events() + RETRY_EVENTS;
     this.smallest = sample;
     this.lister = ViolationStepLister.of(sample, runner);
   }
 
-  /** Returns the steps of a failing run that remain after all unneeded messages are dropped. */
-  static ViolationStepLister needed(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
-    MessageDeliveryPruner deliveries = new MessageDeliveryPruner(sample, runner);
-    boolean lost = true;
-    while (lost && !runner.isExhausted()) {
-      lost = deliveries.dropFromTheEnd();
+  /** Tries to drop each message of a failing run once, which finds most that are not needed. */
+  static MessageDeliveryPruner firstRound(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
+    MessageDeliveryPruner pruner = new MessageDeliveryPruner(sample, runner);
+    pruner.dropGroups(message -> Stream.of(message.from(), message.to()));
+    pruner.dropGroups(message -> Stream.of(message.type()));
+    pruner.dropFromTheEnd();
+    return pruner;
+  }
+
+  /** Drops messages until each remaining one is needed. */
+  void finish() {
+    boolean dropped = true;
+    while (dropped && !runner.isExhausted()) {
+      dropped = dropFromTheEnd();
     }
-    return deliveries.lister;
+  }
+
+  /** Returns the steps that remain without the dropped messages. */
+  List<Step> steps() {
+    return lister.steps();
+  }
+
+  private <T> void dropGroups(Function<Message, Stream<T>> groups) {
+    for (T group : lister.deliveries().reversed().stream().flatMap(groups).distinct().toList()) {
+      List<Message> members =
+          lister.deliveries().stream()
+              .filter(message -> groups.apply(message).anyMatch(group::equals))
+              .toList();
+      if (members.size() > 2) {
+        tryDropping(members);
+      }
+    }
   }
 
   private boolean dropFromTheEnd() {
@@ -84,7 +117,7 @@ final class MessageDeliveryPruner {
     messages.forEach(message -> actions.add(message.fault(LOST + actions.size(), new Fate.Drop())));
     Optional<ScenarioWithResult> same =
         runner
-            .attempt(ScenarioEditor.withActions(smallest.scenario(), actions))
+            .attempt(ScenarioEditor.withActions(smallest.scenario(), actions), maxEvents)
             .filter(other -> withoutTimes(other).equals(violation));
     Optional<ViolationStepLister> shorter =
         same.map(other -> ViolationStepLister.of(other, runner))

@@ -7,6 +7,7 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.fault.FaultDescriptor;
+import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Durations;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -36,18 +37,51 @@ record ScenarioCostFunction(Scenario defaults) {
   private static final long LETTER = 1;
 
   long of(ScenarioWithResult sample) {
-    Scenario scenario = sample.scenario();
+    return ofSystem(sample.scenario())
+        + ofEntries(sample.scenario())
+        + (sample.failsInRecovery() ? LATE_VIOLATION : 0)
+        + EVENT * events(sample);
+  }
+
+  /**
+   * Returns the events that can be steps. The recovery phase of a stall has none, however long it
+   * is, so the messages and disk syncs of the fault phase are counted instead.
+   */
+  private static long events(ScenarioWithResult sample) {
+    RunResult result = sample.result();
+    return sample.violation().needsRecovery()
+        ? result.messages() + result.syncs()
+        : result.events();
+  }
+
+  /** Returns the most events with which the candidate costs less than the sample. */
+  long maxEvents(Scenario candidate, ScenarioWithResult sample) {
+    return maxEvents(ofSystem(candidate) + ofEntries(candidate), sample);
+  }
+
+  /** Like {@link #maxEvents}, for a candidate that may yet lose its faults and operations. */
+  long maxEventsAfterRemovals(Scenario candidate, ScenarioWithResult sample) {
+    return maxEvents(ofSystem(candidate), sample);
+  }
+
+  private long maxEvents(long points, ScenarioWithResult sample) {
+    long events = Math.floorDiv(of(sample) - points - 1, EVENT);
+    return events >= 0 && sample.violation().needsRecovery() ? Long.MAX_VALUE : events;
+  }
+
+  private long ofSystem(Scenario scenario) {
+    return servers(scenario.system().nodes().size())
+        + SERVER * scenario.system().spares().size()
+        + SETTING * scenario.system().upgrade().stream().count()
+        + settings(scenario);
+  }
+
+  private static long ofEntries(Scenario scenario) {
     return ScenarioEditor.actions(scenario).stream().mapToLong(ScenarioCostFunction::of).sum()
         + OPERATION * scenario.operations().size()
         + CLIENT * scenario.workload().map(WorkloadSettings::clients).orElse(0)
-        + servers(scenario.system().nodes().size())
-        + SERVER * scenario.system().spares().size()
-        + SETTING * scenario.system().upgrade().stream().count()
-        + settings(scenario)
         + DIGIT * digits(scenario)
-        + LETTER * letters(scenario)
-        + (sample.failsInRecovery() ? LATE_VIOLATION : 0)
-        + EVENT * sample.result().events();
+        + LETTER * letters(scenario);
   }
 
   private long settings(Scenario scenario) {

@@ -28,6 +28,11 @@ final class ScenarioEditor {
         .toList();
   }
 
+  /** Returns the number of faults and listed operations. */
+  static int entries(Scenario scenario) {
+    return scenario.faults().size() + scenario.operations().size();
+  }
+
   static Scenario withActions(Scenario scenario, List<FaultAction> actions) {
     return scenario.edited(
         draft -> draft.faults = actions.stream().<Fault>map(Fault.Once::new).toList());

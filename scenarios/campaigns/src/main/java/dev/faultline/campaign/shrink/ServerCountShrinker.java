@@ -35,6 +35,18 @@ final class ServerCountShrinker {
         .toList();
   }
 
+  /** Returns copies with only the first servers of the first tier, smallest first. */
+  static List<Scenario> withFirstServers(Scenario scenario) {
+    List<NodeId> servers = scenario.system().firstTier();
+    return fewer(servers.size()).stream()
+        .map(size -> {
+          SortedMap<NodeId, NodeId> names = new TreeMap<>();
+          servers.subList(0, size).forEach(server -> names.put(server, server));
+          return of(scenario, names, scenario.system().spares());
+        })
+        .toList();
+  }
+
   /** Keeps {@code size} random servers of the first tier, and renumbers them in random order. */
   static Scenario drawn(Scenario scenario, int size, KeyedRandom random) {
     List<NodeId> left = new ArrayList<>(scenario.system().firstTier());

@@ -51,6 +51,10 @@ final class SettingsShrinker {
         });
   }
 
+  Scenario withDefaultNetwork(Scenario scenario) {
+    return withNetwork(scenario, defaults.network());
+  }
+
   /** Resets the workload to the defaults, with just enough clients for the listed operations. */
   private Scenario withDefaultWorkload(Scenario scenario) {
     return scenario.edited(draft -> draft.workload = ScenarioEditor.clients(scenario, defaults));

@@ -8,9 +8,9 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -30,6 +30,21 @@ final class ShrinkCandidateRunner {
   /** The wall-clock time that the last phase of shrinking may take after an interruption. */
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+  /** The work of creating and checking a candidate, in events that take about as long. */
+  private static final long CANDIDATE_WORK = 100;
+
+  /** The work of setting up a run and building its result, in events that take about as long. */
+  private static final long RUN_WORK = 200;
+
+  /** Ends a run that has reached its event limit. */
+  private static final class EventLimitReached extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    EventLimitReached() {
+      super(null, null, false, false);
+    }
+  }
+
   private final Protocols protocols;
   private final FailureToPreserve failure;
   private final Predicate<Scenario> permitted;
@@ -41,8 +56,11 @@ final class ShrinkCandidateRunner {
   private final LongSupplier clock;
   private final long began;
 
-  /** The candidates rejected since the last accepted one, which are not rerun. Never iterated. */
-  private final Set<Scenario> rejected = new HashSet<>();
+  /**
+   * The candidates rejected since the last accepted one, which are not rerun, with their event
+   * limits. Never iterated.
+   */
+  private final Map<Scenario, Long> rejected = new HashMap<>();
 
   /** The run limit of the current phase of shrinking. */
   private long limit;
@@ -54,6 +72,7 @@ final class ShrinkCandidateRunner {
   private boolean strict;
 
   private long runs;
+  private long work;
   private boolean outOfTime;
   private boolean interrupted;
   private long interruptedAt;
@@ -117,8 +136,17 @@ final class ShrinkCandidateRunner {
    * is reached.
    */
   Optional<ScenarioWithResult> attempt(Scenario candidate) {
+    return attempt(candidate, Long.MAX_VALUE);
+  }
+
+  /**
+   * Like {@link #attempt(Scenario)}, but abandons the run after more than {@code maxEvents} events,
+   * and does not start it if that is negative.
+   */
+  Optional<ScenarioWithResult> attempt(Scenario candidate, long maxEvents) {
+    work += CANDIDATE_WORK;
     if (isExhausted()
-        || rejected.contains(candidate)
+        || maxEvents <= rejected.getOrDefault(candidate, -1L)
         || !isConsistent(candidate)
         || !isPermitted(candidate)) {
       return Optional.empty();
@@ -127,16 +155,31 @@ final class ShrinkCandidateRunner {
     progress.at(share());
     Optional<ScenarioWithResult> failed =
         simulation(candidate, Options.DEFAULT)
-            .map(Simulation::run)
+            .flatMap(simulation -> runWithin(simulation, maxEvents))
             .filter(result -> failure.isMetBy(result, candidate.system().nodes().size()))
             .filter(result -> !strict || isValid(candidate))
             .map(result -> new ScenarioWithResult(candidate, result));
     if (failed.isPresent()) {
       rejected.clear();
     } else {
-      rejected.add(candidate);
+      rejected.put(candidate, maxEvents);
     }
     return failed;
+  }
+
+  private Optional<RunResult> runWithin(Simulation simulation, long maxEvents) {
+    simulation.beforeEach(time -> {
+      if (simulation.events() > maxEvents) {
+        throw new EventLimitReached();
+      }
+    });
+    try {
+      return Optional.of(simulation.run());
+    } catch (EventLimitReached reached) {
+      return Optional.empty();
+    } finally {
+      work += RUN_WORK + simulation.events();
+    }
   }
 
   /** Saves the runs of candidates that passes often propose and that can never be valid. */
@@ -166,7 +209,7 @@ final class ShrinkCandidateRunner {
 
   /** Runs a scenario with the given options, without counting it against the limits. */
   RunResult run(Scenario scenario, Options options) {
-    return simulation(scenario, options).orElseThrow().run();
+    return runWithin(simulation(scenario, options).orElseThrow(), Long.MAX_VALUE).orElseThrow();
   }
 
   /** Returns the used share of the run limit or the CPU time limit, whichever is greater. */
@@ -212,6 +255,19 @@ final class ShrinkCandidateRunner {
 
   long runs() {
     return runs;
+  }
+
+  /**
+   * Returns the work so far: the simulated events, plus a constant for each candidate and run. It
+   * is roughly proportional to CPU time, but the same on every machine.
+   */
+  long work() {
+    return work;
+  }
+
+  /** Returns the work of one attempt that runs as long as the sample. */
+  static long workOf(ScenarioWithResult sample) {
+    return CANDIDATE_WORK + RUN_WORK + sample.result().events();
   }
 
   Protocols protocols() {

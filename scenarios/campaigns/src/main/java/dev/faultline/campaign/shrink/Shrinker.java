@@ -5,6 +5,7 @@ import dev.faultline.check.ConsistencyModel;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.execution.Vigil;
+import dev.faultline.random.KeyedRandom;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -20,6 +21,7 @@ import dev.faultline.values.Hash;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
@@ -30,26 +32,13 @@ import java.util.stream.LongStream;
  * <p>The result depends only on the scenario and the run limit, unless the time runs out.
  */
 public final class Shrinker {
-  /** The cost at or below which thorough searches are skipped: a short run, one or two lines. */
-  static final long TARGET_COST = 400;
+  /** The most variations that are tried to reproduce a failure that no longer occurs. */
+  private static final long REPRODUCTION_TRIALS = 2_000;
 
-  /**
-   * The approximate maximum number of chunks into which the lists of faults and operations are
-   * split in early shrinking. Runs are still long then, so single items are removed only after
-   * other passes have shortened the run.
-   */
-  private static final int COARSE_CHUNKS = 32;
+  /** The seeds that are tried instead, if the scenario has a generated load. */
+  private static final long REPRODUCTION_SEEDS = 60;
 
-  private static final int FEW_CHUNKS = 4;
-
-  private static final long SEEDS = 60;
-
-  /** The cost above which a result counts as a poor local minimum, and shrinking restarts. */
-  private static final long RESTART_COST = 900;
-
-  private static final int SEARCHES = 3;
-
-  /** The gap between the trial numbers of two searches, so that they never repeat each other. */
+  /** The gap between the seeds of two searches for one failure. */
   private static final long TRIAL_OFFSET = 1_000_000;
 
   private final Protocols protocols;
@@ -127,10 +116,11 @@ public final class Shrinker {
           ShrinkCandidateRunner runner = runner(known, scenario, progress);
           Optional<ScenarioWithResult> failing =
               underLoad
-                  ? underOtherSeeds(sample.scenario()).stream()
+                  ? LongStream.rangeClosed(1, REPRODUCTION_SEEDS)
+                      .mapToObj(sample.scenario()::withSeed)
                       .flatMap(other -> runner.attempt(other).stream())
                       .findFirst()
-                  : redraw(scenario).again(sample, runner);
+                  : failingVariation(sample, runner);
           return failing.map(again -> shrink(again, known, runner, trial));
         });
   }
@@ -201,10 +191,19 @@ public final class Shrinker {
         .isPresent();
   }
 
-  private RandomVariationPass redraw(Scenario scenario) {
-    Scenario defaults = new ScenarioWriter(protocols).defaults(scenario);
-    return new RandomVariationPass(
-        new SettingsShrinker(defaults), new ScenarioCostFunction(defaults), 0);
+  /** Searches for the failure in variations of a scenario that no longer fails. */
+  private Optional<ScenarioWithResult> failingVariation(
+      ScenarioWithResult sample, ShrinkCandidateRunner runner) {
+    Scenario defaults = new ScenarioWriter(protocols).defaults(sample.scenario());
+    Function<KeyedRandom, Scenario> variations =
+        new VariationGenerator(new SettingsShrinker(defaults))
+            .from(sample, RunTrace.of(sample, runner), runner);
+    return LongStream.range(0, REPRODUCTION_TRIALS)
+        .mapToObj(
+            trial -> variations.apply(new KeyedRandom(Hash.combine(Hash.of("redraw"), trial))))
+        .flatMap(candidate -> runner.attempt(candidate).stream())
+        .flatMap(failed -> ExplicitScenarioBuilder.makeExplicit(failed, runner).stream())
+        .findFirst();
   }
 
   private Minimal shrink(
@@ -230,7 +229,8 @@ public final class Shrinker {
     }
     ScenarioWithResult smallest =
         first
-            .map(start -> search(start, writer.defaults(start.scenario()), runner, trial))
+            .map(start ->
+                ShrinkPipeline.of(start.scenario(), protocols, trial).shrink(start, runner))
             .orElse(failing);
     Minimal.End searched = runner.end();
     runner.finish();
@@ -268,92 +268,6 @@ public final class Shrinker {
   }
 
   /**
-   * Runs the shrinking passes, and returns the smallest result. While that is still large, it
-   * starts over a few times, because other random choices may escape the local minimum.
-   */
-  private static ScenarioWithResult search(
-      ScenarioWithResult start, Scenario defaults, ShrinkCandidateRunner runner, long trial) {
-    ScenarioCostFunction cost = new ScenarioCostFunction(defaults);
-    if (ShrinkRestrictionsPlugin.isCoarse(start.scenario(), runner.protocols())) {
-      return coarsePasses(cost).shrink(start, runner);
-    }
-    ScenarioWithResult smallest =
-        passes(defaults, runner.protocols(), cost, trial).shrink(start, runner);
-    for (int i = 1;
-        i < SEARCHES && cost.of(smallest) > RESTART_COST && !runner.isExhausted();
-        i++) {
-      ScenarioWithResult other =
-          passes(defaults, runner.protocols(), cost, trial + i * TRIAL_OFFSET)
-              .shrink(start, runner);
-      smallest = cost.of(other) < cost.of(smallest) ? other : smallest;
-    }
-    return smallest;
-  }
-
-  /**
-   * Builds the sequence of shrinking passes. A brief search from scratch comes early. The thorough
-   * one comes last, because it is expensive while runs are long.
-   */
-  private static ShrinkPass passes(
-      Scenario defaults, Protocols protocols, ScenarioCostFunction cost, long trial) {
-    SettingsShrinker settings = new SettingsShrinker(defaults);
-    ShrinkPass fewer = fewer(Integer.MAX_VALUE);
-    ShrinkPass plainer = new GreedyShrinkPass(settings::simpler, cost);
-    ShrinkPass narrower =
-        new FirstFailingCandidatePass(
-            scenario -> ServerCountShrinker.fewerInOtherTiers(scenario, protocols));
-    ShrinkPass rough =
-        FixedPointPass.of(
-            fewer(COARSE_CHUNKS),
-            new GreedyShrinkPass(TimestampRoundingPass::shorter, cost),
-            plainer,
-            new RandomVariationPass(settings, cost, trial));
-    ShrinkPass structure =
-        FixedPointPass.of(
-            rough,
-            fewer,
-            new ExplicitMessageFaultsPass(defaults, FixedPointPass.of(fewer, plainer), cost),
-            new GreedyShrinkPass(FaultWeakener::neighbours, cost),
-            new GreedyShrinkPass(ServerCountShrinker::withoutIdle, cost),
-            narrower,
-            new GreedyShrinkPass(
-                scenario -> OperationSimplifier.simpler(scenario, protocols), cost),
-            new GreedyShrinkPass(TimestampRoundingPass::shorterFaults, cost),
-            new GreedyShrinkPass(TimestampRoundingPass::sooner, cost),
-            new GreedyShrinkPass(TimestampRoundingPass::later, cost));
-    ShrinkPass thorough =
-        FixedPointPass.of(
-            structure,
-            new GreedyShrinkPass(TimestampRoundingPass::rounder, cost),
-            new GreedyShrinkPass(Shrinker::underOtherSeeds, cost),
-            SearchFromScratchPass.thorough(settings, cost, TARGET_COST, trial));
-    ShrinkPass brief = SearchFromScratchPass.brief(settings, cost, trial);
-    return (sample, runner) ->
-        thorough.shrink(runner.apply(brief, narrower.shrink(sample, runner)), runner);
-  }
-
-  /** Returns the passes that gain most from each run. */
-  private static ShrinkPass coarsePasses(ScenarioCostFunction cost) {
-    return FixedPointPass.of(
-        new ChunkRemovalPass<>(ScenarioEditor::actions, ScenarioEditor::withActions, COARSE_CHUNKS),
-        fewer(FEW_CHUNKS),
-        fewer(Integer.MAX_VALUE),
-        new GreedyShrinkPass(FaultWeakener::neighbours, cost));
-  }
-
-  /** Returns a pass that removes unnecessary faults and operations. */
-  private static ShrinkPass fewer(int pieces) {
-    return FixedPointPass.of(
-        new ChunkRemovalPass<>(ScenarioEditor::actions, ScenarioEditor::withActions, pieces),
-        new ChunkRemovalPass<>(Scenario::operations, ScenarioEditor::withOperations, pieces));
-  }
-
-  /** Returns the scenario under other seeds, some of which need fewer events. */
-  private static List<Scenario> underOtherSeeds(Scenario scenario) {
-    return LongStream.rangeClosed(1, SEEDS).mapToObj(scenario::withSeed).toList();
-  }
-
-  /**
    * Builds the result of shrinking: lists the required steps of the smallest scenario, and adds its
    * {@code found} section.
    *
@@ -365,13 +279,11 @@ public final class Shrinker {
       ScenarioWithResult smallest,
       Minimal.End searched,
       ShrinkCandidateRunner runner) {
-    boolean isCoarse = ShrinkRestrictionsPlugin.isCoarse(smallest.scenario(), protocols);
-    FailureWithRequiredSteps traced =
-        isCoarse
+    FailureWithRequiredSteps best =
+        ShrinkRestrictionsPlugin.isCoarse(smallest.scenario(), protocols)
             ? FailureWithRequiredSteps.withoutMessages(smallest, runner)
-            : FailureWithRequiredSteps.of(smallest, runner);
-    Minimal.End end = searched == Minimal.End.SMALLEST ? runner.end() : searched;
-    FailureWithRequiredSteps best = isCoarse ? traced : traced.underBestSeed(runner);
+            : FailureWithRequiredSteps.underBestSeed(smallest, runner);
+    Minimal.End end = searched == Minimal.End.SMALLEST ? best.end() : searched;
     List<String> witness = new FailureWitnessBuilder(best.sample(), runner).words();
     Found found = new Found(best.sample().violation().check(), version, witness);
     Scenario marked = best.sample().scenario().edited(draft -> draft.found = Optional.of(found));

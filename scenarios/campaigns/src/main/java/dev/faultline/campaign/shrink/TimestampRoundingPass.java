@@ -57,15 +57,24 @@ final class TimestampRoundingPass {
     return sooner;
   }
 
-  /** Returns copies in which one operation starts later, as an early one may have no effect. */
+  /**
+   * Returns copies in which everything, or one operation, starts later. An early operation may have
+   * no effect, or be retried until the system has started.
+   */
   static List<Scenario> later(Scenario scenario) {
-    return withOperationsAt(
-        scenario,
-        at ->
-            GRANULARITIES.stream()
-                .filter(by -> by >= FINEST_DELAY)
-                .map(by -> at.plusNanos(by))
-                .filter(time -> time.compareTo(scenario.duration()) < 0));
+    List<Long> delays = GRANULARITIES.stream().filter(by -> by >= FINEST_DELAY).toList();
+    List<Scenario> later = new ArrayList<>();
+    if (!scenario.operations().isEmpty()) {
+      delays.forEach(by -> later.add(ScenarioEditor.moved(scenario, time -> time + by)));
+    }
+    later.addAll(
+        withOperationsAt(
+            scenario,
+            at ->
+                delays.stream()
+                    .map(at::plusNanos)
+                    .filter(time -> time.compareTo(scenario.duration()) < 0)));
+    return later;
   }
 
   /** Returns copies in which one fault is shorter, for each fault the shortest first. */

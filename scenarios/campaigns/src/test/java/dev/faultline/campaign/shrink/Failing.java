@@ -1,5 +1,8 @@
 package dev.faultline.campaign.shrink;
 
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.execution.Progress;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -9,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Scenarios that fail, and a shrinker for them. */
 final class Failing {
@@ -38,6 +42,24 @@ final class Failing {
 
   private static Scenario load(Path file) {
     return new ScenarioLoader(PROTOCOLS).load(file, List.of());
+  }
+
+  static ScenarioWithResult run(Scenario scenario) {
+    return new ScenarioWithResult(scenario, new SeedRunner(PROTOCOLS).run(scenario).result());
+  }
+
+  /** A runner for the sample's failure, to which every permitted candidate is valid. */
+  static ShrinkCandidateRunner runner(ScenarioWithResult sample, Predicate<Scenario> permitted) {
+    return new ShrinkCandidateRunner(
+        PROTOCOLS,
+        FailureToPreserve.of(sample.result()).orElseThrow(),
+        permitted,
+        candidate -> true,
+        EFFORT,
+        Progress.NONE,
+        SimulationStartListener.NONE,
+        () -> false,
+        CpuTimeClock::ofThread);
   }
 
   static Minimal shrink(Scenario scenario) {

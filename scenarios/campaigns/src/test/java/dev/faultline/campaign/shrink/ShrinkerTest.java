@@ -68,7 +68,7 @@ class ShrinkerTest {
     Minimal minimal = Failing.shrink(Failing.library("raft/flaw-r13-match-set-back"));
 
     assertThat(minimal.end()).isEqualTo(Minimal.End.SMALLEST);
-    assertThat(minimal.runs()).isLessThan(5_000);
+    assertThat(minimal.runs()).isLessThan(2_500);
   }
 
   @Test

@@ -11,29 +11,21 @@ import dev.faultline.random.KeyedRandom;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Healing;
-import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.PlannedOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Searches for the same failure from scratch, in a small system with default settings and simple
- * faults. Many of the faults are triggered by facts that the failing run also reported. A bug that
- * reproduces there is the easiest to understand. The search starts with few faults and then tries
- * many, most of which later passes can remove.
+ * Draws scenarios from scratch: a small system with default settings and simple faults. Many of the
+ * faults are triggered by facts that the failing run also reported. A bug that reproduces there is
+ * the easiest to understand.
  */
-final class SearchFromScratchPass implements ShrinkPass {
-  private static final long RANDOM_KEY = Hash.of("afresh");
-  private static final long MIN_TRIALS = 2_000;
-  private static final long MAX_TRIALS = 10_000;
-
-  /** The number of scenarios that the brief search tries; enough for an easily reproduced bug. */
-  private static final long BRIEF_TRIALS = 300;
-
+final class SmallScenarioGenerator implements RandomCandidateGenerator {
   private static final int SEEDS = 1_000;
   private static final List<Integer> SIZES = List.of(3, 3, 3, 3, 5, 5, 4, 2, 1);
   private static final Activity QUIET =
@@ -65,68 +57,24 @@ final class SearchFromScratchPass implements ShrinkPass {
   }
 
   private final ShrinkCandidateSettingsGenerator environments;
-  private final ScenarioCostFunction cost;
-  private final long enough;
-  private final boolean brief;
-  private long trial;
 
-  private SearchFromScratchPass(
-      SettingsShrinker settings,
-      ScenarioCostFunction cost,
-      long enough,
-      boolean brief,
-      long trial) {
+  SmallScenarioGenerator(SettingsShrinker settings) {
     this.environments = new ShrinkCandidateSettingsGenerator(settings);
-    this.cost = cost;
-    this.enough = enough;
-    this.brief = brief;
-    this.trial = trial;
-  }
-
-  /**
-   * Creates a pass that tries thousands of scenarios, other than those of {@link #brief}.
-   *
-   * @param enough the cost at or below which a failing scenario is left unchanged
-   * @param trial the number of the first trial, which seeds the random draws
-   */
-  static SearchFromScratchPass thorough(
-      SettingsShrinker settings, ScenarioCostFunction cost, long enough, long trial) {
-    return new SearchFromScratchPass(settings, cost, enough, false, trial + BRIEF_TRIALS);
-  }
-
-  /**
-   * Creates a pass that tries a few hundred scenarios, which is cheap at any stage of shrinking.
-   */
-  static SearchFromScratchPass brief(
-      SettingsShrinker settings, ScenarioCostFunction cost, long trial) {
-    return new SearchFromScratchPass(settings, cost, 0, true, trial);
   }
 
   @Override
-  public ScenarioWithResult shrink(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
-    long points = cost.of(sample);
-    if (points <= enough) {
-      return sample;
-    }
-    Vocabulary vocabulary = Vocabulary.of(RunTrace.of(sample, runner));
+  public Function<KeyedRandom, Scenario> from(
+      ScenarioWithResult sample, RunTrace trace, ShrinkCandidateRunner runner) {
+    Vocabulary vocabulary = Vocabulary.of(trace);
     Optional<Service> service = runner.protocols().service(sample.scenario());
-    long trials = brief ? BRIEF_TRIALS : Math.min(MAX_TRIALS, MIN_TRIALS + points);
-    for (long i = 0; i < trials && !runner.isExhausted(); i++) {
-      KeyedRandom random = new KeyedRandom(Hash.combine(RANDOM_KEY, trial++));
-      Activity activity = i < trials / 3 ? QUIET : BUSY;
-      Scenario candidate =
-          candidate(
-              sample.scenario(), service, vocabulary, activity, runner.needsRecovery(), random);
-      Optional<ScenarioWithResult> found =
-          runner
-              .attempt(candidate)
-              .flatMap(other -> ExplicitScenarioBuilder.makeExplicit(other, runner))
-              .filter(other -> cost.of(other) < points);
-      if (found.isPresent()) {
-        return found.get();
-      }
-    }
-    return sample;
+    return random ->
+        candidate(
+            sample.scenario(),
+            service,
+            vocabulary,
+            random.nextBoolean() ? QUIET : BUSY,
+            runner.needsRecovery(),
+            random);
   }
 
   /** The kinds of facts and messages that occurred in the failing run. */

@@ -6,38 +6,24 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.random.KeyedRandom;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Healing;
-import dev.faultline.values.Hash;
 import dev.faultline.workload.PlannedOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
- * Searches for the same failure in random variations that are easier to read: with other seeds,
- * default settings, earlier times, or faults triggered by facts. A variation that fails is
- * converted back to explicit faults and operations.
+ * Draws variations of a failing scenario that are easier to read: with other seeds, fewer servers,
+ * default settings, earlier times, or faults triggered by facts.
  */
-final class RandomVariationPass implements ShrinkPass {
-  private static final long RANDOM_KEY = Hash.of("redraw");
-
-  /** The variations that are tried after each significant gain. A higher cost adds more. */
-  private static final long MIN_TRIALS = 1_500;
-
-  /** The variations per call once shrinking has stopped gaining, or the scenario is small. */
-  private static final long BRIEF_TRIALS = 150;
-
-  /** A gain is significant if it lowers the cost below this share of its value at the last one. */
-  private static final double SIGNIFICANT_GAIN = 0.8;
-
+final class VariationGenerator implements RandomCandidateGenerator {
   private static final long LATEST_BEGIN = Duration.ofMillis(600).toNanos();
   private static final long SHORTEST_GAP = Duration.ofMillis(10).toNanos();
   private static final long LONGEST_GAP = Duration.ofMillis(600).toNanos();
   private static final long LONGEST_TAIL = Duration.ofSeconds(1).toNanos();
   private static final long SLACK = Duration.ofMillis(400).toNanos();
-  private static final long MAX_TRIALS = 2000;
   private static final int SMALL_SUBSET = 3;
   private static final int SEEDS = 1_000;
   private static final List<Double> KEEP_PROBABILITIES = List.of(1.0, 1.0, 1.0, 0.7, 0.4, 0.0, 0.0);
@@ -45,51 +31,16 @@ final class RandomVariationPass implements ShrinkPass {
   private static final List<Double> TIME_SCALES = List.of(1.0, 1.0, 1.0, 0.5, 2.0, 5.0);
 
   private final ShrinkCandidateSettingsGenerator environments;
-  private final ScenarioCostFunction cost;
-  private long trial;
-  private long costAtLastGain = Long.MAX_VALUE;
-  private long trialAtLastGain;
 
-  /** Creates the pass; {@code trial} numbers the first variation and seeds its random draws. */
-  RandomVariationPass(SettingsShrinker settings, ScenarioCostFunction cost, long trial) {
+  VariationGenerator(SettingsShrinker settings) {
     this.environments = new ShrinkCandidateSettingsGenerator(settings);
-    this.cost = cost;
-    this.trial = trial;
   }
 
   @Override
-  public ScenarioWithResult shrink(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
-    long points = cost.of(sample);
-    if (points < SIGNIFICANT_GAIN * costAtLastGain) {
-      costAtLastGain = points;
-      trialAtLastGain = trial;
-    }
-    long allowed =
-        points <= Shrinker.TARGET_COST ? 0 : Math.min(MAX_TRIALS, MIN_TRIALS + points / 2);
-    long trials = Math.max(BRIEF_TRIALS, allowed - (trial - trialAtLastGain));
-    return find(sample, trials, points, runner).orElse(sample);
-  }
-
-  /** Searches for the failure in variations of a scenario that no longer fails. */
-  Optional<ScenarioWithResult> again(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
-    return find(sample, MAX_TRIALS, Long.MAX_VALUE, runner);
-  }
-
-  private Optional<ScenarioWithResult> find(
-      ScenarioWithResult sample, long trials, long points, ShrinkCandidateRunner runner) {
-    FaultTriggerRewriter anchors = new FaultTriggerRewriter(RunTrace.of(sample, runner));
-    for (long i = 0; i < trials && !runner.isExhausted(); i++) {
-      KeyedRandom random = new KeyedRandom(Hash.combine(RANDOM_KEY, trial++));
-      Optional<ScenarioWithResult> found =
-          runner
-              .attempt(candidate(sample, anchors, runner.needsRecovery(), random))
-              .flatMap(other -> ExplicitScenarioBuilder.makeExplicit(other, runner))
-              .filter(other -> cost.of(other) < points);
-      if (found.isPresent()) {
-        return found;
-      }
-    }
-    return Optional.empty();
+  public Function<KeyedRandom, Scenario> from(
+      ScenarioWithResult sample, RunTrace trace, ShrinkCandidateRunner runner) {
+    FaultTriggerRewriter anchors = new FaultTriggerRewriter(trace);
+    return random -> candidate(sample, anchors, runner.needsRecovery(), random);
   }
 
   private Scenario candidate(

@@ -1,0 +1,73 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Cut;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.Target;
+import dev.faultline.random.KeyedRandom;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Draws candidates with one simplification and another seed. If a failure depends on chance, such
+ * as on random loss, a simplification that loses it under one seed often keeps it under another.
+ */
+record ReseededCandidateGenerator(SettingsShrinker settings) implements RandomCandidateGenerator {
+  private static final int SEEDS = 1_000;
+
+  @Override
+  public Function<KeyedRandom, Scenario> from(
+      ScenarioWithResult sample, RunTrace trace, ShrinkCandidateRunner runner) {
+    Scenario scenario = sample.scenario();
+    List<Function<KeyedRandom, Scenario>> changes = new ArrayList<>();
+    changes.add(random -> scenario);
+    for (List<Scenario> simpler :
+        List.of(
+            settings.simpler(scenario),
+            ServerCountShrinker.withFirstServers(scenario),
+            TimestampRoundingPass.sooner(scenario))) {
+      if (!simpler.isEmpty()) {
+        changes.add(random -> RandomShrinkChoices.of(simpler, random));
+      }
+    }
+    List<RunTrace.Message> lost =
+        trace.messages().stream()
+            .filter(message -> message.arrivals().isEmpty() && !message.from().equals(message.to()))
+            .filter(message -> message.time() < scenario.duration().toNanos())
+            .toList();
+    Scenario reliable = settings.withDefaultNetwork(scenario);
+    if (!lost.isEmpty() && !reliable.equals(scenario)) {
+      changes.add(random -> isolating(reliable, RandomShrinkChoices.of(lost, random), random));
+    }
+    return random ->
+        RandomShrinkChoices.of(changes, random)
+            .apply(random)
+            .edited(draft -> {
+              draft.seed = 1L + random.nextInt(SEEDS);
+              // A shrunk run ends right after its violation, which another seed may delay.
+              draft.duration = draft.duration.plus(draft.duration.dividedBy(4));
+            });
+  }
+
+  /** Isolates the sender or receiver of a lost message, which can replace a burst of losses. */
+  private static Scenario isolating(Scenario scenario, RunTrace.Message lost, KeyedRandom random) {
+    NodeId node = random.nextBoolean() ? lost.from() : lost.to();
+    long left = scenario.duration().toNanos() - lost.time();
+    FaultAction isolation =
+        new FaultAction(
+            "isolation-" + random.nextInt(Integer.MAX_VALUE),
+            new Anchor.At(Duration.ofNanos(lost.time())),
+            Optional.of(Duration.ofNanos(1 + random.nextLong(left))),
+            new Effect.Partition(new Cut.Isolate(new Target.Named(List.of(node)))));
+    return ScenarioEditor.withActions(
+        scenario,
+        Stream.concat(ScenarioEditor.actions(scenario).stream(), Stream.of(isolation)).toList());
+  }
+}

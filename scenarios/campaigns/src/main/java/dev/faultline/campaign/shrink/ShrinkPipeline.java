@@ -1,0 +1,199 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.values.Hash;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/**
+ * The order of the passes for a scenario with explicit faults and operations. Those that gain most
+ * from each run come first, so that the expensive ones work on short runs.
+ */
+final class ShrinkPipeline {
+  /**
+   * The approximate maximum number of chunks into which the lists of faults and operations are
+   * split in early shrinking. Runs are still long then, so single items are removed only after
+   * other passes have shortened the run.
+   */
+  private static final int COARSE_CHUNKS = 32;
+
+  private static final int FEW_CHUNKS = 4;
+
+  /** The cost above which a result counts as a poor local minimum. */
+  private static final long RESTART_COST = 1_400;
+
+  /** Removing entries from a run with more events takes longer than a search from scratch. */
+  private static final long LONG_RUN_EVENTS = 5_000;
+
+  /** A search from scratch may take as long as this many runs of the scenario. */
+  private static final long SCRATCH_SEARCH_RUNS = 40;
+
+  /** The runs of the brief random search for each fault and operation. */
+  private static final long BRIEF_SEARCH_RUNS = 15;
+
+  /**
+   * The work of the last random search for each point of cost: a large scenario has more to gain.
+   */
+  private static final long SEARCH_WORK_PER_POINT = 150;
+
+  /** The most work of a search without a significant gain, and before the last attempt starts. */
+  private static final long MAX_SEARCH_WORK = 1_500_000;
+
+  private final Protocols protocols;
+  private final Scenario defaults;
+  private final ScenarioCostFunction cost;
+  private final SettingsShrinker settings;
+  private final long seed;
+
+  private ShrinkPipeline(Scenario failing, Protocols protocols, long seed) {
+    this.protocols = protocols;
+    this.defaults = new ScenarioWriter(protocols).defaults(failing);
+    this.cost = new ScenarioCostFunction(defaults);
+    this.settings = new SettingsShrinker(defaults);
+    this.seed = seed;
+  }
+
+  /** Returns the passes for a failing scenario; {@code seed} determines their random draws. */
+  static ShrinkPass of(Scenario failing, Protocols protocols, long seed) {
+    ShrinkPipeline pipeline = new ShrinkPipeline(failing, protocols, seed);
+    return ShrinkRestrictionsPlugin.isCoarse(failing, protocols)
+        ? pipeline.coarse()
+        : pipeline.thorough();
+  }
+
+  /** Returns only the passes that gain most from each run. */
+  private ShrinkPass coarse() {
+    return FixedPointPass.of(
+        new ChunkRemovalPass<>(ScenarioEditor::actions, ScenarioEditor::withActions, COARSE_CHUNKS),
+        ChunkRemovalPass.ofFaultsAndOperations(FEW_CHUNKS),
+        ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE),
+        greedy(FaultWeakener::neighbours));
+  }
+
+  private ShrinkPass thorough() {
+    ShrinkPass searching =
+        FixedPointPass.of(structure("last"), search("long", mixed(), this::longWork));
+    return inOrder(
+        narrower(),
+        this::bestOfAttempts,
+        searching,
+        explicitMessageFaults(),
+        searching,
+        greedy(TimestampRoundingPass::rounder));
+  }
+
+  /**
+   * Reduces the scenario, and starts over with another first pass while the result is large. The
+   * first reductions decide which local minimum is reached, and a new attempt leaves a poor one
+   * more often than a longer search does.
+   */
+  private ScenarioWithResult bestOfAttempts(
+      ScenarioWithResult start, ShrinkCandidateRunner runner) {
+    ShrinkPass simplerSystem = new SimplerSystemPass(settings);
+    ShrinkPass fromScratch =
+        search(
+            "from scratch",
+            List.of(new SmallScenarioGenerator(settings)),
+            ShrinkPipeline::scratchWork);
+    ShrinkPass none = inOrder();
+    List<ShrinkPass> firstPasses =
+        start.result().events() < LONG_RUN_EVENTS
+            ? List.of(simplerSystem, none, fromScratch)
+            : List.of(inOrder(fromScratch, simplerSystem), none);
+    ScenarioWithResult best = attempt(firstPasses.getFirst(), 0).shrink(start, runner);
+    for (int i = 1;
+        i < firstPasses.size() && cost.of(best) > RESTART_COST && runner.work() < MAX_SEARCH_WORK;
+        i++) {
+      ScenarioWithResult other = attempt(firstPasses.get(i), i).shrink(start, runner);
+      best = cost.of(other) < cost.of(best) ? other : best;
+    }
+    return best;
+  }
+
+  private ShrinkPass attempt(ShrinkPass first, int number) {
+    return inOrder(
+        first,
+        structure("attempt " + number),
+        explicitMessageFaults(),
+        greedy(TimestampRoundingPass::rounder),
+        rough());
+  }
+
+  /** Removes what it can, and then simplifies and moves the rest. */
+  private ShrinkPass structure(String name) {
+    return FixedPointPass.of(
+        FixedPointPass.of(rough(), search(name, mixed(), this::briefWork)),
+        ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE),
+        greedy(FaultWeakener::neighbours),
+        greedy(ServerCountShrinker::withoutIdle),
+        narrower(),
+        greedy(scenario -> OperationSimplifier.simpler(scenario, protocols)),
+        greedy(TimestampRoundingPass::shorterFaults),
+        greedy(TimestampRoundingPass::sooner),
+        greedy(TimestampRoundingPass::later));
+  }
+
+  private ShrinkPass rough() {
+    return FixedPointPass.of(
+        ChunkRemovalPass.ofFaultsAndOperations(COARSE_CHUNKS),
+        greedy(TimestampRoundingPass::shorter),
+        greedy(ServerCountShrinker::withFirstServers),
+        greedy(settings::simpler));
+  }
+
+  private ShrinkPass narrower() {
+    return new FirstFailingCandidatePass(
+        scenario -> ServerCountShrinker.fewerInOtherTiers(scenario, protocols));
+  }
+
+  private ShrinkPass explicitMessageFaults() {
+    ShrinkPass fewer = ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE);
+    return new ExplicitMessageFaultsPass(
+        defaults, FixedPointPass.of(fewer, greedy(settings::simpler)), cost);
+  }
+
+  private List<RandomCandidateGenerator> mixed() {
+    RandomCandidateGenerator reseeded = new ReseededCandidateGenerator(settings);
+    RandomCandidateGenerator varied = new VariationGenerator(settings);
+    return List.of(reseeded, varied, reseeded, varied, new SmallScenarioGenerator(settings));
+  }
+
+  private static ShrinkPass inOrder(ShrinkPass... passes) {
+    return (sample, runner) -> {
+      ScenarioWithResult smallest = sample;
+      for (int i = 0; i < passes.length && !runner.isExhausted(); i++) {
+        smallest = runner.apply(passes[i], smallest);
+      }
+      return smallest;
+    };
+  }
+
+  private ShrinkPass greedy(Function<Scenario, List<Scenario>> neighbours) {
+    return new GreedyShrinkPass(neighbours, cost);
+  }
+
+  /** Creates a random search, whose draws differ from those of a search with another name. */
+  private ShrinkPass search(
+      String name,
+      List<RandomCandidateGenerator> generators,
+      ToLongFunction<ScenarioWithResult> budget) {
+    return new RandomSearchPass(generators, cost, budget, Hash.combine(Hash.of(name), seed));
+  }
+
+  private static long scratchWork(ScenarioWithResult sample) {
+    return Math.min(MAX_SEARCH_WORK, SCRATCH_SEARCH_RUNS * ShrinkCandidateRunner.workOf(sample));
+  }
+
+  /** Grows with the faults and operations, as does the work of the passes that it can save. */
+  private long briefWork(ScenarioWithResult sample) {
+    long runs = BRIEF_SEARCH_RUNS * (2 + ScenarioEditor.entries(sample.scenario()));
+    return Math.min(longWork(sample) / 2, runs * ShrinkCandidateRunner.workOf(sample));
+  }
+
+  private long longWork(ScenarioWithResult sample) {
+    return Math.min(MAX_SEARCH_WORK, SEARCH_WORK_PER_POINT * cost.of(sample));
+  }
+}
