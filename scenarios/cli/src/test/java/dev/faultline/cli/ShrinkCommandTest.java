@@ -41,7 +41,7 @@ class ShrinkCommandTest {
     assertThat(answer.out())
         .startsWith("raft/match-grows\n  in term 1, leader n")
         .containsPattern("before +1 fault · 24 operations · 3 servers · fails at 0.249 s")
-        .containsPattern("after +0 faults · 1 operation · 3 servers · fails at 0\\.[0-9]+ s")
+        .containsPattern("after +0 faults · 2 operations · 2 servers · fails at 0\\.[0-9]+ s")
         .containsPattern("steps +(1[0-9]|2[0-2]) are required")
         .contains("./faultline replay " + file)
         .doesNotContain("cut short");

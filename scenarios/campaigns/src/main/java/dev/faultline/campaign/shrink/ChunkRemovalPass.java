@@ -58,7 +58,7 @@ record ChunkRemovalPass<T>(
     return smallest;
   }
 
-  private static <T> List<T> without(List<T> items, int from, int count) {
+  static <T> List<T> without(List<T> items, int from, int count) {
     List<T> left = new ArrayList<>(items);
     left.subList(from, Math.min(items.size(), from + count)).clear();
     return left;

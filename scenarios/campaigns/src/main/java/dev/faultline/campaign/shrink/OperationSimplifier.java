@@ -102,7 +102,12 @@ final class OperationSimplifier {
       merged.put(client, NodeId.of("c1"));
       fewer.add(withClients(scenario, merged));
     }
-    return fewer.stream();
+    return fewer.stream().flatMap(each -> Stream.of(withoutIdleClients(each), each).distinct());
+  }
+
+  /** Removes the clients after the last one that has an operation, which lowers the cost. */
+  private static Scenario withoutIdleClients(Scenario scenario) {
+    return scenario.edited(draft -> draft.workload = ScenarioEditor.clients(scenario, scenario));
   }
 
   /** Renames clients, both in operations and in the targets of faults. */

@@ -6,6 +6,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.Target;
 import dev.faultline.random.KeyedRandom;
+import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -22,17 +24,16 @@ import java.util.stream.Stream;
 record ReseededCandidateGenerator(SettingsShrinker settings) implements RandomCandidateGenerator {
   private static final int SEEDS = 1_000;
 
+  /** With more entries, changing one gains little, and listing all changes takes much memory. */
+  private static final int MAX_ENTRIES = 50;
+
   @Override
   public Function<KeyedRandom, Scenario> from(
       ScenarioWithResult sample, RunTrace trace, ShrinkCandidateRunner runner) {
     Scenario scenario = sample.scenario();
     List<Function<KeyedRandom, Scenario>> changes = new ArrayList<>();
     changes.add(random -> scenario);
-    for (List<Scenario> simpler :
-        List.of(
-            settings.simpler(scenario),
-            ServerCountShrinker.withFirstServers(scenario),
-            TimestampRoundingPass.sooner(scenario))) {
+    for (List<Scenario> simpler : simplifications(scenario, runner.protocols())) {
       if (!simpler.isEmpty()) {
         changes.add(random -> RandomShrinkChoices.of(simpler, random));
       }
@@ -54,6 +55,31 @@ record ReseededCandidateGenerator(SettingsShrinker settings) implements RandomCa
               // A shrunk run ends right after its violation, which another seed may delay.
               draft.duration = draft.duration.plus(draft.duration.dividedBy(4));
             });
+  }
+
+  private List<List<Scenario>> simplifications(Scenario scenario, Protocols protocols) {
+    if (ScenarioEditor.entries(scenario) > MAX_ENTRIES) {
+      return List.of(settings.simpler(scenario), ServerCountShrinker.withFirstServers(scenario));
+    }
+    return List.of(
+        withoutOneEntry(scenario),
+        settings.simpler(scenario),
+        OperationSimplifier.simpler(scenario, protocols),
+        ServerCountShrinker.withFirstServers(scenario),
+        TimestampRoundingPass.sooner(scenario));
+  }
+
+  private static List<Scenario> withoutOneEntry(Scenario scenario) {
+    return Stream.concat(
+            withoutOne(ScenarioEditor.actions(scenario))
+                .map(left -> ScenarioEditor.withActions(scenario, left)),
+            withoutOne(scenario.operations())
+                .map(left -> ScenarioEditor.withOperations(scenario, left)))
+        .toList();
+  }
+
+  private static <T> Stream<List<T>> withoutOne(List<T> items) {
+    return IntStream.range(0, items.size()).mapToObj(i -> ChunkRemovalPass.without(items, i, 1));
   }
 
   /** Isolates the sender or receiver of a lost message, which can replace a burst of losses. */

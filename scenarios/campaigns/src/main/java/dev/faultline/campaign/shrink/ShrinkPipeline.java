@@ -37,7 +37,13 @@ final class ShrinkPipeline {
   /**
    * The work of the last random search for each point of cost: a large scenario has more to gain.
    */
-  private static final long SEARCH_WORK_PER_POINT = 150;
+  private static final long SEARCH_WORK_PER_POINT = 100;
+
+  /** The cost of a short run with one or two entries. */
+  private static final long SMALL_COST = 500;
+
+  /** Adds about 400 short runs to that search for a scenario that costs more. */
+  private static final long EXTRA_SEARCH_WORK = 150_000;
 
   /** The most work of a search without a significant gain, and before the last attempt starts. */
   private static final long MAX_SEARCH_WORK = 1_500_000;
@@ -156,9 +162,10 @@ final class ShrinkPipeline {
   }
 
   private List<RandomCandidateGenerator> mixed() {
-    RandomCandidateGenerator reseeded = new ReseededCandidateGenerator(settings);
-    RandomCandidateGenerator varied = new VariationGenerator(settings);
-    return List.of(reseeded, varied, reseeded, varied, new SmallScenarioGenerator(settings));
+    return List.of(
+        new ReseededCandidateGenerator(settings),
+        new VariationGenerator(settings),
+        new SmallScenarioGenerator(settings));
   }
 
   private static ShrinkPass inOrder(ShrinkPass... passes) {
@@ -194,6 +201,8 @@ final class ShrinkPipeline {
   }
 
   private long longWork(ScenarioWithResult sample) {
-    return Math.min(MAX_SEARCH_WORK, SEARCH_WORK_PER_POINT * cost.of(sample));
+    long points = cost.of(sample);
+    long extra = points > SMALL_COST ? EXTRA_SEARCH_WORK : 0;
+    return Math.min(MAX_SEARCH_WORK, extra + SEARCH_WORK_PER_POINT * points);
   }
 }

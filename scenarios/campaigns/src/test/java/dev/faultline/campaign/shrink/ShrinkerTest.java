@@ -16,6 +16,7 @@ import dev.faultline.testkit.LockingTestProtocol;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,8 +130,12 @@ class ShrinkerTest {
   @DisplayName("a minimal scenario that no longer fails is looked for under other seeds and times")
   void whatWasFoundIsFoundAgain() {
     Minimal minimal = Failing.shrink(Failing.library("raft/flaw-r13-match-set-back"));
-    Scenario lost = minimal.scenario().withSeed(4711);
-    assertThat(run(lost).violations()).isEmpty();
+    Scenario lost =
+        LongStream.range(4_711, 4_811)
+            .mapToObj(minimal.scenario()::withSeed)
+            .filter(other -> run(other).violations().isEmpty())
+            .findFirst()
+            .orElseThrow();
 
     Minimal again = Failing.shrink(lost);
 

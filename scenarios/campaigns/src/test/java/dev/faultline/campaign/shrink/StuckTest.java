@@ -41,7 +41,7 @@ class StuckTest {
     Minimal minimal = small(TWO_CRASHES);
 
     assertThat(minimal.violation().message())
-        .endsWith(": n1 leads, servers keep sending Copy, Refused");
+        .endsWith(": n1 leads, servers keep sending Copied, Copy, Refused");
     assertThat(minimal.scenario().faults()).hasSize(2);
   }
 
