@@ -64,6 +64,7 @@ final class EventRanker {
   // The maps and sets are never iterated.
   private final Map<Long, Double> scores = new HashMap<>();
   private final Map<Occurrence, Integer> occurrences = new HashMap<>();
+  private final Set<Long> causes = new HashSet<>();
   private final Set<Long> inputs = new HashSet<>();
 
   /** The inputs that matter even if they preceded all faults. */
@@ -203,6 +204,7 @@ final class EventRanker {
     Optional<Handler> cause = Optional.of(deciding);
     while (cause.isPresent() && score > RELATED) {
       add(cause.get().event(), score);
+      causes.add(cause.get().event());
       score *= DECAY;
       // Most timers were set by their previous run.
       cause = cause.filter(each -> each.step().kind() != EventKind.TIMER).flatMap(graph::cause);
@@ -215,6 +217,7 @@ final class EventRanker {
    * too.
    */
   private void scoreInputs(Handler deciding, boolean isFinal) {
+    boolean isLatest = isFinal;
     Set<String> fields = new HashSet<>();
     Set<String> types = new HashSet<>(List.of(deciding.step().type()));
     for (Handler handler : graph.before(deciding)) {
@@ -229,8 +232,9 @@ final class EventRanker {
         isLast |= fields.add(change.field());
       }
       if (isLast) {
-        if (isFinal && types.size() <= 2) {
+        if (isLatest) {
           lastInputs.add(handler.event());
+          isLatest = false;
         }
         addInput(handler, INPUT_OF_DECISION * (isFinal ? 1 : DOUBT));
       } else if (!handler.changes().isEmpty()) {
@@ -244,7 +248,10 @@ final class EventRanker {
     Optional<Handler> origin = origin(deciding);
     origin
         .filter(first -> first.node().equals(deciding.node()))
-        .ifPresent(first -> lastInputs.add(first.event()));
+        .ifPresent(first -> {
+          lastInputs.add(first.event());
+          add(first.event(), INPUT_OF_DECISION);
+        });
     for (int hop = 0; hop < MAX_HOPS && origin.isPresent(); hop++) {
       addInput(origin.get(), INPUT_OF_DECISION * DOUBT);
       origin = origin(origin.get());
@@ -255,12 +262,16 @@ final class EventRanker {
   private Optional<Handler> origin(Handler handler) {
     Set<Object> stored = values.distinctive(values.of(handler));
     stored.removeAll(values.in(handler.step().content()));
-    return graph.before(handler).stream()
-        .filter(each -> each.step().kind() == EventKind.MESSAGE)
-        .filter(each ->
-            !Collections.disjoint(stored, values.of(each))
-                && !Collections.disjoint(stored, values.in(each.step().content())))
+    List<Handler> arrivals =
+        graph.before(handler).stream()
+            .filter(each -> !Collections.disjoint(stored, values.of(each)))
+            .filter(each -> !Collections.disjoint(stored, values.in(each.step().content())))
+            .toList();
+    // Later arrivals that changed nothing are retries.
+    return arrivals.stream()
+        .filter(Handler::changesState)
         .findFirst()
+        .or(() -> arrivals.reversed().stream().findFirst())
         .or(() -> graph.cause(handler).filter(cause -> values.isIn(handler.step().content())));
   }
 
@@ -306,7 +317,6 @@ final class EventRanker {
           Stream.of(
                   isEarly,
                   time < mentioned && (isEarly || !isMinimal),
-                  time < mentioned && !areFew,
                   !criterion.deciding().isEmpty() && !past.contains(handler.event()),
                   isEcho,
                   isRoutineTimer(handler),
@@ -318,6 +328,13 @@ final class EventRanker {
           isEarly
               && !isInput(handler)
               && (isEcho || (isDistant(time, disturbed) && !hasDistinctiveValue(handler)));
+      // Among many faults, something unusual happens all the time.
+      isUnrelated |=
+          !areFew
+              && time < mentioned
+              && !graph.isLate(handler)
+              && !causes.contains(handler.event())
+              && !lastInputs.contains(handler.event());
       boolean isBystander = !influencing.contains(handler.node()) && !hasDistinctiveValue(handler);
       if (!criterion.deciding().contains(handler.event())) {
         double factor =

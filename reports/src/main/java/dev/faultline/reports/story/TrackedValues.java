@@ -58,7 +58,7 @@ final class TrackedValues {
     }
     findRepetitions(account, contents);
     if (repetitions.isEmpty()) {
-      contents.forEach(this::trackFactsAtSamePosition);
+      contents.stream().filter(this::hasValue).forEach(this::trackFactsAtSamePosition);
     }
     weigh(account);
   }
@@ -105,7 +105,11 @@ final class TrackedValues {
         });
   }
 
-  /** A fact about a position may be wrong because of what other facts put at that position. */
+  private boolean hasValue(Object content) {
+    return in(content).stream().anyMatch(part -> !(part instanceof NamedNumber));
+  }
+
+  /** A value may be wrong for its position because of what other facts put at that position. */
   private void trackFactsAtSamePosition(Object content) {
     for (NamedNumber position : ownNumbers(content)) {
       List<Fact> same =
