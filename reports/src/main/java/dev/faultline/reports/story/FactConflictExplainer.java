@@ -122,7 +122,9 @@ final class FactConflictExplainer {
         .distinct()
         .forEach(fact -> builder.fact(fact, Priority.CAUSE));
     Set<FaultSpan> causes = new HashSet<>();
-    relevant.faults().stream().filter(slice::showsRestartAfter).forEach(causes::add);
+    relevant.faults().stream()
+        .filter(fault -> priority(fault, about) == Priority.FAULT && slice.showsRestartAfter(fault))
+        .forEach(causes::add);
     relevant.faults().stream()
         .filter(this::pausesChain)
         .max(Comparator.comparingLong(fault -> fault.to() - fault.from()))
