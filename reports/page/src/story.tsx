@@ -5,7 +5,7 @@ import { MeasuredValues } from './measurements/values.tsx';
 import { Stacks } from './node-logs/stacks.tsx';
 import { sentence } from './panels/words.ts';
 import { Rows } from './service-levels/rows.tsx';
-import { duration, unbroken } from './time.ts';
+import { clock, unbroken } from './time.ts';
 import type { View } from './view.ts';
 import { Words } from './words.tsx';
 
@@ -68,7 +68,7 @@ function Steps({ data, view }: { data: RunData; view: View }) {
           >
             <span class="number">{index + 1}</span>
             <span>
-              {data.opening === 'load' && <span class="faint">{`${duration(step.time)} `}</span>}
+              <time class="faint">{`${clock(step.time)}\u00a0s `}</time>
               <Words text={step.text} nodes={nodes} values={story.values} />
             </span>
           </button>

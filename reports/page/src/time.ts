@@ -1,8 +1,8 @@
 const SECOND = 1_000_000;
 
-/** Formats a time in seconds, without the unit: "1.794". */
+/** Formats a time in seconds, without the unit: "1.794". It is truncated, as in the terminal. */
 export function clock(micros: number): string {
-  return (micros / SECOND).toFixed(3);
+  return (Math.floor(micros / 1_000) / 1_000).toFixed(3);
 }
 
 /** Formats a duration in the most readable unit. */

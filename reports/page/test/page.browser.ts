@@ -122,6 +122,13 @@ test('a click on a step, or on its number over the diagram, chooses its event', 
     assert.match(await chosen(page), /n3 appended entry 15/);
   }));
 
+test('each step of the story has its time', () =>
+  on('facts', DESK, async (page) => {
+    const times = await page.locator('.step time').allTextContents();
+    assert.equal(times.length, await page.locator('.step').count());
+    assert.ok(times.includes('1.403\u00a0s '), `${times}`);
+  }));
+
 test('the arrow keys go through the events of the story', () =>
   on('facts', DESK, async (page) => {
     const last = await chosen(page);
