@@ -41,8 +41,10 @@ final class CausalSlice {
   /** The factor for an event's score, for each selected event with the same behaviour. */
   private static final double SIMILAR = 0.75;
 
-  /** The names of facts that say that a request took effect. */
-  private static final Pattern APPLICATION = Pattern.compile("Applied|Executed");
+  /** The names of facts that say that a request took effect, unlike {@code AlreadyApplied}. */
+  private static final Pattern APPLICATION =
+      Pattern.compile(
+          "(?!.*(Not|Never|Already|Previously)(Yet)?(Applied|Executed)).*(Applied|Executed).*");
 
   /**
    * What a slice explains. Times are virtual nanoseconds.
@@ -267,7 +269,7 @@ final class CausalSlice {
   }
 
   private static boolean isApplication(Reported fact) {
-    return APPLICATION.matcher(fact.fact().getClass().getSimpleName()).find();
+    return APPLICATION.matcher(fact.fact().getClass().getSimpleName()).matches();
   }
 
   /** Describes a fact, as a phrase that follows its node's name. */

@@ -46,7 +46,11 @@ final class ContentFormatter {
   }
 
   static boolean isRandom(@Nullable Object value) {
-    return value instanceof Long number && (number > MIN_RANDOM || number < -MIN_RANDOM);
+    // The extreme values stand for "never" or "none", which a reader needs to see.
+    return value instanceof Long number
+        && (number > MIN_RANDOM || number < -MIN_RANDOM)
+        && number != Long.MAX_VALUE
+        && number != Long.MIN_VALUE;
   }
 
   /** Returns whether a value consists of a client's session and a number. */
@@ -119,13 +123,18 @@ final class ContentFormatter {
       case Duration duration ->
           duration.isNegative() ? "-" + of(duration.abs()) : Durations.format(duration);
       case String text when text.isEmpty() -> "\"\"";
-      case String text -> text.length() > MAX_STRING ? text.substring(0, MAX_STRING) + "…" : text;
+      case String text ->
+          text.codePointCount(0, text.length()) > MAX_STRING
+              ? text.substring(0, text.offsetByCodePoints(0, MAX_STRING)) + "…"
+              : text;
       case Record id when isRequestId(id) -> of(component(id, 0), depth) + "#" + component(id, 1);
       case Record session when isSession(session) -> session(session);
       case Record record -> record(record, depth);
       case Collection<?> all -> collection(all, depth);
       case Map<?, ?> map -> collection(map.entrySet(), depth);
       case Map.Entry<?, ?> entry -> of(entry.getKey(), depth) + ": " + of(entry.getValue(), depth);
+      case Long most when most == Long.MAX_VALUE -> "Long.MAX_VALUE";
+      case Long least when least == Long.MIN_VALUE -> "Long.MIN_VALUE";
       case Number number -> isRandom(number) ? "…" : number.toString();
       case Boolean flag -> flag.toString();
       case Enum<?> constant -> constant.name();

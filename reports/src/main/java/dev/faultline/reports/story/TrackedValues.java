@@ -6,16 +6,19 @@ import dev.faultline.reports.story.CausalGraph.Handler;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordShape;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -149,7 +152,8 @@ final class TrackedValues {
         starts.put(handler.node(), handler.event());
       }
       for (Reported fact : handler.facts()) {
-        long since = cited.contains(fact.fact()) ? 0 : starts.getOrDefault(fact.node(), 0L);
+        boolean isCited = cited.contains(fact.fact());
+        long since = isCited ? 0 : starts.getOrDefault(fact.node(), 0L);
         for (Object part : in(fact.fact())) {
           if (ContentFormatter.isRequestId(part) && !reads.contains(part)) {
             List<Reported> earlier =
@@ -158,6 +162,10 @@ final class TrackedValues {
                     first -> new ArrayList<>());
             earlier.stream()
                 .filter(each -> each.event() >= since && !each.fact().equals(fact.fact()))
+                .filter(each ->
+                    isCited
+                        || each.event() != fact.event()
+                        || differInOneNumber(each.fact(), fact.fact()))
                 .findFirst()
                 .ifPresent(first -> repetitions.put(fact, new Repetition(part, first)));
             earlier.add(fact);
@@ -165,6 +173,19 @@ final class TrackedValues {
         }
       }
     }
+  }
+
+  /**
+   * Returns whether two facts of one type differ only in a position. One event may report a fact
+   * for each part of a request, such as each key of a transaction, and these differ in more.
+   */
+  private static boolean differInOneNumber(Fact one, Fact other) {
+    RecordShape shape = RecordShape.of(one.getClass());
+    int[] different =
+        IntStream.range(0, shape.size())
+            .filter(i -> !Objects.equals(shape.read(one, i), shape.read(other, i)))
+            .toArray();
+    return different.length == 1 && shape.read(one, different[0]) instanceof Number;
   }
 
   /** Returns the messages with which a client began an operation. */

@@ -31,6 +31,10 @@ class AppliedTwiceTest {
 
   private record Rejected(int op, RequestId id) implements Fact {}
 
+  private record AlreadyExecuted(int op, RequestId id) implements Fact {}
+
+  private record Applied(String key, RequestId id) implements Fact {}
+
   private final Recording recording = new Recording();
 
   @BeforeEach
@@ -44,9 +48,11 @@ class AppliedTwiceTest {
     return event;
   }
 
-  private void report(NodeId node, Fact fact) {
+  private void report(NodeId node, Fact... facts) {
     long event = event(EventKind.TIMER, node);
-    recording.reported(new Reported(event, event, node, fact));
+    for (Fact fact : facts) {
+      recording.reported(new Reported(event, event, node, fact));
+    }
   }
 
   /** Returns the headline of a violation in the last event that is about this fact. */
@@ -93,6 +99,28 @@ class AppliedTwiceTest {
 
     assertThat(headline(new Rejected(0, ID))).isEqualTo("wrong");
     assertThat(headline(new Executed(2, ID))).isEqualTo(TWICE);
+  }
+
+  @Test
+  void aRecognisedRetryIsNoApplication() {
+    report(N1, new AlreadyExecuted(1, ID));
+    report(N1, new AlreadyExecuted(2, ID));
+
+    assertThat(headline(new Rejected(0, ID))).isEqualTo("wrong");
+  }
+
+  @Test
+  void theKeysOfOneTransactionAreOneApplication() {
+    report(N1, new Applied("k1", ID), new Applied("k2", ID));
+
+    assertThat(headline(new Rejected(0, ID))).isEqualTo("wrong");
+  }
+
+  @Test
+  void oneBatchMayHaveARequestAtTwoPositions() {
+    report(N1, new Executed(1, ID), new Executed(2, ID));
+
+    assertThat(headline(new Rejected(0, ID))).isEqualTo(TWICE);
   }
 
   @Test

@@ -54,4 +54,18 @@ class ContentFormatterTest {
 
     assertThat(formatter.of(ship)).isEqualTo("Ship(entries [Entry(index 7) and 49 others])");
   }
+
+  private record Lease(long until) {}
+
+  @Test
+  void aLeaseThatNeverEndsIsNotTakenForARandomNumber() {
+    assertThat(new ContentFormatter(part -> false).of(new Lease(Long.MAX_VALUE)))
+        .isEqualTo("Lease(until Long.MAX_VALUE)");
+  }
+
+  @Test
+  void aLongStringIsCutBetweenCharacters() {
+    assertThat(new ContentFormatter(part -> false).of("a" + "😀".repeat(40)))
+        .isEqualTo("a" + "😀".repeat(29) + "…");
+  }
 }
