@@ -7,7 +7,9 @@ import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Says what an analysis measured, what it held fixed, and what it did not find. */
 final class LikelihoodSentences {
@@ -51,17 +53,41 @@ final class LikelihoodSentences {
       return List.of(
           "No jump: all "
               + curve.getFirst().forks()
-              + " forks fail from the start, so the failure hardly depends on random decisions.");
+              + " forks fail from the start, so random decisions hardly matter in this scenario.");
     }
     if (cutShort) {
       return List.of(
           jumps.isEmpty()
-              ? "No jump was confirmed before the search was cut short."
+              ? "No jump was confirmed before the search was cut short." + largestRise(curve)
               : "The search was cut short, so there may be more jumps.");
     }
     return jumps.isEmpty()
         ? List.of("No jump: no single event was found that clearly raises the share.")
         : List.of();
+  }
+
+  /** Names the neighbouring points with the largest rise, among those whose intervals separate. */
+  private static String largestRise(List<Point> curve) {
+    return IntStream.range(1, curve.size())
+        .filter(i -> curve.get(i).low() > curve.get(i - 1).high())
+        .boxed()
+        .max(Comparator.comparingDouble(i -> curve.get(i).share() - curve.get(i - 1).share()))
+        .map(i ->
+            " The share rises most between "
+                + place(curve.get(i - 1))
+                + " and "
+                + place(curve.get(i))
+                + ".")
+        .orElse("");
+  }
+
+  private static String place(Point point) {
+    return point.event() == 0
+        ? "the start"
+        : NumberFormats.moment(point.timeNanos())
+            + " (event "
+            + NumberFormats.count(point.event())
+            + ")";
   }
 
   static String decision(Decision decision) {

@@ -107,7 +107,24 @@ record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener
     return candidates.stream()
         .flatMap(candidate -> passing(candidate).stream())
         .findFirst()
-        .map(passing -> new Found(passing, compare(variant, change, fault, from)));
+        .map(passing ->
+            new Found(passing, compare(variant, change + limits(whole, passing), fault, from)));
+  }
+
+  /** Says in which ways a run passes only because less was checked than in the whole scenario. */
+  private String limits(Scenario whole, Scenario passing) {
+    List<String> limits = new ArrayList<>();
+    if (passing.duration().compareTo(whole.duration()) < 0
+        || !passing.recovery().equals(whole.recovery())) {
+      limits.add("only up to " + NumberFormats.moment(passing.duration().toNanos()));
+    }
+    if (!invariants(passing).containsAll(invariants(whole))) {
+      limits.add("other invariants are off");
+    }
+    if (passing.expect() instanceof Expectation.Undecided) {
+      limits.add("a check is undecided");
+    }
+    return limits.isEmpty() ? "" : " (" + String.join("; ", limits) + ")";
   }
 
   private static Scenario standalone(Scenario variant, String change) {

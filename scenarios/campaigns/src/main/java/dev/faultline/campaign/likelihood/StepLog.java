@@ -38,7 +38,9 @@ final class StepLog {
 
     /** Returns the start of the text; one event may report hundreds of facts. */
     String brief() {
-      return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
+      return text.codePointCount(0, text.length()) <= MAX_LENGTH
+          ? text
+          : text.substring(0, text.offsetByCodePoints(0, MAX_LENGTH - 1)) + "…";
     }
   }
 

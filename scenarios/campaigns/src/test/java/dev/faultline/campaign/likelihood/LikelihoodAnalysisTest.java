@@ -77,7 +77,7 @@ class LikelihoodAnalysisTest {
         analyse(Scenarios.load("raft/flaw-r04-forgotten-vote"), new Budget(20, 100_000), 1);
     Likelihood.PassingRun passing = result.likelihood().passing().orElseThrow();
 
-    assertThat(passing.change()).isEqualTo("without crash n1");
+    assertThat(passing.change()).isEqualTo("without crash n1 (other invariants are off)");
     assertThat(passing.onlyFailing().getFirst().timeNanos() / 1_000_000).isEqualTo(8_146);
     assertThat(passing.onlyFailing().getFirst().text()).isEqualTo("crash n1");
     assertThat(passing.onlyFailing())
