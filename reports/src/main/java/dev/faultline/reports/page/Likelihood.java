@@ -3,6 +3,7 @@ package dev.faultline.reports.page;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How likely a failure was after each event of its run, and the nearest run that passes. The
@@ -20,6 +21,12 @@ public record Likelihood(
     List<Point> curve,
     List<Jump> jumps,
     Optional<PassingRun> passing) {
+
+  /** Returns a copy with a further remark. */
+  public Likelihood withRemark(String remark) {
+    List<String> all = Stream.concat(remarks.stream(), Stream.of(remark)).toList();
+    return new Likelihood(measure, fixed, all, curve, jumps, passing);
+  }
 
   /** The share of the forks after an event that failed, with its 95 % confidence interval. */
   public record Point(long event, long timeNanos, int failed, int forks, double low, double high) {

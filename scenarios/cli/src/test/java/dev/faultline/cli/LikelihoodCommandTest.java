@@ -126,6 +126,27 @@ class LikelihoodCommandTest extends Fuzzing {
   }
 
   @Test
+  void aShrunkFailureWithoutAJumpIsFollowedByTheCurveOfTheRunAsFound() {
+    // The first seed runs as written. Its fifth write, which fails, comes at a random time.
+    Path scenario =
+        shell.write(
+            "slow.yaml",
+            """
+            name: slow
+            duration: 60s
+            system: { protocol: probe, nodes: 1, config: { behaviour: forgetting } }
+            workload: { service: register, clients: 1, rate: 1/s, mix: { write: 50%, read: 50% } }
+            """);
+    fuzz(scenario, "--seeds", "1");
+    Path group = only("slow", "probe-versions-grow-");
+    String label = group.getFileName() + ", as found";
+
+    assertThat(Shell.read(group.resolveSibling("report.html")))
+        .contains("select the run “" + label, "\"label\":\"" + label, "No jump: all 30 forks")
+        .contains("run " + group.resolve("generated.yaml"));
+  }
+
+  @Test
   void aCampaignWritesThePassingRunWithinTheStatedBudget() {
     Path scenario =
         shell.write(

@@ -73,6 +73,10 @@ final class Futures {
     return Math.max((double) runs / budget.runs(), (double) events / budget.events());
   }
 
+  long events() {
+    return events;
+  }
+
   long runs() {
     return runs;
   }

@@ -35,6 +35,11 @@ public record LikelihoodAnalysis(Protocols protocols, CancellableTasks tasks, Bu
     public static Budget ofRuns(long runs) {
       return new Budget(runs, Long.MAX_VALUE);
     }
+
+    /** Returns what an analysis has left of this budget. */
+    public Budget after(Result spent) {
+      return new Budget(Math.max(1, runs - spent.runs()), Math.max(1, events - spent.events()));
+    }
   }
 
   /**
@@ -51,6 +56,7 @@ public record LikelihoodAnalysis(Protocols protocols, CancellableTasks tasks, Bu
       Likelihood likelihood,
       Optional<Scenario> passing,
       long runs,
+      long events,
       boolean complete) {}
 
   /** Thrown if a fork differs from the original run before the event at which it was forked. */
@@ -118,6 +124,7 @@ public record LikelihoodAnalysis(Protocols protocols, CancellableTasks tasks, Bu
         likelihood,
         passing.map(Found::scenario),
         futures.runs(),
+        futures.events(),
         !futures.isCutShort());
   }
 

@@ -13,12 +13,14 @@ import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Builds a campaign's HTML report, with a selectable run for each shrunk failure. */
 final class CampaignHtmlReport {
@@ -51,28 +53,41 @@ final class CampaignHtmlReport {
   void add(String name, FuzzFailure failure, String replay) throws IOException {
     if (runs.size() < MAX_FAILURES) {
 
-      Execution execution = new Execution(failure.scenario(), protocols, false);
-      RunRecording recorded =
-          WatchdogTaskRunner.call(
-              hangTimeout, listener -> execution.withListener(listener).record(Progress.NONE));
+      RunRecording recorded = record(failure.scenario());
       CompletedRun run = recorded.run();
       if (OutOfMemoryReserve.isNeededAfter(run.result())) {
         return;
       }
       if (OutOfMemoryReserve.isNeededAfter(failure.result())
           || isSame(failure.result(), run.result())) {
-        String mark =
-            FaultBudgetExcess.of(failure, protocols).isPresent() ? FaultBudgetExcess.MARK : "";
         PageRun page = ReportPageDataAssembler.of(recorded, version, replay);
-        PackedRun packed = PackedRun.ofFinding(page.labelled(name + mark), shown);
-        runs.add(
+        PackedRun packed = PackedRun.ofFinding(page.labelled(name + mark(failure)), shown);
+        runs.addAll(
             OutOfMemoryReserve.isNeededAfter(failure.result())
-                ? packed
-                : likelihood.addTo(packed, name, failure.scenario(), shown));
+                ? List.of(packed)
+                : likelihood.pages(
+                    packed, name, failure, shown, command -> asFound(name, failure, command)));
       } else {
         diverged.add(name);
       }
     }
+  }
+
+  private RunRecording record(Scenario scenario) {
+    Execution execution = new Execution(scenario, protocols, false);
+    return WatchdogTaskRunner.call(
+        hangTimeout, listener -> execution.withListener(listener).record(Progress.NONE));
+  }
+
+  private PackedRun asFound(String name, FuzzFailure failure, String replay) {
+    FuzzFailure found = new FuzzFailure(failure.group(), Optional.empty());
+    PageRun page = ReportPageDataAssembler.of(record(found.scenario()), version, replay);
+    return PackedRun.ofFinding(
+        page.labelled(name + FuzzLikelihood.AS_FOUND + mark(found)), 2 * shown);
+  }
+
+  private String mark(FuzzFailure failure) {
+    return FaultBudgetExcess.of(failure, protocols).isPresent() ? FaultBudgetExcess.MARK : "";
   }
 
   /**

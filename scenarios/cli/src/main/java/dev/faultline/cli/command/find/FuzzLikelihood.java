@@ -2,21 +2,27 @@ package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.HangException;
+import dev.faultline.campaign.fuzz.FuzzFailure;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.likelihood.LikelihoodAnalysis;
 import dev.faultline.campaign.likelihood.LikelihoodAnalysis.Budget;
+import dev.faultline.campaign.likelihood.LikelihoodAnalysis.Result;
+import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.execution.Progress;
+import dev.faultline.reports.page.Likelihood;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Adds the likelihood of failure and the nearest passing run to the failures on a campaign's page.
@@ -35,30 +41,65 @@ record FuzzLikelihood(
   private static final long RUNS = 900;
   private static final long EVENTS = 300_000;
 
+  /** Follows the name of a failure in the label of its run before shrinking. */
+  static final String AS_FOUND = ", as found";
+
   /**
-   * Returns the page of a failure with its analysis, and writes the passing run to its folder.
+   * Returns the page of a failure with its analysis, and writes the passing run to its folder. A
+   * shrunk scenario leaves little to chance, so if it has no jump, the rest of the budget goes to
+   * the run as it was found. That run follows if a curve could be measured for it.
    *
    * @param failures the number of failures on the page
+   * @param pageAsFound records the run as it was found, given the command that runs it
    */
-  PackedRun addTo(PackedRun page, String name, Scenario scenario, int failures) throws IOException {
-    Optional<LikelihoodAnalysis.Result> result =
-        budget(scenario, failures).flatMap(budget -> analyse(name, scenario, budget));
+  List<PackedRun> pages(
+      PackedRun page,
+      String name,
+      FuzzFailure failure,
+      int failures,
+      Function<String, PackedRun> pageAsFound)
+      throws IOException {
+    Optional<Budget> budget = budget(failure.scenario(), failures);
+    Optional<Result> result = budget.flatMap(all -> analyse(name, failure.scenario(), all));
     if (result.isEmpty()) {
-      return page;
+      return List.of(page);
+    }
+    Likelihood likelihood = result.get().likelihood();
+    Optional<String> runPassing = writePassing(name, result.get());
+    Path generated = folder.of(name).resolve(CampaignFolder.GENERATED);
+    if (!Files.exists(generated)) {
+      return List.of(page.with(likelihood, runPassing, Optional.empty()));
+    }
+    Optional<String> fork =
+        Optional.of(environment.commandLine(options.classPath, "likelihood", folder.of(name)));
+    SeedRun found = failure.group().smallest();
+    Optional<Likelihood> asFound =
+        budget
+            .filter(all -> failure.minimal().isPresent() && failures <= FULL_BUDGETS)
+            .filter(all -> result.get().complete() && likelihood.jumps().isEmpty())
+            .flatMap(all -> analyse(name + AS_FOUND, found.scenario(), all.after(result.get())))
+            .map(Result::likelihood)
+            .filter(other -> other.curve().size() > 1);
+    if (asFound.isEmpty()) {
+      return List.of(page.with(likelihood, runPassing, fork));
+    }
+    String pointer = "For the curve before shrinking, select the run “" + name + AS_FOUND + "”.";
+    return List.of(
+        page.with(likelihood.withRemark(pointer), runPassing, fork),
+        pageAsFound
+            .apply(environment.commandLine(options.classPath, "run", generated))
+            .with(asFound.get(), Optional.empty(), fork));
+  }
+
+  /** Writes the passing run, if there is one, and returns the command that runs it. */
+  private Optional<String> writePassing(String name, Result result) throws IOException {
+    if (result.passing().isEmpty() || !Files.isDirectory(folder.of(name))) {
+      return Optional.empty();
     }
     Path file = folder.of(name).resolve(CampaignFolder.PASSING);
-    Optional<Scenario> passing =
-        result.get().passing().filter(found -> Files.isDirectory(folder.of(name)));
-    if (passing.isPresent()) {
-      AtomicFileWriter.write(
-          file, new ScenarioWriter(plan.protocols()).print(passing.get(), Optional.empty()));
-    }
-    return page.with(
-        result.get().likelihood(),
-        passing.map(found -> environment.commandLine(options.classPath, "run", file)),
-        Optional.of(folder.of(name))
-            .filter(own -> Files.exists(own.resolve(CampaignFolder.GENERATED)))
-            .map(own -> environment.commandLine(options.classPath, "likelihood", own)));
+    AtomicFileWriter.write(
+        file, new ScenarioWriter(plan.protocols()).print(result.passing().get(), Optional.empty()));
+    return Optional.of(environment.commandLine(options.classPath, "run", file));
   }
 
   private Optional<Budget> budget(Scenario scenario, int failures) {
@@ -71,8 +112,7 @@ record FuzzLikelihood(
         : Optional.of(new Budget(RUNS * FULL_BUDGETS / shares, EVENTS * FULL_BUDGETS / shares));
   }
 
-  private Optional<LikelihoodAnalysis.Result> analyse(
-      String name, Scenario scenario, Budget budget) {
+  private Optional<Result> analyse(String name, Scenario scenario, Budget budget) {
     CancellableTasks tasks =
         new CancellableTasks(
             environment::isCancelled,
