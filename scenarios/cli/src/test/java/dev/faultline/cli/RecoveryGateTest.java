@@ -233,6 +233,22 @@ class RecoveryGateTest extends GateScenarios {
   }
 
   @Test
+  void aGoodOperationIsNoRecoveryWhileOthersAreStillSlow() {
+    String bursts =
+        """
+        duration: 200s
+        seed: 4
+        system: { protocol: balancer, nodes: 2 }
+        slo: { latency: 100ms }
+        workload: { clients: 1, rate: 0.3/s, open: unlimited, work: 5ms, timeout: 20s, arrivals: { bursts: { on: 6s, off: 14s } } }
+        faults: [{ at: 100s, for: 14s, slow: { target: s1, factor: 400x } }]
+        checks: [{ timeToRecover: "< 10s" }]
+        """;
+
+    assertThat(run(bursts)).startsWith("UNDECIDED");
+  }
+
+  @Test
   void theWaitBeforeAFailbackIsNoTimeToRecover() {
     assertThat(
             run(

@@ -50,19 +50,22 @@ public record RecoveryRange(long least, long most) {
     long unusualGap = MEDIAN_GAPS * medianGap(table, first, last);
     long busyUntil = IntStream.rangeClosed(first, last).mapToLong(table::ended).max().orElseThrow();
     long least = Math.min(end, busyUntil) - start;
-    // Operations that are still slow show no recovery, so the wait for them is part of a pause.
+    // While operations are still slow, others show no recovery, and waiting for them is a pause.
+    long slowUntil = isStillSlow ? busyUntil : 0;
     busyUntil = isStillSlow ? least + start : busyUntil;
     long pause = SuccessGap.MIN_IDLE;
+    boolean hasPaused = false;
     double chance = 1;
     for (int next = last + 1;
         next < table.size() && !isBad.test(next) && chance > Significance.LEVEL;
         next++) {
-      if (table.scheduled(next) - busyUntil > pause) {
+      hasPaused |= table.scheduled(next) - busyUntil > pause;
+      if (hasPaused && table.scheduled(next) >= slowUntil) {
         return Optional.of(new RecoveryRange(least, Math.max(end, table.ended(next)) - start));
       }
       pause = Math.max(pause, unusualGap);
       busyUntil = Math.max(busyUntil, table.ended(next));
-      chance *= goodShare;
+      chance *= hasPaused ? 1 : goodShare;
     }
     return Optional.empty();
   }

@@ -163,10 +163,16 @@ final class ConsumerGroupMetricCollector {
    * unless that would leave out the effect of a fault, or over three quarters of the time.
    */
   private void checkStartUp(int processed, long time) {
-    if (startUp.isOver() || !hasFormed || !startUp.observe(lag.current(), processed, time)) {
+    if (startUp.isOver() || !hasFormed) {
       return;
     }
-    latency.endStartUp();
+    boolean isOver = startUp.observe(lag.current(), processed, time);
+    if (startUp.reachedMinimumAt(time)) {
+      latency.extendStartUp(time);
+    }
+    if (!isOver) {
+      return;
+    }
     if (warmUp == 0 && !hasFaultStarted && duration - time >= duration / 4) {
       measuredFrom = time;
       consumed = 0;

@@ -13,12 +13,16 @@ final class EndToEndLatencyCollector {
   /** A run without a recovery phase always ends with its latest records in transit. */
   private static final long IN_TRANSIT_NANOS = 1_000_000_000;
 
+  /** A start-up is extended by this much, because merging histograms for each record is slow. */
+  private static final long START_UP_STEP_NANOS = 20_000_000;
+
   private final Latencies startUp = Latencies.coarse();
   private final Latencies latencies = Latencies.coarse();
   private final RecordBitSet processed = new RecordBitSet();
   private final TopicMetricCollector topic;
   private final long warmUp;
   private final long duration;
+  private long startUpUntil;
 
   EndToEndLatencyCollector(TopicMetricCollector topic, long warmUp, long duration) {
     this.topic = topic;
@@ -33,9 +37,12 @@ final class EndToEndLatencyCollector {
   }
 
   /** Counts the records that have been processed so far as those of the group's start-up. */
-  void endStartUp() {
-    startUp.addAll(latencies);
-    latencies.clear();
+  void extendStartUp(long time) {
+    if (latencies.count() > 0) {
+      startUp.addAll(latencies);
+      latencies.clear();
+    }
+    startUpUntil = time + START_UP_STEP_NANOS;
   }
 
   /** Returns the latency without the records of the start-up; call it after {@link #finish}. */
@@ -50,7 +57,7 @@ final class EndToEndLatencyCollector {
       Data record = (Data) records.get((int) (offset - entry.baseOffset()));
       long sent = topic.sendTimes.get(record);
       if (processed.add(record) && sent >= warmUp && sent < duration) {
-        latencies.add(time - sent);
+        (time <= startUpUntil ? startUp : latencies).add(time - sent);
       }
     }
   }

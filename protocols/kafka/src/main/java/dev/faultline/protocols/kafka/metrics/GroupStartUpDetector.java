@@ -47,6 +47,11 @@ final class GroupStartUpDetector {
     minLag = Long.MAX_VALUE;
   }
 
+  /** Returns whether the lag has just reached a minimum, so that the start-up lasted until now. */
+  boolean reachedMinimumAt(long time) {
+    return minLagAt == time;
+  }
+
   boolean isOver() {
     return end != StartUp.NEVER;
   }

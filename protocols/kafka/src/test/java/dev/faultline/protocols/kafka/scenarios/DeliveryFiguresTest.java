@@ -123,6 +123,24 @@ class DeliveryFiguresTest {
   }
 
   @Test
+  void aFaultSoonAfterTheStartUpOfAGroupThatAlwaysLagsIsNoPartOfIt() {
+    LibraryRun run =
+        run(
+            "duration=25s",
+            "measure.from=1s",
+            "system.nodes.consumers=3",
+            "system.config.broker.num.partitions=12",
+            "system.config.groups={ app: { processing: 500us } }",
+            "system.config.producer={}",
+            "network.latency={ lognormal: { median: 10ms, p99: 30ms } }",
+            "workload={ clients: 4, rate: 1000/s, open: unlimited, timeout: 2m }",
+            "faults=[{ at: 12s, for: 1500ms, pause: { target: r1 } }]",
+            "checks=[{ log: { endToEndMax: '< 500ms' } }]");
+
+    assertThat(run.result().verdict().name()).isEqualTo("VIOLATION");
+  }
+
+  @Test
   void aStartUpWithinTheWarmUpIsNotMentioned() {
     assertThat(startUpRow(run())).isEmpty();
   }
