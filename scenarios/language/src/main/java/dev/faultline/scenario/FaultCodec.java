@@ -69,7 +69,8 @@ final class FaultCodec implements Codec<Fault> {
       Codecs codecs) {
     this.capabilities = capabilities;
     this.time = time;
-    TriggerCodecs triggers = new TriggerCodecs(vocabulary.factName(), codecs);
+    TriggerCodecs triggers =
+        new TriggerCodecs(vocabulary.factName(), vocabulary.messageName(), codecs);
     this.on = triggers.once();
     this.each = triggers.recurring();
     this.effects =

@@ -148,7 +148,7 @@ final class FaultIds {
   }
 
   private static String baseName(Optional<NodeId> node, String what) {
-    return node.map(name -> "-" + name).orElse("") + "-" + what;
+    return node.map(name -> "-" + name).orElse("") + "-" + what.replace(' ', '-');
   }
 
   private static String word(DiskPoint point) {

@@ -3,10 +3,14 @@ package dev.faultline.scenario;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultRule.DiskReached;
 import dev.faultline.fault.FaultRule.FactReported;
+import dev.faultline.fault.MessageTrigger;
+import dev.faultline.fault.MessageTrigger.Point;
 import dev.faultline.scenario.TriggerKeys.EachDisk;
 import dev.faultline.scenario.TriggerKeys.EachFact;
+import dev.faultline.scenario.TriggerKeys.EachMessage;
 import dev.faultline.scenario.TriggerKeys.OnDisk;
 import dev.faultline.scenario.TriggerKeys.OnFact;
+import dev.faultline.scenario.TriggerKeys.OnMessage;
 import dev.faultline.scenario.TriggerKeys.RecurringTrigger;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
@@ -14,9 +18,11 @@ import dev.faultline.scenario.form.UnionCodec;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Share;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
 
-/** Codecs for fault triggers, each of which is a reported fact or a disk sync. */
-record TriggerCodecs(Codec<String> factName, Codecs codecs) {
+/** Codecs for fault triggers, each of which is a reported fact, a message or a disk sync. */
+record TriggerCodecs(Codec<String> factName, Codec<String> messageName, Codecs codecs) {
   private static final Codec<Integer> NTH = Codecs.count(1, Integer.MAX_VALUE);
 
   /** Returns the codec of {@code on}, which fires once. */
@@ -35,12 +41,22 @@ record TriggerCodecs(Codec<String> factName, Codecs codecs) {
             .with("nth", NTH)
             .orElse("nth", 1)
             .as(OnDisk::anchor, anchor -> OnDisk.of((Anchor.OnDisk) anchor));
-    return new UnionCodec<>(
-        "a fact such as { fact: BecameLeader }, or a disk point such as { disk: before-sync }",
+    Codec<Anchor> message =
+        codecs
+            .record(OnMessage.class)
+            .with("message", messageName)
+            .with("nth", NTH)
+            .orElse("when", Point.RECEIVED)
+            .orElse("nth", 1)
+            .orElse("after", Duration.ZERO)
+            .as(OnMessage::anchor, anchor -> OnMessage.of((Anchor.OnFact) anchor));
+    return union(
+        "a fact such as { fact: BecameLeader }, a message such as { message: RequestVote }, or a"
+            + " disk point such as { disk: before-sync }",
         fact,
+        message,
         disk,
-        value -> value.get("disk").isEmpty(),
-        Anchor.OnFact.class::isInstance);
+        anchor -> anchor instanceof Anchor.OnFact on ? Optional.of(on.fact()) : Optional.empty());
   }
 
   /** Returns the codec of {@code each}, which fires repeatedly. */
@@ -61,12 +77,45 @@ record TriggerCodecs(Codec<String> factName, Codecs codecs) {
             .as(
                 EachDisk::recurringTrigger,
                 each -> EachDisk.of((DiskReached) each.trigger(), each.chance()));
-    return new UnionCodec<>(
-        "a fact such as { fact: BecameLeader, chance: 10% }, or a disk point such as"
-            + " { disk: before-sync, chance: 1% }",
+    Codec<RecurringTrigger> message =
+        codecs
+            .record(EachMessage.class)
+            .with("message", messageName)
+            .orElse("when", Point.RECEIVED)
+            .orElse("chance", Share.ALL)
+            .orElse("after", DurationRange.of(Duration.ZERO))
+            .as(
+                EachMessage::recurringTrigger,
+                each -> EachMessage.of((FactReported) each.trigger(), each.chance()));
+    return union(
+        "a fact such as { fact: BecameLeader, chance: 10% }, a message such as"
+            + " { message: RequestVote }, or a disk point such as { disk: before-sync, chance: 1% }",
         fact,
+        message,
+        disk,
+        each ->
+            each.trigger() instanceof FactReported on ? Optional.of(on.fact()) : Optional.empty());
+  }
+
+  /** Joins the three notations; {@code name} is empty for a disk point. */
+  private static <T> Codec<T> union(
+      String what,
+      Codec<T> fact,
+      Codec<T> message,
+      Codec<T> disk,
+      Function<T, Optional<String>> name) {
+    Codec<T> named =
+        new UnionCodec<>(
+            what,
+            fact,
+            message,
+            value -> value.get("message").isEmpty(),
+            trigger -> name.apply(trigger).flatMap(MessageTrigger::named).isEmpty());
+    return new UnionCodec<>(
+        what,
+        named,
         disk,
         value -> value.get("disk").isEmpty(),
-        each -> each.trigger() instanceof FactReported);
+        trigger -> name.apply(trigger).isPresent());
   }
 }

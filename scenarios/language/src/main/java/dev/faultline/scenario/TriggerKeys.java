@@ -5,6 +5,8 @@ import dev.faultline.fault.Anchor.DiskPoint;
 import dev.faultline.fault.FaultRule.DiskReached;
 import dev.faultline.fault.FaultRule.FactReported;
 import dev.faultline.fault.FaultRule.Trigger;
+import dev.faultline.fault.MessageTrigger;
+import dev.faultline.fault.MessageTrigger.Point;
 import dev.faultline.values.About;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -28,6 +30,25 @@ final class TriggerKeys {
 
     Anchor.OnFact anchor() {
       return new Anchor.OnFact(fact, node, nth, after);
+    }
+  }
+
+  /** A trigger that fires once, when a message is sent or received. */
+  record OnMessage(
+      @About("The message type, such as AppendEntries.") String message,
+      @About("Whether its sender or its receiver triggers the fault.") Point when,
+      @About("Matches only messages that this server or client sends or receives.")
+          Optional<NodeId> node,
+      @About("The occurrence that triggers the fault, counted from 1.") int nth,
+      @About("The delay between the message and the fault.") Duration after) {
+    static OnMessage of(Anchor.OnFact anchor) {
+      MessageTrigger trigger = MessageTrigger.named(anchor.fact()).orElseThrow();
+      return new OnMessage(
+          trigger.message(), trigger.point(), anchor.node(), anchor.nth(), anchor.offset());
+    }
+
+    Anchor.OnFact anchor() {
+      return new Anchor.OnFact(new MessageTrigger(message, when).name(), node, nth, after);
     }
   }
 
@@ -60,6 +81,27 @@ final class TriggerKeys {
 
     RecurringTrigger recurringTrigger() {
       return new RecurringTrigger(new FactReported(fact, node, after), chance);
+    }
+  }
+
+  /** A trigger that fires each time a message is sent or received. */
+  record EachMessage(
+      @About("The message type, such as AppendEntries.") String message,
+      @About("Whether its sender or its receiver triggers the fault.") Point when,
+      @About("Matches only messages that this server or client sends or receives.")
+          Optional<NodeId> node,
+      @About("The probability that each occurrence triggers the fault.") Share chance,
+      @About("The delay between the message and the fault; a range is sampled each time.")
+          DurationRange after) {
+    static EachMessage of(FactReported reported, Share chance) {
+      MessageTrigger trigger = MessageTrigger.named(reported.fact()).orElseThrow();
+      return new EachMessage(
+          trigger.message(), trigger.point(), reported.node(), chance, reported.after());
+    }
+
+    RecurringTrigger recurringTrigger() {
+      String name = new MessageTrigger(message, when).name();
+      return new RecurringTrigger(new FactReported(name, node, after), chance);
     }
   }
 

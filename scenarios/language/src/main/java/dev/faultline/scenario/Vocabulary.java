@@ -111,6 +111,10 @@ public record Vocabulary(List<String> facts, List<String> messages) {
         FOUND_DAMAGE::equals);
   }
 
+  Codec<String> messageName() {
+    return messages.isEmpty() ? Codecs.TEXT : EnumCodec.of(messages);
+  }
+
   private static List<String> facts(List<Invariant> invariants, boolean withSilent) {
     Collection<String> facts = new TreeSet<>();
     Set<Class<?>> families = new LinkedHashSet<>();

@@ -37,7 +37,7 @@ public final class FaultInjector {
   private final Network network;
   private final Effects effects;
   private final FaultTargetResolver targets;
-  private final TriggerRegistry triggers = new TriggerRegistry();
+  private final TriggerRegistry triggers = new TriggerRegistry(this::observeMessages);
   private final long end;
   private final List<FaultRecord> active = new ArrayList<>();
   private final List<AwaitingLeader> waitingForLeader = new ArrayList<>();
@@ -188,6 +188,11 @@ public final class FaultInjector {
             action.lasts(),
             FaultTargetAccessor.atReporter(action.effect(), reporter))
         : action;
+  }
+
+  private void observeMessages() {
+    recorder.observeMessages(
+        (type, isSent, node) -> triggers.onMessage(type, isSent, node, engine.now()));
   }
 
   void subscribe(FaultRule.Trigger trigger, TriggerRegistry.Listener listener) {

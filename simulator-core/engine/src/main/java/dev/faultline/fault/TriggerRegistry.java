@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Notifies the listeners that wait for a fact or for a point of a disk sync. */
+/** Notifies the listeners that wait for a fact, a message or a point of a disk sync. */
 final class TriggerRegistry {
   /** Subscriptions by the simple name of a fact's class; iteration order has no effect. */
   private final Map<String, List<Subscription>> facts = new HashMap<>();
@@ -21,6 +21,17 @@ final class TriggerRegistry {
       new PerClassCache<>(type -> ofFact(type.getSimpleName()));
   private final Map<Anchor.DiskPoint, List<Subscription>> disks =
       new EnumMap<>(Anchor.DiskPoint.class);
+
+  private final PerClassCache<List<Subscription>> sent = byMessage(MessageTrigger.Point.SENT);
+  private final PerClassCache<List<Subscription>> received =
+      byMessage(MessageTrigger.Point.RECEIVED);
+
+  /** Is run when a subscription needs messages, which other runs do not pay for. */
+  private final Runnable observeMessages;
+
+  TriggerRegistry(Runnable observeMessages) {
+    this.observeMessages = observeMessages;
+  }
 
   @FunctionalInterface
   interface Listener {
@@ -67,7 +78,7 @@ final class TriggerRegistry {
   /** Notifies the listener once, at the n-th report of a fact. */
   Subscription await(Anchor.OnFact anchor, Listener listener) {
     Subscription subscription = new Subscription(anchor.node(), anchor.nth(), listener);
-    ofFact(anchor.fact()).add(subscription);
+    add(anchor.fact(), subscription);
     return subscription;
   }
 
@@ -82,10 +93,20 @@ final class TriggerRegistry {
   void subscribe(FaultRule.Trigger trigger, Listener listener) {
     switch (trigger) {
       case FaultRule.FactReported reported ->
-          ofFact(reported.fact()).add(new Subscription(reported.node(), 0, listener));
+          add(reported.fact(), new Subscription(reported.node(), 0, listener));
       case FaultRule.DiskReached reached ->
           ofDisk(reached.point()).add(new Subscription(reached.node(), 0, listener));
     }
+  }
+
+  private void add(String name, Subscription subscription) {
+    MessageTrigger.named(name).ifPresent(trigger -> observeMessages.run());
+    ofFact(name).add(subscription);
+  }
+
+  private PerClassCache<List<Subscription>> byMessage(MessageTrigger.Point point) {
+    return new PerClassCache<>(
+        type -> ofFact(new MessageTrigger(type.getSimpleName(), point).name()));
   }
 
   private List<Subscription> ofFact(String fact) {
@@ -105,6 +126,10 @@ final class TriggerRegistry {
           node,
           now);
     }
+  }
+
+  void onMessage(Class<?> type, boolean isSent, NodeId node, long now) {
+    notifyListeners((isSent ? sent : received).get(type), node, now);
   }
 
   void atSyncPoint(NodeId node, boolean complete, long now) {

@@ -63,6 +63,10 @@ final class HandlerRunner {
         message,
         event.cause,
         event.number);
+    Recorder.MessageListener triggers = machine.world().recorder().messageListener();
+    if (triggers != null) {
+      triggers.on(Envelope.typeOf(message), false, machine.id());
+    }
     try {
       if (!(event.origin instanceof Addresses ends)) {
         running.receive(from, (M) message);

@@ -129,21 +129,25 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
   }
 
   private void transmit(NodeId to, Object message) {
-    showToInvariants(machine.id(), to, message);
+    announce(machine.id(), to, message);
     world.network().send(machine, to, message);
   }
 
   /** Sends a message on behalf of an additional session. */
   void sendAs(NodeId session, NodeId to, M message) {
     requireSendable(to, message);
-    showToInvariants(session, to, message);
+    announce(session, to, message);
     world.network().sendAs(machine, session, to, message);
   }
 
-  private void showToInvariants(NodeId from, NodeId to, Object message) {
+  private void announce(NodeId from, NodeId to, Object message) {
     Recorder recorder = world.recorder();
     if (recorder.isWatching() && recorder.watches(Envelope.typeOf(message))) {
       recorder.sent(from, to, Envelope.open(message));
+    }
+    Recorder.MessageListener triggers = recorder.messageListener();
+    if (triggers != null) {
+      triggers.on(Envelope.typeOf(message), true, machine.id());
     }
   }
 

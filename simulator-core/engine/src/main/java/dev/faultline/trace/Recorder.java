@@ -26,6 +26,12 @@ public final class Recorder {
     default void onSilent(Fact fact, NodeId node, long time, long event) {}
   }
 
+  /** Is told of each message that a node's program sends or receives. */
+  public interface MessageListener {
+    /** Called with the class of the message, without its envelopes. */
+    void on(Class<?> type, boolean isSent, NodeId node);
+  }
+
   private final boolean withContents;
   private final long maxEvents;
   private final long maxEventsPerInstant;
@@ -41,6 +47,7 @@ public final class Recorder {
   private boolean reportsHandlers;
   private Function<NodeId, List<String>> unsynced = node -> List.of();
   private boolean inSyncCallback;
+  private @Nullable MessageListener messageListener;
 
   /**
    * How the recorder treats one class of message or fact.
@@ -185,6 +192,15 @@ public final class Recorder {
 
   public boolean reportsHandlers() {
     return reportsHandlers;
+  }
+
+  public void observeMessages(MessageListener listener) {
+    messageListener = listener;
+  }
+
+  /** Returns the listener for messages, or null if no fault is triggered by one. */
+  public @Nullable MessageListener messageListener() {
+    return messageListener;
   }
 
   /** Returns whether an invariant watches any class of message or fact; see {@link #watch}. */
