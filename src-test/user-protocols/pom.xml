@@ -15,6 +15,7 @@
   <description>Protocols written from the manual, with planted bugs: the benchmark of campaigns.</description>
 
   <properties>
+    <argLine>${faultline.longTestJvm}</argLine>
     <!-- A benchmark: there is nothing to hand on. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
@@ -26,6 +27,11 @@
     <dependency>
       <groupId>dev.faultline</groupId>
       <artifactId>protocols-kit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>scenarios</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

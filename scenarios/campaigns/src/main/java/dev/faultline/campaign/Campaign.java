@@ -113,6 +113,8 @@ public final class Campaign {
       for (long from = 0; end == null && from < settings.seeds().count(); from += generationSize) {
         runGeneration(settings.seeds().slice(from, generationSize).toArray());
       }
+    } catch (HangException generating) {
+      end = new CampaignEnd.Stuck(generating.hang());
     } catch (OutOfMemoryError full) {
       end = new CampaignEnd.Broke(settings.seeds().first() + tally.counts().total(), full);
     }

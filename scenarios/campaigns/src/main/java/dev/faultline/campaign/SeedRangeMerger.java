@@ -155,7 +155,11 @@ public final class SeedRangeMerger {
       return ends.contains(End.TIME_UP) ? new CampaignEnd.TimeUp() : new CampaignEnd.AllSeeds();
     }
     if (abort.hang().isPresent()) {
-      return new CampaignEnd.Stuck(abort.hang().get().in(scenario(abort.seed())));
+      try {
+        return new CampaignEnd.Stuck(abort.hang().get().in(scenario(abort.seed())));
+      } catch (HangException generating) {
+        return new CampaignEnd.Stuck(generating.hang());
+      }
     }
     return new CampaignEnd.Broke(
         abort.seed(),

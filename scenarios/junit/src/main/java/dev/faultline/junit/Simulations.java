@@ -169,7 +169,7 @@ public final class Simulations {
 
   private LongFunction<Scenario> scenarioPerSeed(Scenario scenario) {
     return isDrawn(scenario)
-        ? new Swarm(subject.protocols()).scenarios(scenario)
+        ? new Swarm(subject.protocols()).withHangTimeout(patience).scenarios(scenario)
         : scenario::withSeed;
   }
 

@@ -53,7 +53,7 @@ class UserProtocolTest {
 
   private static List<Scenario> campaign(Scenario base) {
     Swarm swarm = new Swarm(PROTOCOLS);
-    return LongStream.rangeClosed(1, 20).mapToObj(seed -> swarm.draw(base, seed)).toList();
+    return LongStream.rangeClosed(1, 60).mapToObj(seed -> swarm.draw(base, seed)).toList();
   }
 
   @Test

@@ -358,6 +358,18 @@ public final class Simulation {
     return events() + steps + faultFree.progress();
   }
 
+  /** Returns whether an operation of a client has succeeded so far. */
+  @API(status = API.Status.INTERNAL)
+  public boolean hasSuccessfulOperation() {
+    return wiring.workload != null && wiring.workload.ledger().anySucceeded();
+  }
+
+  /** Ends a run whose result is not needed, and releases what its nodes hold. */
+  @API(status = API.Status.INTERNAL)
+  public void abandon() {
+    releaseNodes();
+  }
+
   // For the phases of the run.
 
   FaultFreeRuns faultFree() {

@@ -45,6 +45,8 @@ public final class Ledger {
   /** Whether the fault phase ended in a stall: see {@link #endFaultPhase}. */
   private boolean stalled;
 
+  private boolean anySucceeded;
+
   /**
    * Creates a ledger for a run without faults.
    *
@@ -96,6 +98,7 @@ public final class Ledger {
 
   /** Records an operation that ended normally: with a result, an error or its timeout. */
   void end(Operation operation, boolean started, OperationLabels labels) {
+    anySucceeded |= operation.outcome() instanceof Outcome.Ok<?>;
     if (stalled && operation.outcome() instanceof Outcome.Ok<?>) {
       long age = end - operation.intended();
       if (age > 0 && age >= ages.grace(true)) {
@@ -257,5 +260,10 @@ public final class Ledger {
 
   List<PlannedOperation> recording() {
     return List.copyOf(recording);
+  }
+
+  /** Returns whether an operation has succeeded so far. */
+  public boolean anySucceeded() {
+    return anySucceeded;
   }
 }

@@ -224,11 +224,11 @@ public final class FuzzCampaign {
   }
 
   private Strategy strategy() {
-    Swarm usual = new Swarm(protocols);
+    Swarm usual = new Swarm(protocols).withHangTimeout(plan.settings().patience());
     usual.neverDrawn(scenario).forEach(listener::note);
     Swarm swarm = plan.beyondBudget() ? usual.beyondBudget() : usual;
     // One seed is enough: all share the kept sections, and generated faults are within the budget.
-    Scenario first = swarm.draw(scenario, plan.settings().seeds().first());
+    Scenario first = swarm.drawUntargeted(scenario, plan.settings().seeds().first());
     if (!plan.beyondBudget()) {
       warnIfBeyondBudget(first);
     }

@@ -137,7 +137,7 @@ public final class CampaignPlanDescriber {
             .mapToObj(seed ->
                 BaseScenarioSeedSelector.includes(base, seed)
                     ? BaseScenarioSeedSelector.of(base, seed, false)
-                    : swarm.draw(base, seed))
+                    : swarm.drawUntargeted(base, seed))
             .map(scenario -> scenario.checks().stream().map(check -> name(check, base)).toList())
             .toList();
     String names =

@@ -26,9 +26,11 @@ import org.jspecify.annotations.Nullable;
  *     with a long tail, so that several transactions can commit while one message is delayed
  * @param longOperations whether an operation takes dozens of round trips in sequence, so that few
  *     would finish on the slowest networks or within the usual timeout
+ * @param targeted whether the faults are aimed by a profile. The environment is then mild and the
+ *     run long, so that the system recovers between many faults
  */
 public record DefaultFuzzRanges(
-    double timeScaleNanos, boolean highContention, boolean longOperations) {
+    double timeScaleNanos, boolean highContention, boolean longOperations, boolean targeted) {
   /** The time scale for a configuration without timeouts. */
   private static final Duration DEFAULT_TIME_SCALE = Duration.ofMillis(100);
 
@@ -60,7 +62,7 @@ public record DefaultFuzzRanges(
   static final Possible<Drift> DRIFT = new Between<>(Drift.NONE, Drift.parse("10%"));
 
   public DefaultFuzzRanges(double timeScaleNanos) {
-    this(timeScaleNanos, false, false);
+    this(timeScaleNanos, false, false, false);
   }
 
   /** Returns the default ranges, scaled to the longest timeout in a protocol configuration. */
@@ -72,15 +74,27 @@ public record DefaultFuzzRanges(
           (double)
               Math.clamp(stated.get().toNanos(), SHORTEST.toNanos(), LONGEST_STATED.toNanos()));
     }
+    Duration longest = longestTimeout(config);
+    return new DefaultFuzzRanges(limited(longest.isZero() ? DEFAULT_TIME_SCALE : longest));
+  }
+
+  static boolean hasTimeScale(Record config) {
+    return config instanceof RandomizableConfig || !longestTimeout(config).isZero();
+  }
+
+  private static Duration longestTimeout(Record config) {
     Duration longest = Duration.ZERO;
     RecordShape shape = RecordShape.of(config.getClass());
     for (int i = 0; i < shape.size(); i++) {
       Duration wait = wait(shape.read(config, i));
       longest = wait.compareTo(longest) > 0 ? wait : longest;
     }
-    Duration pace = longest.isZero() ? DEFAULT_TIME_SCALE : longest;
-    return new DefaultFuzzRanges(
-        (double) Math.clamp(pace.toNanos(), SHORTEST.toNanos(), LONGEST.toNanos()));
+    return longest;
+  }
+
+  /** Returns a timeout in nanoseconds, within the bounds of a time scale. */
+  static double limited(Duration timeout) {
+    return (double) Math.clamp(timeout.toNanos(), SHORTEST.toNanos(), LONGEST.toNanos());
   }
 
   private static Duration wait(@Nullable Object setting) {
@@ -103,29 +117,39 @@ public record DefaultFuzzRanges(
   }
 
   DefaultFuzzRanges withHighContention(boolean enabled) {
-    return new DefaultFuzzRanges(timeScaleNanos, enabled, longOperations);
+    return new DefaultFuzzRanges(timeScaleNanos, enabled, longOperations, targeted);
   }
 
   DefaultFuzzRanges withLongOperations(boolean enabled) {
-    return new DefaultFuzzRanges(timeScaleNanos, highContention, enabled);
+    return new DefaultFuzzRanges(timeScaleNanos, highContention, enabled, targeted);
+  }
+
+  static DefaultFuzzRanges of(SystemProfile profile) {
+    return new DefaultFuzzRanges(profile.timeScale(), false, false, true);
   }
 
   Possible<Integer> clients() {
     if (longOperations) {
       return new OneOf<>(List.of(1, 1, 2));
     }
-    return new OneOf<>(highContention ? List.of(8, 12, 16) : List.of(1, 2, 2, 3, 3, 4, 6));
+    return new OneOf<>(
+        highContention
+            ? List.of(8, 12, 16)
+            : targeted ? List.of(3, 4, 6, 8) : List.of(1, 2, 2, 3, 3, 4, 6));
   }
 
   Possible<Integer> keys() {
-    return new OneOf<>(highContention ? List.of(3, 4, 6, 8) : List.of(1, 1, 2, 4));
+    return new OneOf<>(
+        highContention
+            ? List.of(3, 4, 6, 8)
+            : targeted ? List.of(1, 2, 4, 8, 16) : List.of(1, 1, 2, 4));
   }
 
   Possible<Duration> duration() {
     if (longOperations) {
       return new Between<>(times(9), times(20));
     }
-    return new Between<>(times(20), times(80));
+    return targeted ? new Between<>(times(40), times(80)) : new Between<>(times(20), times(80));
   }
 
   /**
@@ -148,14 +172,15 @@ public record DefaultFuzzRanges(
     if (longOperations) {
       return new Between<>(times(0.0005), times(0.03));
     }
-    return new Between<>(times(0.0005), times(highContention ? 0.004 : 0.4));
+    return new Between<>(times(0.0005), times(highContention ? 0.004 : targeted ? 0.04 : 0.4));
   }
 
   Possible<Duration> sync() {
     if (longOperations) {
       return new Between<>(times(0.00001), times(0.03));
     }
-    return new Between<>(times(0.00001), times(highContention ? 0.002 : 0.1));
+    return new Between<>(
+        times(targeted ? 0.001 : 0.00001), times(highContention ? 0.002 : targeted ? 0.05 : 0.1));
   }
 
   Possible<Duration> offset() {
@@ -168,17 +193,17 @@ public record DefaultFuzzRanges(
     }
     return highContention
         ? new Between<>(ratePerTimeScale(100), ratePerTimeScale(300))
-        : new Between<>(ratePerTimeScale(3), ratePerTimeScale(150));
+        : new Between<>(ratePerTimeScale(targeted ? 5 : 3), ratePerTimeScale(targeted ? 40 : 150));
   }
 
   Possible<Duration> timeout() {
     if (longOperations) {
       return new Between<>(times(4), times(30));
     }
-    return new Between<>(times(2), times(8));
+    return targeted ? new Between<>(times(0.7), times(5)) : new Between<>(times(2), times(8));
   }
 
-  private Rate ratePerTimeScale(double count) {
+  Rate ratePerTimeScale(double count) {
     return new Rate(ValueRangeSampler.rounded(Math.min(1e6, count * 1e9 / timeScaleNanos)));
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.campaign.swarm;
 
+import dev.faultline.disk.DiskSettings;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Ask;
 import dev.faultline.fault.Effect;
@@ -8,8 +9,10 @@ import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.Schedule;
 import dev.faultline.fault.Target;
+import dev.faultline.random.RandomValues;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.scenario.fault.RandomPartitions;
@@ -82,10 +85,31 @@ public record FaultGenerator(
     return faults;
   }
 
+  /** Draws faults that are aimed at what a profile shows, and that the system tolerates. */
+  List<Fault> targeted(
+      SystemProfile profile,
+      List<FaultKind> kinds,
+      DiskSettings disk,
+      Budgets budgets,
+      SeededRandom random) {
+    TargetedEffectGenerator effects =
+        new TargetedEffectGenerator(
+            profile,
+            new FaultParameterGenerator(scene, world, usual, false),
+            kinds,
+            budgets,
+            (double) Math.max(1, disk.sync().sample(RandomValues.atQuantile(0.5))),
+            Optional.of(scene.losable())
+                .filter(servers -> !servers.isEmpty())
+                .map(random.at("wiped")::pick));
+    return new TargetedFaultGenerator(effects, scene.duration(), random)
+        .draw(quietStart(random.at("from")));
+  }
+
   /** Draws the length of the fault-free start: enough for some work, and at most half the run. */
   private Duration quietStart(SeededRandom random) {
     Duration half = scene.duration().dividedBy(2);
-    Duration drawn = usual.drawn(2, 8, random);
+    Duration drawn = usual.drawn(2, usual.targeted() ? 4 : 8, random);
     return drawn.compareTo(half) < 0 ? drawn : half;
   }
 

@@ -4,6 +4,7 @@ import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.SystemSection;
 import dev.faultline.simulation.PluginLoader;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,11 @@ public record PinnedScenarioSections(
   public PinnedScenarioSections and(Kept section) {
     return new PinnedScenarioSections(
         base, Stream.concat(listed.stream(), Stream.of(section)).toList(), generator);
+  }
+
+  PinnedScenarioSections withSystem(SystemSection system) {
+    return new PinnedScenarioSections(
+        base.edited(draft -> draft.system = system), listed, generator);
   }
 
   /** Also keeps those of these sections for which {@code fuzz} states no values. */

@@ -31,6 +31,11 @@ final class RunLengthLimiter {
   /** The shortest run, in timeouts: enough to elect a leader, lose it, and elect another. */
   private static final double MIN_TIMEOUTS = 8;
 
+  private static final double MAX_TARGETED_EVENTS = 12_000;
+
+  /** The shortest targeted run, in timeouts: enough for about three episodes of faults. */
+  private static final double MIN_TARGETED_TIMEOUTS = 12;
+
   private RunLengthLimiter() {}
 
   /** Returns the length of a run with this system and workload, which is at most the drawn one. */
@@ -46,12 +51,24 @@ final class RunLengthLimiter {
     return usual;
   }
 
+  /** Returns the length of a targeted run, by the events that the profiling run had. */
+  static Duration limit(ScenarioDraft draft, FuzzSection fuzz, SystemProfile profile) {
+    double operationsPerNano =
+        draft
+            .workload
+            .flatMap(WorkloadSettings::rate)
+            .map(rate -> 1 / rate.meanNanos())
+            .orElse(0.0);
+    double affordable = MAX_TARGETED_EVENTS / profile.eventsPerNano(operationsPerNano);
+    return shortened(
+        draft, fuzz, Math.max(affordable, MIN_TARGETED_TIMEOUTS * profile.timeScale()));
+  }
+
   private static Duration usualLength(ScenarioDraft draft, FuzzSection fuzz, SeededRandom random) {
     if (random.at("full").chance(FULL_LENGTH_PROBABILITY)) {
       return draft.duration;
     }
-    Record config = draft.system.config();
-    double timeout = DefaultFuzzRanges.of(config).timeScaleNanos();
+    double timeout = DefaultFuzzRanges.of(draft.system.config()).timeScaleNanos();
     double operationsPerTimeout =
         draft
             .workload
@@ -60,6 +77,13 @@ final class RunLengthLimiter {
             .orElse(0.0);
     double work = random.at("work").logUniform(MIN_WORK, MAX_WORK);
     double affordable = timeout * work / (operationsPerTimeout + WORK_PER_TIMEOUT);
+    return shortened(draft, fuzz, affordable);
+  }
+
+  /** Shortens a run to the affordable length, or as far as its timeouts allow. */
+  private static Duration shortened(ScenarioDraft draft, FuzzSection fuzz, double affordable) {
+    Record config = draft.system.config();
+    double timeout = DefaultFuzzRanges.of(config).timeScaleNanos();
     // The time scale is capped, and ignores nested settings and the clients' timeout.
     double clients =
         fuzz.timeout().isPresent()

@@ -2,6 +2,7 @@ package dev.faultline.campaign.swarm;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.clock.ClockSettings;
+import dev.faultline.disk.DiskSettings;
 import dev.faultline.fault.Ask;
 import dev.faultline.fault.Effect;
 import dev.faultline.network.Placement;
@@ -50,19 +51,30 @@ public final class ScenarioGenerator {
   /** The probability of high contention, for a service that has isolation levels to check. */
   private static final double HIGH_CONTENTION_PROBABILITY = 0.5;
 
+  /** The probability that a targeted seed also has the faults of an untargeted one. */
+  private static final double UNTARGETED_FAULTS_PROBABILITY = 0.15;
+
   private final Protocols protocols;
   private final boolean beyondBudget;
   private final Scenario base;
   private final PinnedScenarioSections pinned;
   private final FuzzSection fuzz;
   private final SeededRandom random;
+  private final Optional<SystemProfile> profile;
 
-  /** With {@code beyondBudget}, more servers may stop permanently than the protocol tolerates. */
+  /**
+   * Creates the generator of one seed.
+   *
+   * @param beyondBudget whether more servers may stop permanently than the protocol tolerates
+   * @param profile of the kept system, if the seed is targeted
+   */
   ScenarioGenerator(
       Protocols protocols,
       boolean beyondBudget,
       PinnedScenarioSections pinned,
-      SeededRandom random) {
+      SeededRandom random,
+      Optional<SystemProfile> profile) {
+    this.profile = profile;
     this.protocols = protocols;
     this.beyondBudget = beyondBudget;
     this.base = pinned.base();
@@ -97,7 +109,10 @@ public final class ScenarioGenerator {
       draft.workload = service.map(each -> workload(each, draft));
       // Kept gates may need windows of some length, and weigh the start more in a short run.
       if (!pinned.duration() && !pinned.includes(Kept.CHECKS) && fuzz.duration().isEmpty()) {
-        draft.duration = RunLengthLimiter.limit(draft, fuzz, random.at("length"));
+        draft.duration =
+            profile
+                .map(known -> RunLengthLimiter.limit(draft, fuzz, known))
+                .orElseGet(() -> RunLengthLimiter.limit(draft, fuzz, random.at("length")));
         // The number of keys can depend on the duration.
         draft.workload = service.map(each -> workload(each, draft));
       }
@@ -144,8 +159,12 @@ public final class ScenarioGenerator {
     return ranges(drawn instanceof RandomizableConfig ? drawn : base.system().config());
   }
 
+  private DefaultFuzzRanges pace(Record config) {
+    return profile.map(DefaultFuzzRanges::of).orElseGet(() -> DefaultFuzzRanges.of(config));
+  }
+
   private DefaultFuzzRanges ranges(Record config) {
-    return DefaultFuzzRanges.of(config)
+    return pace(config)
         .withHighContention(hasHighContention())
         .withLongOperations(
             service().filter(each -> DefaultTimeout.isLongRunning(each)).isPresent()
@@ -244,8 +263,8 @@ public final class ScenarioGenerator {
       boolean evenly = spreads && !OptionalSettingGenerator.hasWeights(draft.system.config());
       boolean takesTurns = !spreads && !multiplexes && fuzz.rate().isEmpty();
       drawn =
-          takesTurns && own.at("longWork").chance(LONG_WORK_PROBABILITY)
-              ? WorkloadGenerator.withLongWork(
+          takesTurns && own.at("longWork").chance(profile.isPresent() ? 0.5 : LONG_WORK_PROBABILITY)
+              ? draw.withLongWork(
                   drawn, DefaultFuzzRanges.of(draft.system.config()), own.at("work"))
               : WorkloadGenerator.withWork(
                   drawn, evenly ? draft.system.firstTier().size() : 1, own.at("work"));
@@ -319,8 +338,7 @@ public final class ScenarioGenerator {
     Scene scene = scene(draft, deployment);
     boolean upgradable = draft.system.upgrade().isPresent();
     Optional<Rate> load = draft.workload.flatMap(WorkloadSettings::rate);
-    FaultGenerator draw =
-        new FaultGenerator(scene, load, world, DefaultFuzzRanges.of(draft.system.config()));
+    FaultGenerator draw = new FaultGenerator(scene, load, world, pace(draft.system.config()));
     List<Fault> faults = new ArrayList<>();
     List<FaultKind> kinds = kinds(deployment, upgradable);
     if (draft.recovery == Healing.CORE) {
@@ -340,7 +358,10 @@ public final class ScenarioGenerator {
               .draw(random.at("traitors")));
     }
     kinds = kinds.stream().filter(kind -> kind != FaultKind.TRAITOR).toList();
-    faults.addAll(drawn(draw, kinds, scene));
+    faults.addAll(
+        profile.isPresent()
+            ? targeted(draw, kinds, draft.disk, Budgets.of(deployment))
+            : drawn(draw, kinds, scene));
     Optional<RandomizableConfig> config = GuardedRandomizableConfig.of(draft.system.config());
     if (config.isPresent()) {
       SeededRandom own = random.at("longFaults");
@@ -362,6 +383,24 @@ public final class ScenarioGenerator {
     return !kept && assumed instanceof ClockAssumption.Rates(Drift most) && own.chance(0.5)
         ? draw.worstCaseDrift(most, own)
         : List.of();
+  }
+
+  /** Draws targeted faults, and sometimes also the kinds that only untargeted seeds have. */
+  private List<Fault> targeted(
+      FaultGenerator draw, List<FaultKind> kinds, DiskSettings disk, Budgets budgets) {
+    // Pauses within a bound are such a kind, and a protocol with such a bound depends on them.
+    double probability = budgets.timing().pause().isPresent() ? 0.5 : UNTARGETED_FAULTS_PROBABILITY;
+    boolean hasUntargeted = random.at("untargeted").chance(probability);
+    // Only one server may lose its disk, and untargeted faults choose it themselves.
+    List<FaultKind> own =
+        kinds.stream().filter(kind -> !hasUntargeted || kind != FaultKind.WIPE).toList();
+    List<Fault> faults =
+        new ArrayList<>(
+            draw.targeted(profile.orElseThrow(), own, disk, budgets, random.at("targeted")));
+    if (hasUntargeted || faults.isEmpty()) {
+      faults.addAll(drawn(draw, kinds, draw.scene()));
+    }
+    return faults;
   }
 
   /** Draws the faults, and redraws them without {@code remove} if no voter might remain. */

@@ -102,6 +102,11 @@ final class SettingValueGenerator {
     return new DurationRange(least, least.plus(width));
   }
 
+  /** Scales a time that is given as an integer, like the other timeouts; it stays above 0. */
+  long scaled(long time) {
+    return time <= 0 ? time : Math.max(1, Math.round((double) time * timeScale));
+  }
+
   private static Duration scaled(Duration wait, double factor) {
     return Duration.ofNanos((long) (wait.toNanos() * factor));
   }

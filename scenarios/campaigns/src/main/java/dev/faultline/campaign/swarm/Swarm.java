@@ -11,10 +11,13 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.simulation.Deployment;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -24,20 +27,31 @@ import java.util.stream.Stream;
  * is drawn; the rest comes from default ranges scaled to the protocol. Generated faults stay within
  * what the protocol tolerates, so a violation is a bug unless it needs a stated fault beyond that.
  *
- * <p>It is stateless and thread-safe.
+ * <p>Most seeds are {@linkplain TargetedSeeds targeted}, for which it runs the system. It caches
+ * what those runs show, and is thread-safe. If such a run does not end, it throws {@link
+ * dev.faultline.campaign.HangException}.
  */
 public final class Swarm {
+  public static final Duration DEFAULT_HANG_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final int MAX_REDRAWS = 3;
   private static final int SAMPLED_SEEDS = 10;
 
   private final Protocols protocols;
   private final ScenarioValidator validator;
   private final boolean beyondBudget;
+  private final Duration hangTimeout;
+  private final TargetedSeeds targeted;
+  private final ProgressPrecheck precheck;
 
   public Swarm(Protocols protocols) {
-    this(protocols, false);
+    this(protocols, false, DEFAULT_HANG_TIMEOUT);
   }
 
-  private Swarm(Protocols protocols, boolean beyondBudget) {
+  private Swarm(Protocols protocols, boolean beyondBudget, Duration hangTimeout) {
+    this.hangTimeout = hangTimeout;
+    this.precheck = new ProgressPrecheck(protocols, hangTimeout);
+    this.targeted = new TargetedSeeds(protocols, beyondBudget, hangTimeout, this::validDraw);
     this.protocols = protocols;
     this.validator = new ScenarioValidator(protocols);
     this.beyondBudget = beyondBudget;
@@ -48,7 +62,12 @@ public final class Swarm {
    * tolerates. Liveness is then not checked, but safety still is.
    */
   public Swarm beyondBudget() {
-    return new Swarm(protocols, true);
+    return new Swarm(protocols, true, hangTimeout);
+  }
+
+  /** Returns a generator whose profiling runs count as hanging after this time. */
+  public Swarm withHangTimeout(Duration timeout) {
+    return new Swarm(protocols, beyondBudget, timeout);
   }
 
   /** Explains each fault kind or value that {@code fuzz} lists but no seed gets, in a sentence. */
@@ -67,7 +86,9 @@ public final class Swarm {
                     + kind.descriptor().whyNever(base.system().protocol()));
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
     ReschedulableFaults stated = ReschedulableFaults.of(pinned, protocols);
-    Optional<String> unused = stated.describeUnused(seed -> withStatedFaults(stated, pinned, seed));
+    Optional<String> unused =
+        stated.describeUnused(
+            seed -> withStatedFaults(stated, pinned, seed, kept -> generate(kept, seed)));
     UnusableFuzzValueFinder settings =
         new UnusableFuzzValueFinder(base, protocols, seed -> drawOrKeep(pinned, seed));
     return Stream.of(faults, settings.find(), invalidDraws(pinned).stream(), unused.stream())
@@ -91,7 +112,9 @@ public final class Swarm {
       Scenario scenario =
           BaseScenarioSeedSelector.includes(base, seed)
               ? BaseScenarioSeedSelector.of(base, seed, beyondBudget)
-              : withStatedFaults(stated, pinned, seed).orElseGet(() -> drawOrKeep(pinned, seed));
+              : withStatedFaults(stated, pinned, seed, generator(stated, pinned, seed))
+                  .map(drawn -> targeted.withoutAbsentLeader(drawn, pinned))
+                  .orElseGet(() -> draw(pinned, seed));
       return base.expect() instanceof Expectation.Broken expected && expected.check().isPresent()
           ? withoutCauses(scenario, expected)
           : scenario;
@@ -100,10 +123,23 @@ public final class Swarm {
 
   /** Returns the scenario of a seed that gets stated faults; empty for other seeds. */
   private Optional<Scenario> withStatedFaults(
-      ReschedulableFaults stated, PinnedScenarioSections pinned, long seed) {
-    return new ExplicitFaultScenarioGenerator(
-            stated, pinned, protocols, seed, kept -> generate(kept, seed))
+      ReschedulableFaults stated,
+      PinnedScenarioSections pinned,
+      long seed,
+      Function<PinnedScenarioSections, Scenario> generator) {
+    return new ExplicitFaultScenarioGenerator(stated, pinned, protocols, seed, generator)
         .scenario();
+  }
+
+  /** Returns what generates the rest of a seed with stated faults; within the budget, targeted. */
+  private Function<PinnedScenarioSections, Scenario> generator(
+      ReschedulableFaults stated, PinnedScenarioSections pinned, long seed) {
+    return kept ->
+        Optional.of(pinned)
+            .filter(all -> !stated.isBeyondBudget())
+            .flatMap(all -> targeted.ofWrittenSystem(all, seed))
+            .map(profile -> targeted.generate(kept, profile, seed))
+            .orElseGet(() -> generate(kept, seed));
   }
 
   /**
@@ -138,6 +174,37 @@ public final class Swarm {
    * @param base says what may be drawn, and what stays as it is
    */
   public Scenario draw(Scenario base, long seed) {
+    return draw(PinnedScenarioSections.of(base, protocols), seed);
+  }
+
+  /** Redraws all but the system if nothing can succeed; a system that never works is a finding. */
+  private Scenario draw(PinnedScenarioSections pinned, long seed) {
+    Scenario first = targeted.withoutAbsentLeader(firstDraw(pinned, seed), pinned);
+    if (pinned.generator().isPresent() || precheck.accepts(first)) {
+      return first;
+    }
+    PinnedScenarioSections sameSystem = pinned.withSystem(first.system()).and(Kept.SYSTEM);
+    Optional<SystemProfile> profile = targeted.profile(pinned, seed);
+    return IntStream.rangeClosed(1, MAX_REDRAWS)
+        .mapToObj(attempt -> SeededRandom.of("redrawn", seed).at("attempt", attempt))
+        .map(random ->
+            new ScenarioGenerator(protocols, beyondBudget, sameSystem, random, profile)
+                .scenario(seed))
+        .map(drawn -> targeted.withoutAbsentLeader(drawn, pinned))
+        .filter(drawn -> validator.accepts(drawn) && precheck.accepts(drawn))
+        .findFirst()
+        .orElse(first);
+  }
+
+  private Scenario firstDraw(PinnedScenarioSections pinned, long seed) {
+    return targeted
+        .scenario(pinned, seed)
+        .filter(validator::accepts)
+        .orElseGet(() -> drawOrKeep(pinned, seed));
+  }
+
+  /** Generates a scenario without a profiling run: one that a seed has if it is not targeted. */
+  public Scenario drawUntargeted(Scenario base, long seed) {
     return drawOrKeep(PinnedScenarioSections.of(base, protocols), seed);
   }
 
@@ -179,7 +246,8 @@ public final class Swarm {
     return pinned
         .generator()
         .map(family -> family.generate(protocols, beyondBudget, pinned, random, seed))
-        .orElseGet(
-            () -> new ScenarioGenerator(protocols, beyondBudget, pinned, random).scenario(seed));
+        .orElseGet(() ->
+            new ScenarioGenerator(protocols, beyondBudget, pinned, random, Optional.empty())
+                .scenario(seed));
   }
 }

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Draws the number of servers and their protocol settings. If the protocol rejects a value, it is
@@ -49,6 +50,10 @@ public record SystemConfigGenerator(
 
   /** The probability that a seed draws settings which the scenario omits. */
   private static final double FILL_PROBABILITY = 0.7;
+
+  /** The name of an integer setting that is a time, such as {@code leaseMs}. */
+  private static final Pattern TIME_IN_NAME =
+      Pattern.compile(".*[a-z](Nanos|Micros|Millis|Ms|Secs|Seconds)");
 
   public SystemConfigGenerator(Protocols protocols, FuzzSection fuzz) {
     this(protocols, fuzz, system -> true);
@@ -313,6 +318,8 @@ public record SystemConfigGenerator(
         proposedValues.put(i, SettingValueGenerator.anyConstant(constant, own));
       } else if (value != null && shape.isListOf(NodeId.class, i)) {
         proposedValues.put(i, usually.drawServers(value, own));
+      } else if (value instanceof Long time && TIME_IN_NAME.matcher(shape.name(i)).matches()) {
+        proposedValues.put(i, usually.scaled(time));
       } else if (value != null) {
         proposedValues.put(i, usually.draw(value, own));
       }

@@ -26,6 +26,11 @@ import java.util.TreeMap;
 public record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
   private static final List<Integer> WEIGHTS = List.of(0, 1, 1, 4);
 
+  private static final List<Integer> READ_WEIGHTS = List.of(1, 4, 4, 12);
+
+  /** A targeted seed has about this many kinds of operation, so that each is frequent. */
+  private static final int TARGETED_KINDS = 4;
+
   private static final List<Double> KEYS_PER_OPERATION = List.of(0.2, 0.5, 1.0, 4.0);
   private static final int MAX_KEYS = 20_000;
   private static final List<Capacity> OPEN =
@@ -129,30 +134,44 @@ public record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
 
   /**
    * Returns the workload with long operations, whose work takes up to the system's longest timeout,
-   * such as a lease. The rate is low enough for most operations to get their turn.
+   * such as a lease, or three times that in a targeted seed. The rate is low enough for most
+   * operations to get their turn.
    */
-  static WorkloadSettings withLongWork(
+  WorkloadSettings withLongWork(
       WorkloadSettings drawn, DefaultFuzzRanges pace, SeededRandom random) {
-    Duration work = pace.times(0.2 + 0.8 * random.at("length").uniform());
+    double longest = usual.targeted() ? 3 : 1;
+    Duration work = pace.times(longest * (0.2 + 0.8 * random.at("length").uniform()));
+    Duration timeout =
+        usual.targeted() && fuzz.timeout().isEmpty() ? work.multipliedBy(4) : drawn.timeout();
     double load = random.at("load").logUniform(0.5, 4);
     Rate rate = new Rate(ValueRangeSampler.rounded(load * 1e9 / (double) work.toNanos()));
     return new WorkloadSettings(
             drawn.service(),
             drawn.clients(),
             Optional.of(rate),
-            drawn.keys(),
+            usual.targeted() && fuzz.keys().isEmpty()
+                ? new WorkloadSettings.Keys(1, drawn.keys().distribution())
+                : drawn.keys(),
             drawn.mix(),
-            drawn.timeout())
+            timeout)
         .withWork(DistributionGenerator.around(work, random.at("shape")));
   }
 
   /** Draws an operation mix that omits some kinds and favours others, but always has a write. */
-  private static SortedMap<String, Share> mix(Service service, Scenario base, SeededRandom random) {
+  private SortedMap<String, Share> mix(Service service, Scenario base, SeededRandom random) {
     List<String> allowed = kinds(service, base);
     SortedMap<String, Integer> weights = new TreeMap<>();
     boolean writes = false;
+    double enabled = usual.targeted() ? (double) TARGETED_KINDS / allowed.size() : 1;
     for (Service.Kind kind : service.kinds()) {
       int weight = allowed.contains(kind.name()) ? random.at(kind.name()).pick(WEIGHTS) : 0;
+      // Without reads, a history check sees little of what the targeted faults did.
+      if (usual.targeted() && kind.readsOnly() && allowed.contains(kind.name())) {
+        weight = random.at(kind.name()).pick(READ_WEIGHTS);
+      }
+      if (!random.at(kind.name()).at("enabled").chance(enabled)) {
+        weight = 0;
+      }
       weights.put(kind.name(), weight);
       writes |= weight > 0 && !kind.readsOnly();
     }

@@ -58,6 +58,14 @@ class SwarmTest {
     return LongStream.rangeClosed(1, 200).mapToObj(seed -> swarm.draw(base, seed)).toList();
   }
 
+  /** Returns the scenarios that the seeds have if they are not targeted. */
+  private List<Scenario> untargeted(String text) throws IOException {
+    Scenario base = SwarmProperties.load(text);
+    return LongStream.rangeClosed(1, 200)
+        .mapToObj(seed -> swarm.drawUntargeted(base, seed))
+        .toList();
+  }
+
   private static TreeSet<String> kinds(List<Scenario> drawn) {
     TreeSet<String> kinds = new TreeSet<>();
     for (Scenario scenario : drawn) {
@@ -69,7 +77,7 @@ class SwarmTest {
   @Test
   void mostRunsHaveFewOperationsAndSomeHaveMany() throws IOException {
     List<Double> operations =
-        swarmOf(FIVE + "fuzz: { rate: 500/s, config: { electionTimeout: 150ms..300ms } }\n")
+        untargeted(FIVE + "fuzz: { rate: 500/s, config: { electionTimeout: 150ms..300ms } }\n")
             .stream()
             .map(each -> each.duration().toMillis() * 0.5)
             .toList();
@@ -84,25 +92,25 @@ class SwarmTest {
   void aRunThatItsSettingsNeedIsNotShortened() throws IOException {
     String busy = FIVE + "duration: 40s\nfuzz: { rate: 500/s, ";
 
-    assertThat(swarmOf(busy + "duration: 40s }\n"))
+    assertThat(untargeted(busy + "duration: 40s }\n"))
         .extracting(Scenario::duration)
         .containsOnly(Duration.ofSeconds(40));
-    assertThat(swarmOf(busy + "keep: [checks] }\n"))
+    assertThat(untargeted(busy + "keep: [checks] }\n"))
         .allMatch(each -> each.duration().toSeconds() >= 6);
-    assertThat(swarmOf(busy + "timeout: 5s }\n"))
+    assertThat(untargeted(busy + "timeout: 5s }\n"))
         .allMatch(each -> each.duration().toSeconds() >= 6);
-    assertThat(swarmOf(busy + "config: { electionTimeout: 10s..20s } }\n"))
+    assertThat(untargeted(busy + "config: { electionTimeout: 10s..20s } }\n"))
         .allMatch(each -> each.duration().toSeconds() >= 6);
-    assertThat(swarmOf(busy + "keep: [faults] }\n"))
+    assertThat(untargeted(busy + "keep: [faults] }\n"))
         .extracting(Scenario::duration)
         .containsOnly(Duration.ofSeconds(40));
   }
 
   @Test
   void aRunWithFewOperationsIsNotLengthened() throws IOException {
-    List<Scenario> unlimited = swarmOf(FIVE + "fuzz: { rate: 1/s, keep: [checks] }\n");
+    List<Scenario> unlimited = untargeted(FIVE + "fuzz: { rate: 1/s, keep: [checks] }\n");
 
-    assertThat(swarmOf(FIVE + "fuzz: { rate: 1/s }\n"))
+    assertThat(untargeted(FIVE + "fuzz: { rate: 1/s }\n"))
         .zipSatisfy(
             unlimited,
             (limited, drawn) ->
@@ -113,7 +121,7 @@ class SwarmTest {
   @Test
   void aServerMayBeAlone() throws IOException {
     String alone = "system: { protocol: raft, nodes: 1 }\nfuzz: { keep: [system, workload] }\n";
-    List<Scenario> drawn = swarmOf(alone);
+    List<Scenario> drawn = untargeted(alone);
     assertThat(kinds(drawn)).contains("crash", "partition");
     // Nobody asks it anything, either.
     assertThat(drawn).noneMatch(each -> each.checks().contains(new Check.Linearizable()));
@@ -138,14 +146,15 @@ class SwarmTest {
 
   @Test
   void someSeedsAreCalmAndSomeHaveManyKindsOfFault() throws IOException {
-    List<Integer> kinds = swarmOf(FIVE).stream().map(each -> kinds(List.of(each)).size()).toList();
+    List<Integer> kinds =
+        untargeted(FIVE).stream().map(each -> kinds(List.of(each)).size()).toList();
     assertThat(kinds).contains(0).anyMatch(count -> count >= 6);
   }
 
   @Test
   void mostlySmallAndSometimesASingleServer() throws IOException {
     List<Integer> nodes =
-        swarmOf(FIVE).stream().map(each -> each.system().nodes().size()).sorted().toList();
+        untargeted(FIVE).stream().map(each -> each.system().nodes().size()).sorted().toList();
     assertThat(nodes.getFirst()).isEqualTo(1);
     assertThat(nodes.get(nodes.size() / 2)).isEqualTo(3);
     assertThat(nodes.getLast()).isEqualTo(7);
@@ -154,7 +163,7 @@ class SwarmTest {
   @Test
   void settingsAreAsPeopleHaveThemOrAllSafeguardsAreOnOrAnythingGoes() throws IOException {
     List<String> switches =
-        swarmOf(FIVE).stream()
+        untargeted(FIVE).stream()
             .map(each -> (RaftConfig) each.system().config())
             .map(config -> config.preVote() + " " + config.checkQuorum() + " " + config.sessions())
             .toList();
@@ -166,7 +175,7 @@ class SwarmTest {
   @Test
   void serversDifferWhileTheyAreUpgraded() throws IOException {
     List<Scenario> upgrading =
-        swarmOf(FIVE).stream().filter(each -> kinds(List.of(each)).contains("upgrade")).toList();
+        untargeted(FIVE).stream().filter(each -> kinds(List.of(each)).contains("upgrade")).toList();
     assertThat(upgrading)
         .hasSizeGreaterThan(5)
         .allSatisfy(each ->
@@ -180,7 +189,7 @@ class SwarmTest {
   void serversAreQuickEnoughForClientsThatAskAgainSoon() throws IOException {
     List<Double> shares = new ArrayList<>();
     for (Scenario drawn :
-        swarmOf(
+        untargeted(
             """
             system:
               { protocol: raft, nodes: 3, config: { electionTimeout: 1s..1200ms, clientRetry: 50ms } }
@@ -247,7 +256,7 @@ class SwarmTest {
   @Test
   void decisionsGoOnToTheEndOfTheRun() throws IOException {
     List<Long> fresh = new ArrayList<>();
-    for (Scenario scenario : swarmOf("system: { protocol: paxos }\n")) {
+    for (Scenario scenario : untargeted("system: { protocol: paxos }\n")) {
       WorkloadSettings workload = scenario.workload().orElseThrow();
       double operations = scenario.duration().toNanos() / workload.rate().orElseThrow().meanNanos();
       fresh.add(Math.round(100 * workload.keys().count() / operations));
@@ -259,7 +268,7 @@ class SwarmTest {
   @Test
   void quorumsOfEveryShapeAndServersInEveryRole() throws IOException {
     List<PaxosConfig> configs =
-        swarmOf("system: { protocol: paxos, nodes: 4 }\n").stream()
+        untargeted("system: { protocol: paxos, nodes: 4 }\n").stream()
             .map(each -> (PaxosConfig) each.system().config())
             .toList();
     assertThat(configs.stream().<Class<?>>map(each -> each.quorum().getClass()).toList())
@@ -286,7 +295,7 @@ class SwarmTest {
 
   @Test
   void whoIsRemovedIsToldToComeBack() throws IOException {
-    for (Scenario drawn : swarmOf(FIVE + "fuzz: { faults: [remove] }\n")) {
+    for (Scenario drawn : untargeted(FIVE + "fuzz: { faults: [remove] }\n")) {
       assertThat(ordered(drawn, Ask.Add.class)).isEqualTo(ordered(drawn, Ask.Remove.class));
     }
   }

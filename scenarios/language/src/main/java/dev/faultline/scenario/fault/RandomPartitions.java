@@ -62,7 +62,7 @@ public final class RandomPartitions {
   }
 
   /** Cuts half of the clients off from all servers, so that their sessions and leases expire. */
-  private static Cut aroundClients(Scene scene, SeededRandom random) {
+  public static Cut aroundClients(Scene scene, SeededRandom random) {
     List<NodeId> clients = scene.clients();
     int half = Math.ceilDiv(clients.size(), 2);
     int first = random.at("first").between(0, clients.size() - half);

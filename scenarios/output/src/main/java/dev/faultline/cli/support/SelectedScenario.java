@@ -9,6 +9,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.budget.FaultBudgetCheck;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -23,11 +24,20 @@ public final class SelectedScenario {
 
   /** Finds and loads the scenario, or throws {@link dev.faultline.scenario.ScenarioException}. */
   public SelectedScenario(CliEnvironment environment, ScenarioOptions options) {
-    this(environment, options, environment.findScenario(options.scenario()));
+    this(environment, options, Swarm.DEFAULT_HANG_TIMEOUT);
+  }
+
+  /**
+   * The {@code hangTimeout} applies to the runs with which {@code --swarm} generates a scenario.
+   */
+  public SelectedScenario(
+      CliEnvironment environment, ScenarioOptions options, Duration hangTimeout) {
+    this(environment, options, environment.findScenario(options.scenario()), hangTimeout);
   }
 
   /** Loads this file in place of the one that the options name. */
-  public SelectedScenario(CliEnvironment environment, ScenarioOptions options, Path file) {
+  public SelectedScenario(
+      CliEnvironment environment, ScenarioOptions options, Path file, Duration hangTimeout) {
     this.environment = environment;
     this.protocols = options.classPath().protocols();
     this.file = file;
@@ -37,7 +47,10 @@ public final class SelectedScenario {
     Scenario loaded = new ScenarioLoader(protocols, notes).load(file, overrides);
     Scenario seeded = options.seed().map(loaded::withSeed).orElse(loaded);
     this.drawn = options.swarm() && !BaseScenarioSeedSelector.includes(seeded, seeded.seed());
-    this.scenario = options.swarm() ? new Swarm(protocols).scenario(seeded, seeded.seed()) : seeded;
+    this.scenario =
+        options.swarm()
+            ? new Swarm(protocols).withHangTimeout(hangTimeout).scenario(seeded, seeded.seed())
+            : seeded;
   }
 
   public Protocols protocols() {

@@ -74,7 +74,7 @@ public final class ShrinkCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Effort effort = shrinkOptions.effort();
-    SelectedScenario selected = new SelectedScenario(environment, options);
+    SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
     tryOut(out != null ? out : MinimalScenarioPath.usual(selected));
     environment.interruption().listen();
     Optional<Minimal> found = shrink(selected, effort);

@@ -64,7 +64,7 @@ public final class DebugCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    SelectedScenario selected = new SelectedScenario(environment, options);
+    SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
     BufferedReader in =
         new BufferedReader(new InputStreamReader(environment.in(), Charset.defaultCharset()));
     boolean typed = environment.in() == System.in && Keyboard.isThere();

@@ -123,7 +123,8 @@ public final class LikelihoodCommand implements Callable<Integer> {
     if (runs != null && runs < Budget.LEAST_RUNS) {
       throw badOption("--runs: expected at least " + Budget.LEAST_RUNS + ", got " + runs);
     }
-    SelectedScenario selected = new SelectedScenario(environment, options, file());
+    SelectedScenario selected =
+        new SelectedScenario(environment, options, file(), hangTimeout.duration());
     environment.interruption().listen();
     Optional<Result> result;
     try (DelayedProgressBar bar = environment.startTask("forking")) {

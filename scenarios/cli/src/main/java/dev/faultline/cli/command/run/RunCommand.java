@@ -87,7 +87,7 @@ public final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     checkOptions();
-    SelectedScenario selected = new SelectedScenario(environment, options);
+    SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
     List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
     OptimizingJvmLauncher.haltWithParentIfChild();
     return OptimizingJvmLauncher.delegate(environment, selected, arguments)

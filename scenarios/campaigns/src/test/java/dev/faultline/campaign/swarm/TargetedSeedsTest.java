@@ -1,0 +1,107 @@
+package dev.faultline.campaign.swarm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.campaign.run.SeedOutcome;
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.swarm.SystemProfile.Frequency;
+import dev.faultline.execution.SimulationStartListener;
+import dev.faultline.fault.Target;
+import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.fault.FaultKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What campaigns learn from profiling runs, and the seeds that they aim with it. */
+@Tag("system")
+class TargetedSeedsTest {
+  private static final Protocols PROTOCOLS = Protocols.installed();
+  private static final String RAFT =
+      "system: { protocol: raft, nodes: 3 }\nworkload: { service: kv, clients: 3, rate: 50/s }\n";
+
+  private static Scenario parse(String text, String... overrides) {
+    return new ScenarioLoader(PROTOCOLS).parse(text, "base", List.of(overrides));
+  }
+
+  private static List<Scenario> draw(Scenario base, int seeds) {
+    Swarm swarm = new Swarm(PROTOCOLS);
+    return LongStream.rangeClosed(1, seeds).mapToObj(seed -> swarm.draw(base, seed)).toList();
+  }
+
+  private static SystemProfile profile(Scenario scenario) {
+    return new SystemProfiler(scenario, List.of(FaultKind.values()), PROTOCOLS)
+        .profile(SimulationStartListener.NONE);
+  }
+
+  @Test
+  void aProfileHasTheElectionTimeoutTheRolesAndTheRareEvents() {
+    SystemProfile profile = profile(parse(RAFT, "system.config.electionTimeout=600ms..700ms"));
+
+    assertThat(profile.timeScale()).isBetween(5e8, 8e8);
+    assertThat(profile.timeouts()).anyMatch(nanos -> Math.abs(nanos - 5e7) < 1e6);
+    assertThat(profile.roles()).extracting(List::size).containsExactlyInAnyOrder(1, 2);
+    assertThat(profile.hasLeader()).isTrue();
+    assertThat(profile.triggers().stream().filter(Frequency::isRare).map(Frequency::name))
+        .contains("BecameLeader", "sent RequestVote", "received Vote")
+        .doesNotContain("sent AppendEntries");
+  }
+
+  @Test
+  void aSeedDependsNeitherOnOtherSeedsNorOnTheFlaw() {
+    List<Scenario> inOrder = draw(parse(RAFT), 24);
+
+    for (int seed = 24; seed > 0; seed -= 3) {
+      Scenario alone = new Swarm(PROTOCOLS).draw(parse(RAFT, "system.flaw=R09"), seed);
+
+      assertThat(alone.system().flaw()).contains("R09");
+      assertThat(alone.edited(draft -> draft.system = alone.system().withFlaw(Optional.empty())))
+          .isEqualTo(inOrder.get(seed - 1));
+    }
+  }
+
+  @Test
+  void mostSeedsAreTargetedAndAlmostAllServeClients() {
+    List<Scenario> drawn = draw(parse(RAFT), 150);
+    SeedRunner runner = new SeedRunner(PROTOCOLS);
+
+    assertThat(drawn)
+        .filteredOn(
+            each -> each.faults().stream().anyMatch(fault -> fault.id().contains("-targeted-")))
+        .hasSizeBetween(95, 130);
+    assertThat(drawn)
+        .filteredOn(each -> runner.run(each).outcome() != SeedOutcome.PASSED)
+        .hasSizeLessThan(3);
+  }
+
+  @Test
+  void aRunOutlastsAStatedTimeoutAndStatedValuesStayEquallyLikely() {
+    List<Scenario> drawn =
+        draw(
+            parse(
+                RAFT,
+                "fuzz={ timeout: 1s, nodes: { oneOf: [1, 3] }, config: { electionTimeout: 150ms..300ms } }"),
+            300);
+
+    assertThat(drawn).allMatch(each -> each.duration().toSeconds() >= 3);
+    assertThat(drawn)
+        .filteredOn(each -> each.system().nodes().size() == 1)
+        .hasSizeBetween(100, 200);
+  }
+
+  @Test
+  void noFaultWaitsForALeaderThatTheSystemNeverReports() {
+    List<Scenario> drawn = draw(parse("system: { protocol: quorum-store, nodes: 3 }\n"), 100);
+
+    assertThat(drawn)
+        .flatExtracting(Scenario::faults)
+        .extracting(Fault::effect)
+        .isNotEmpty()
+        .noneMatch(effect -> effect.isAimedAt(new Target.Leader()));
+  }
+}
