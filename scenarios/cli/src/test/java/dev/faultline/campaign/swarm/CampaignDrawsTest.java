@@ -52,7 +52,9 @@ class CampaignDrawsTest {
 
   private static List<Scenario> drawn(String text) {
     Scenario base = load(text);
-    return LongStream.rangeClosed(1, 60).mapToObj(seed -> SWARM.draw(base, seed)).toList();
+    return LongStream.rangeClosed(1, 60)
+        .mapToObj(seed -> SWARM.drawUntargeted(base, seed))
+        .toList();
   }
 
   private static <C> List<C> configs(String protocol, Class<C> type) {
@@ -193,7 +195,7 @@ class CampaignDrawsTest {
     Scenario base = load("system: { protocol: raft }\nfuzz: { duration: 50s, rate: " + rate + " }");
     Map<Boolean, Optional<Duration>> shortest =
         LongStream.rangeClosed(1, 300)
-            .mapToObj(seed -> SWARM.draw(base, seed))
+            .mapToObj(seed -> SWARM.drawUntargeted(base, seed))
             .flatMap(each -> each.faults().stream())
             .flatMap(fault ->
                 fault instanceof Fault.Repeated(FaultRule rule) ? Stream.of(rule) : Stream.empty())
