@@ -15,6 +15,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.RecordShape;
 import java.time.Duration;
@@ -43,7 +44,7 @@ final class TargetedSeeds {
   /** The share of the blocks whose system is as the scenario states it. */
   private static final double AS_WRITTEN = 0.25;
 
-  /** The block of the first seeds, whose system is always as the scenario states it. */
+  /** The block of the first seeds, whose system is as the scenario states it if any is. */
   private static final long WRITTEN_BLOCK = 0;
 
   /** Few protocols do all of their work with fewer servers. */
@@ -217,11 +218,14 @@ final class TargetedSeeds {
    */
   private Optional<Scenario> drawSystem(Key key) {
     long first = key.block() * BLOCK_SIZE + 1;
-    if (key.block() == WRITTEN_BLOCK
-        || SeededRandom.of("profiled system", first).chance(AS_WRITTEN)) {
+    SystemSection written = key.pinned().base().system();
+    boolean isAsWritten =
+        key.block() == WRITTEN_BLOCK
+            || SeededRandom.of("profiled system", first).chance(AS_WRITTEN);
+    // A configuration that draws itself knows better which settings suit a campaign.
+    if (isAsWritten && !(written.config() instanceof RandomizableConfig)) {
       return untargeted.apply(key.pinned().andUnlessVaried(Kept.SYSTEM), first);
     }
-    SystemSection written = key.pinned().base().system();
     FuzzSection fuzz = key.pinned().fuzz();
     int enough = fuzz.nodes().isPresent() ? 0 : Math.min(MIN_SERVERS, written.firstTier().size());
     return IntStream.range(0, CANDIDATES)
