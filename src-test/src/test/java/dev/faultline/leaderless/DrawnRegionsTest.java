@@ -18,7 +18,9 @@ class DrawnRegionsTest {
     Scenario base = Scenarios.load("quorum-store/calm", overrides);
     Swarm swarm = new Swarm(Protocols.installed());
     List<Scenario> drawn =
-        LongStream.rangeClosed(1, seeds).mapToObj(seed -> swarm.draw(base, seed)).toList();
+        LongStream.rangeClosed(1, seeds)
+            .mapToObj(seed -> swarm.drawUntargeted(base, seed))
+            .toList();
     assertThat(drawn)
         .as("no seed falls back to the scenario's own system")
         .noneMatch(scenario -> scenario.system().equals(base.system()));

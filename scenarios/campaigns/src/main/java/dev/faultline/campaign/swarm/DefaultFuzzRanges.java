@@ -41,6 +41,8 @@ public record DefaultFuzzRanges(
   /** The bound of a time scale that a configuration states itself. */
   private static final Duration LONGEST_STATED = Duration.ofMinutes(1);
 
+  private static final int SHORTEST_RUN = 20;
+
   /** The number of messages that a server may have to handle for one request. */
   private static final int MESSAGES_PER_REQUEST = 15;
 
@@ -145,11 +147,18 @@ public record DefaultFuzzRanges(
             : targeted ? List.of(1, 2, 4, 8, 16) : List.of(1, 1, 2, 4));
   }
 
+  /** Returns the lower bound of {@link #duration} for an untargeted seed. */
+  double shortestRunNanos() {
+    return SHORTEST_RUN * timeScaleNanos;
+  }
+
   Possible<Duration> duration() {
     if (longOperations) {
       return new Between<>(times(9), times(20));
     }
-    return targeted ? new Between<>(times(40), times(80)) : new Between<>(times(20), times(80));
+    return targeted
+        ? new Between<>(times(40), times(80))
+        : new Between<>(times(SHORTEST_RUN), times(80));
   }
 
   /**

@@ -60,8 +60,12 @@ final class RunLengthLimiter {
             .map(rate -> 1 / rate.meanNanos())
             .orElse(0.0);
     double affordable = MAX_TARGETED_EVENTS / profile.eventsPerNano(operationsPerNano);
-    return shortened(
-        draft, fuzz, Math.max(affordable, MIN_TARGETED_TIMEOUTS * profile.timeScale()));
+    Duration length =
+        shortened(draft, fuzz, Math.max(affordable, MIN_TARGETED_TIMEOUTS * profile.timeScale()));
+    // A time scale can be far below the configured timeouts, as that of a single server is.
+    double usual = DefaultFuzzRanges.of(draft.system.config()).shortestRunNanos();
+    double least = Math.min(usual, MIN_TIMEOUTS * longestTimeout(draft, fuzz));
+    return least > length.toNanos() ? ValueRangeSampler.duration(least) : length;
   }
 
   private static Duration usualLength(ScenarioDraft draft, FuzzSection fuzz, SeededRandom random) {
@@ -82,19 +86,22 @@ final class RunLengthLimiter {
 
   /** Shortens a run to the affordable length, or as far as its timeouts allow. */
   private static Duration shortened(ScenarioDraft draft, FuzzSection fuzz, double affordable) {
+    double length = Math.max(affordable, MIN_TIMEOUTS * longestTimeout(draft, fuzz));
+    return length < draft.duration.toNanos()
+        ? Collections.min(List.of(draft.duration, ValueRangeSampler.duration(length)))
+        : draft.duration;
+  }
+
+  /** The time scale is capped, and ignores nested settings and the clients' timeout. */
+  private static double longestTimeout(ScenarioDraft draft, FuzzSection fuzz) {
     Record config = draft.system.config();
     double timeout = DefaultFuzzRanges.of(config).timeScaleNanos();
-    // The time scale is capped, and ignores nested settings and the clients' timeout.
     double clients =
         fuzz.timeout().isPresent()
             ? longestNanos(draft.workload.map(WorkloadSettings::timeout))
             : 0;
     double settings = config instanceof RandomizableConfig ? timeout : longestNanos(config);
-    double longest = Math.max(timeout, Math.max(settings, clients));
-    double length = Math.max(affordable, MIN_TIMEOUTS * longest);
-    return length < draft.duration.toNanos()
-        ? Collections.min(List.of(draft.duration, ValueRangeSampler.duration(length)))
-        : draft.duration;
+    return Math.max(timeout, Math.max(settings, clients));
   }
 
   /** Returns the longest duration anywhere in a setting; 0 if it has none. */

@@ -24,10 +24,13 @@ class GroupsInSwarmsTest {
   private static final ScenarioLoader LOADER = new ScenarioLoader(PROTOCOLS);
 
   private static List<Scenario> drawn(int servers) {
-    Scenario base = load("system: { protocol: grouped }\nfuzz: { nodes: " + servers + " }\n");
-    return LongStream.rangeClosed(1, 300)
-        .mapToObj(seed -> new Swarm(PROTOCOLS).draw(base, seed))
-        .toList();
+    Scenario base =
+        load(
+            "system: { protocol: grouped }\nfuzz: { config: { behaviour: sound }, nodes: "
+                + servers
+                + " }\n");
+    Swarm swarm = new Swarm(PROTOCOLS);
+    return LongStream.rangeClosed(1, 300).mapToObj(seed -> swarm.draw(base, seed)).toList();
   }
 
   private static Scenario load(String text) {
@@ -49,8 +52,8 @@ class GroupsInSwarmsTest {
             Optional.of(new Target.Group("participants")),
             Optional.of(new Target.RandomOf(1, "participants")),
             Optional.of(new Target.RandomOf(1, "coordinators")),
-            Optional.of(new Target.RandomOf(1, "clients")),
-            Optional.of(new Target.Leader()));
+            Optional.of(new Target.RandomOf(1, "clients")))
+        .doesNotContain(Optional.of(new Target.Leader()));
   }
 
   @Test

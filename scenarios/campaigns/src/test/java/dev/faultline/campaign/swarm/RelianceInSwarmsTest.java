@@ -121,9 +121,12 @@ class RelianceInSwarmsTest {
   @DisplayName("a latency that the scenario names stays, as long as it is short enough")
   void namedLatency() {
     Protocols protocols = relyingOn(NONE.messagesWithin(BOUND), NONE);
-    Scenario base = load(protocols, "system: { protocol: grouped }\nfuzz: { latency: 100us }\n");
-    assertThat(
-            LongStream.rangeClosed(1, 100).mapToObj(seed -> new Swarm(protocols).draw(base, seed)))
+    Scenario base =
+        load(
+            protocols,
+            "system: { protocol: grouped }\nfuzz: { latency: 100us, config: { behaviour: sound } }\n");
+    Swarm swarm = new Swarm(protocols);
+    assertThat(LongStream.rangeClosed(1, 100).mapToObj(seed -> swarm.draw(base, seed)))
         .allMatch(scenario -> scenario.network().latency().longest().compareTo(BOUND) < 0);
   }
 

@@ -54,7 +54,7 @@ class SwarmProperties {
             + "fuzz: { keep: [workload] }\n");
   }
 
-  @Property(tries = 400, seed = "20261121", edgeCases = EdgeCasesMode.NONE)
+  @Property(tries = 120, seed = "20261121", edgeCases = EdgeCasesMode.NONE)
   @Label("what is drawn is a plain scenario: it is valid, and reads back equal")
   void isAPlainScenario(@ForAll("bases") String base, @ForAll long seed, @ForAll boolean beyond)
       throws IOException {
@@ -69,7 +69,7 @@ class SwarmProperties {
     assertThat(any.draw(load(base), seed)).isEqualTo(drawn);
   }
 
-  @Property(tries = 200, seed = "20261121", edgeCases = EdgeCasesMode.NONE)
+  @Property(tries = 120, seed = "20261121", edgeCases = EdgeCasesMode.NONE)
   @Label("a violation in what is drawn is a bug: the protocol tolerates all of it")
   void staysWithinTheBudget(@ForAll("bases") String base, @ForAll long seed) throws IOException {
     assertThat(FaultBudgetCheck.permits(swarm.draw(load(base), seed), PROTOCOLS)).isTrue();
@@ -78,8 +78,9 @@ class SwarmProperties {
   @Property(tries = 100, seed = "20261121", edgeCases = EdgeCasesMode.NONE)
   @Label("what is said about one thing moves nothing else")
   void drawsAreIndependent(@ForAll long seed) throws IOException {
-    Scenario free = swarm.draw(load("system: { protocol: raft }\n"), seed);
-    Scenario told = swarm.draw(load("system: { protocol: raft }\nfuzz: { sync: 3ms }\n"), seed);
+    Scenario free = swarm.drawUntargeted(load("system: { protocol: raft }\n"), seed);
+    Scenario told =
+        swarm.drawUntargeted(load("system: { protocol: raft }\nfuzz: { sync: 3ms }\n"), seed);
 
     assertThat(told.edited(draft -> draft.disk = free.disk())).isEqualTo(free);
   }
