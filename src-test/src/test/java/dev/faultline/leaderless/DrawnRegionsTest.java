@@ -19,7 +19,7 @@ class DrawnRegionsTest {
     Swarm swarm = new Swarm(Protocols.installed());
     List<Scenario> drawn =
         LongStream.rangeClosed(1, seeds)
-            .mapToObj(seed -> swarm.drawUntargeted(base, seed))
+            .mapToObj(seed -> swarm.untargeted().draw(base, seed))
             .toList();
     assertThat(drawn)
         .as("no seed falls back to the scenario's own system")

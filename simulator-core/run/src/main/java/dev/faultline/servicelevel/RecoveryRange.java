@@ -67,7 +67,9 @@ public record RecoveryRange(long least, long most) {
       busyUntil = Math.max(busyUntil, table.ended(next));
       chance *= hasPaused ? 1 : goodShare;
     }
-    return Optional.empty();
+    return hasPaused
+        ? Optional.of(new RecoveryRange(least, Math.max(busyUntil, slowUntil) - start))
+        : Optional.empty();
   }
 
   /** Returns whether a success that misses a stated objective ended well after its dip. */

@@ -228,7 +228,7 @@ public final class FuzzCampaign {
     usual.neverDrawn(scenario).forEach(listener::note);
     Swarm swarm = plan.beyondBudget() ? usual.beyondBudget() : usual;
     // One seed is enough: all share the kept sections, and generated faults are within the budget.
-    Scenario first = swarm.drawUntargeted(scenario, plan.settings().seeds().first());
+    Scenario first = swarm.untargeted().draw(scenario, plan.settings().seeds().first());
     if (!plan.beyondBudget()) {
       warnIfBeyondBudget(first);
     }

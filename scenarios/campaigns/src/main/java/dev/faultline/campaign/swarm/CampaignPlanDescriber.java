@@ -129,7 +129,7 @@ public final class CampaignPlanDescriber {
   private static String describeChecks(
       PinnedScenarioSections pinned, Protocols protocols, long first, long count) {
     Scenario base = pinned.base();
-    Swarm swarm = new Swarm(protocols);
+    Swarm swarm = new Swarm(protocols).untargeted();
     // The checks can depend on a drawn mode.
     List<List<String>> bySeed =
         LongStream.range(0, Math.min(count, BaseScenarioSeedSelector.ONE_IN))
@@ -137,7 +137,7 @@ public final class CampaignPlanDescriber {
             .mapToObj(seed ->
                 BaseScenarioSeedSelector.includes(base, seed)
                     ? BaseScenarioSeedSelector.of(base, seed, false)
-                    : swarm.drawUntargeted(base, seed))
+                    : swarm.draw(base, seed))
             .map(scenario -> scenario.checks().stream().map(check -> name(check, base)).toList())
             .toList();
     String names =

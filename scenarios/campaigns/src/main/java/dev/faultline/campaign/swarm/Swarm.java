@@ -41,14 +41,17 @@ public final class Swarm {
   private final ScenarioValidator validator;
   private final boolean beyondBudget;
   private final Duration hangTimeout;
+  private final boolean simulates;
   private final TargetedSeeds targeted;
   private final ProgressPrecheck precheck;
 
   public Swarm(Protocols protocols) {
-    this(protocols, false, DEFAULT_HANG_TIMEOUT);
+    this(protocols, false, DEFAULT_HANG_TIMEOUT, true);
   }
 
-  private Swarm(Protocols protocols, boolean beyondBudget, Duration hangTimeout) {
+  private Swarm(
+      Protocols protocols, boolean beyondBudget, Duration hangTimeout, boolean simulates) {
+    this.simulates = simulates;
     this.hangTimeout = hangTimeout;
     this.precheck = new ProgressPrecheck(protocols, hangTimeout);
     this.targeted = new TargetedSeeds(protocols, beyondBudget, hangTimeout, this::validDraw);
@@ -62,12 +65,17 @@ public final class Swarm {
    * tolerates. Liveness is then not checked, but safety still is.
    */
   public Swarm beyondBudget() {
-    return new Swarm(protocols, true, hangTimeout);
+    return new Swarm(protocols, true, hangTimeout, simulates);
   }
 
   /** Returns a generator whose profiling runs count as hanging after this time. */
   public Swarm withHangTimeout(Duration timeout) {
-    return new Swarm(protocols, beyondBudget, timeout);
+    return new Swarm(protocols, beyondBudget, timeout, simulates);
+  }
+
+  /** Returns a generator that simulates nothing, so that no seed is targeted or drawn again. */
+  public Swarm untargeted() {
+    return new Swarm(protocols, beyondBudget, hangTimeout, false);
   }
 
   /** Explains each fault kind or value that {@code fuzz} lists but no seed gets, in a sentence. */
@@ -113,7 +121,7 @@ public final class Swarm {
           BaseScenarioSeedSelector.includes(base, seed)
               ? BaseScenarioSeedSelector.of(base, seed, beyondBudget)
               : withStatedFaults(stated, pinned, seed, generator(stated, pinned, seed))
-                  .map(drawn -> targeted.withoutAbsentLeader(drawn, pinned))
+                  .map(drawn -> simulates ? targeted.withoutAbsentLeader(drawn, pinned) : drawn)
                   .orElseGet(() -> draw(pinned, seed));
       return base.expect() instanceof Expectation.Broken expected && expected.check().isPresent()
           ? withoutCauses(scenario, expected)
@@ -136,7 +144,7 @@ public final class Swarm {
       ReschedulableFaults stated, PinnedScenarioSections pinned, long seed) {
     return kept ->
         Optional.of(pinned)
-            .filter(all -> !stated.isBeyondBudget())
+            .filter(all -> simulates && !stated.isBeyondBudget())
             .flatMap(all -> targeted.ofWrittenSystem(all, seed))
             .map(profile -> targeted.generate(kept, profile, seed))
             .orElseGet(() -> generate(kept, seed));
@@ -179,6 +187,9 @@ public final class Swarm {
 
   /** Redraws all but the system if nothing can succeed; a system that never works is a finding. */
   private Scenario draw(PinnedScenarioSections pinned, long seed) {
+    if (!simulates) {
+      return drawOrKeep(pinned, seed);
+    }
     Scenario first = targeted.withoutAbsentLeader(firstDraw(pinned, seed), pinned);
     if (pinned.generator().isPresent() || precheck.accepts(first)) {
       return first;
@@ -201,11 +212,6 @@ public final class Swarm {
         .scenario(pinned, seed)
         .filter(validator::accepts)
         .orElseGet(() -> drawOrKeep(pinned, seed));
-  }
-
-  /** Generates a scenario without a profiling run: one that a seed has if it is not targeted. */
-  public Scenario drawUntargeted(Scenario base, long seed) {
-    return drawOrKeep(PinnedScenarioSections.of(base, protocols), seed);
   }
 
   private Scenario drawOrKeep(PinnedScenarioSections pinned, long seed) {

@@ -78,9 +78,9 @@ class SwarmProperties {
   @Property(tries = 100, seed = "20261121", edgeCases = EdgeCasesMode.NONE)
   @Label("what is said about one thing moves nothing else")
   void drawsAreIndependent(@ForAll long seed) throws IOException {
-    Scenario free = swarm.drawUntargeted(load("system: { protocol: raft }\n"), seed);
+    Scenario free = swarm.untargeted().draw(load("system: { protocol: raft }\n"), seed);
     Scenario told =
-        swarm.drawUntargeted(load("system: { protocol: raft }\nfuzz: { sync: 3ms }\n"), seed);
+        swarm.untargeted().draw(load("system: { protocol: raft }\nfuzz: { sync: 3ms }\n"), seed);
 
     assertThat(told.edited(draft -> draft.disk = free.disk())).isEqualTo(free);
   }

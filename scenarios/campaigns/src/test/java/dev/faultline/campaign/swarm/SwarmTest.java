@@ -62,7 +62,7 @@ class SwarmTest {
   private List<Scenario> untargeted(String text) throws IOException {
     Scenario base = SwarmProperties.load(text);
     return LongStream.rangeClosed(1, 200)
-        .mapToObj(seed -> swarm.drawUntargeted(base, seed))
+        .mapToObj(seed -> swarm.untargeted().draw(base, seed))
         .toList();
   }
 

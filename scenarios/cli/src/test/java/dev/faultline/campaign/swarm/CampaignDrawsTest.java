@@ -53,7 +53,7 @@ class CampaignDrawsTest {
   private static List<Scenario> drawn(String text) {
     Scenario base = load(text);
     return LongStream.rangeClosed(1, 60)
-        .mapToObj(seed -> SWARM.drawUntargeted(base, seed))
+        .mapToObj(seed -> SWARM.untargeted().draw(base, seed))
         .toList();
   }
 
@@ -195,7 +195,7 @@ class CampaignDrawsTest {
     Scenario base = load("system: { protocol: raft }\nfuzz: { duration: 50s, rate: " + rate + " }");
     Map<Boolean, Optional<Duration>> shortest =
         LongStream.rangeClosed(1, 300)
-            .mapToObj(seed -> SWARM.drawUntargeted(base, seed))
+            .mapToObj(seed -> SWARM.untargeted().draw(base, seed))
             .flatMap(each -> each.faults().stream())
             .flatMap(fault ->
                 fault instanceof Fault.Repeated(FaultRule rule) ? Stream.of(rule) : Stream.empty())

@@ -250,7 +250,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
             argument + ": the name '" + scenario.name() + "' is also that of " + other);
       }
       scenarios.put(argument, scenario);
-      warnOfIgnoredOverrides(argument, file, scenario, loader, new Swarm(protocols));
+      warnOfIgnoredOverrides(argument, file, scenario, loader, new Swarm(protocols).untargeted());
     }
     return scenarios;
   }
