@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class SeedRangeMerger {
   private final CampaignSettings settings;
   private final Strategy strategy;
+  private final LongFunction<Scenario> unsimulated;
   private final SeedRunner runner;
   private final CoverageAccumulator coverage;
   private final FailureGrouper groups = new FailureGrouper();
@@ -51,9 +53,18 @@ public final class SeedRangeMerger {
   public record Merged(
       CampaignResult result, long span, List<Scenario> unreproduced, long ignoredFailures) {}
 
-  /** Takes the settings of the whole campaign, and a strategy that does not learn from runs. */
+  /**
+   * Takes the settings of the whole campaign, and a strategy that does not learn from runs.
+   *
+   * @param unsimulated gives the scenario of a seed that exits the JVM, without starting it here
+   */
   public SeedRangeMerger(
-      CampaignSettings settings, Strategy strategy, Collection<String> facts, SeedRunner runner) {
+      CampaignSettings settings,
+      Strategy strategy,
+      LongFunction<Scenario> unsimulated,
+      Collection<String> facts,
+      SeedRunner runner) {
+    this.unsimulated = unsimulated;
     this.settings = settings;
     this.strategy = strategy;
     this.runner = runner;
@@ -155,8 +166,11 @@ public final class SeedRangeMerger {
       return ends.contains(End.TIME_UP) ? new CampaignEnd.TimeUp() : new CampaignEnd.AllSeeds();
     }
     if (abort.hang().isPresent()) {
+      SeedRangeResult.HangSite site = abort.hang().get();
+      long seed = abort.seed();
       try {
-        return new CampaignEnd.Stuck(abort.hang().get().in(scenario(abort.seed())));
+        return new CampaignEnd.Stuck(
+            site.in(site.cause() == Hang.Cause.EXITS ? unsimulated.apply(seed) : scenario(seed)));
       } catch (HangException generating) {
         return new CampaignEnd.Stuck(generating.hang());
       }

@@ -56,7 +56,8 @@ public final class SeedRangeRunner {
     return switch (result.end()) {
       case CampaignEnd.AllSeeds all -> range(result, End.COMPLETE, Optional.empty());
       case CampaignEnd.TimeUp up -> range(result, End.TIME_UP, Optional.empty());
-      case CampaignEnd.Stuck(Hang hang) -> range(result, End.HUNG, Optional.of(abort(hang)));
+      case CampaignEnd.Stuck(Hang hang) ->
+          range(result, End.HUNG, Optional.of(abort(hang, result)));
       case CampaignEnd.Broke(long seed, OutOfMemoryError full) ->
           range(result, End.OUT_OF_MEMORY, abort(seed, "ran out of memory"));
       case CampaignEnd.Broke(long seed, Throwable thrown) ->
@@ -89,8 +90,10 @@ public final class SeedRangeRunner {
     return Optional.of(Abort.of(seed, what));
   }
 
-  private static Abort abort(Hang hang) {
-    return Abort.ofHang(hang.scenario().seed(), hang.describe(), HangSite.of(hang));
+  /** The seed is the first uncounted one; a profiling run that hangs has another. */
+  private Abort abort(Hang hang, CampaignResult result) {
+    return Abort.ofHang(
+        seeds.first() + result.counts().total(), hang.describe(), HangSite.of(hang));
   }
 
   private SeedRangeResult unfinished(CampaignResult result) {

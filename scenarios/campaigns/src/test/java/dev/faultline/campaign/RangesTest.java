@@ -89,7 +89,12 @@ class RangesTest {
   /** Merges ranges that cover the seeds 1 to 3. */
   private Merged merge(SeedRangeResult... ranges) {
     SeedRangeMerger merger =
-        new SeedRangeMerger(CampaignSettings.of(new Seeds(1, 3)), strategy, List.of(), runner);
+        new SeedRangeMerger(
+            CampaignSettings.of(new Seeds(1, 3)),
+            strategy,
+            seed -> strategy.next(seed).scenario(),
+            List.of(),
+            runner);
     List.of(ranges).forEach(merger::add);
     return merger.finish(CampaignWatcher.NONE);
   }

@@ -178,7 +178,8 @@ public final class FuzzCampaign {
   }
 
   private Merged merge(Iterable<SeedRangeResult> ranges) {
-    SeedRangeMerger merger = new SeedRangeMerger(plan.settings(), strategy(), facts(), runner);
+    SeedRangeMerger merger =
+        new SeedRangeMerger(plan.settings(), strategy(), this::firstDraw, facts(), runner);
     ranges.forEach(merger::add);
     Merged merged = merger.finish(listener);
     slowestRangeNanos = merged.result().wallNanos();
@@ -223,10 +224,21 @@ public final class FuzzCampaign {
     return Vocabulary.of(scenario.prepare(protocols).deployment()).facts();
   }
 
-  private Strategy strategy() {
+  private Swarm swarm() {
     Swarm usual = new Swarm(protocols).withHangTimeout(plan.settings().patience());
-    usual.neverDrawn(scenario).forEach(listener::note);
-    Swarm swarm = plan.beyondBudget() ? usual.beyondBudget() : usual;
+    return plan.beyondBudget() ? usual.beyondBudget() : usual;
+  }
+
+  private Scenario firstDraw(long seed) {
+    LongFunction<Scenario> scenarios = swarm().firstDraws(scenario);
+    return BaseScenarioSeedSelector.includes(scenario, seed)
+        ? scenarios.apply(seed)
+        : plan.strategy().over(scenarios).next(seed).scenario();
+  }
+
+  private Strategy strategy() {
+    new Swarm(protocols).neverDrawn(scenario).forEach(listener::note);
+    Swarm swarm = swarm();
     // One seed is enough: all share the kept sections, and generated faults are within the budget.
     Scenario first = swarm.untargeted().draw(scenario, plan.settings().seeds().first());
     if (!plan.beyondBudget()) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
@@ -114,6 +115,16 @@ public final class Swarm {
 
   /** Returns the {@link #scenario} of each seed, and analyzes the base only once. */
   public LongFunction<Scenario> scenarios(Scenario base) {
+    return scenarios(base, this::draw);
+  }
+
+  /** Returns the scenario of each seed unless it is drawn again, without simulating its start. */
+  public LongFunction<Scenario> firstDraws(Scenario base) {
+    return scenarios(base, this::firstDraw);
+  }
+
+  private LongFunction<Scenario> scenarios(
+      Scenario base, BiFunction<PinnedScenarioSections, Long, Scenario> draw) {
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
     ReschedulableFaults stated = ReschedulableFaults.of(pinned, protocols);
     return seed -> {
@@ -122,7 +133,7 @@ public final class Swarm {
               ? BaseScenarioSeedSelector.of(base, seed, beyondBudget)
               : withStatedFaults(stated, pinned, seed, generator(stated, pinned, seed))
                   .map(drawn -> simulates ? targeted.withoutAbsentLeader(drawn, pinned) : drawn)
-                  .orElseGet(() -> draw(pinned, seed));
+                  .orElseGet(() -> draw.apply(pinned, seed));
       return base.expect() instanceof Expectation.Broken expected && expected.check().isPresent()
           ? withoutCauses(scenario, expected)
           : scenario;
@@ -187,11 +198,8 @@ public final class Swarm {
 
   /** Redraws all but the system if nothing can succeed; a system that never works is a finding. */
   private Scenario draw(PinnedScenarioSections pinned, long seed) {
-    if (!simulates) {
-      return drawOrKeep(pinned, seed);
-    }
-    Scenario first = targeted.withoutAbsentLeader(firstDraw(pinned, seed), pinned);
-    if (pinned.generator().isPresent() || precheck.accepts(first)) {
+    Scenario first = firstDraw(pinned, seed);
+    if (!simulates || pinned.generator().isPresent() || precheck.accepts(first)) {
       return first;
     }
     PinnedScenarioSections sameSystem = pinned.withSystem(first.system()).and(Kept.SYSTEM);
@@ -208,10 +216,15 @@ public final class Swarm {
   }
 
   private Scenario firstDraw(PinnedScenarioSections pinned, long seed) {
-    return targeted
-        .scenario(pinned, seed)
-        .filter(validator::accepts)
-        .orElseGet(() -> drawOrKeep(pinned, seed));
+    if (!simulates) {
+      return drawOrKeep(pinned, seed);
+    }
+    Scenario drawn =
+        targeted
+            .scenario(pinned, seed)
+            .filter(validator::accepts)
+            .orElseGet(() -> drawOrKeep(pinned, seed));
+    return targeted.withoutAbsentLeader(drawn, pinned);
   }
 
   private Scenario drawOrKeep(PinnedScenarioSections pinned, long seed) {
