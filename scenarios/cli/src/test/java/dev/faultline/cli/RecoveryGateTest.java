@@ -232,20 +232,60 @@ class RecoveryGateTest extends GateScenarios {
         .contains("no operation was sent around the time limit");
   }
 
-  @Test
-  void aGoodOperationIsNoRecoveryWhileOthersAreStillSlow() {
+  @ParameterizedTest
+  @CsvSource({"200s, 10s, UNDECIDED", "119s, 15s, UNDECIDED", "119s, 3s, VIOLATION"})
+  void aGoodOperationIsNoRecoveryWhileOthersAreStillSlow(
+      String duration, String limit, String verdict) {
     String bursts =
         """
-        duration: 200s
         seed: 4
         system: { protocol: balancer, nodes: 2 }
         slo: { latency: 100ms }
         workload: { clients: 1, rate: 0.3/s, open: unlimited, work: 5ms, timeout: 20s, arrivals: { bursts: { on: 6s, off: 14s } } }
         faults: [{ at: 100s, for: 14s, slow: { target: s1, factor: 400x } }]
-        checks: [{ timeToRecover: "< 10s" }]
         """;
 
-    assertThat(run(bursts)).startsWith("UNDECIDED");
+    assertThat(
+            run(bursts, "duration=" + duration, "checks=[{ timeToRecover: \"< " + limit + "\" }]"))
+        .startsWith(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1s, VIOLATION", "3s, UNDECIDED", "7s, UNDECIDED"})
+  void slowOperationsThatOutlastTheLoadShowNoRecovery(String limit, String verdict) {
+    String ending =
+        """
+        duration: 60s
+        system: { protocol: balancer, nodes: 1 }
+        slo: { latency: 100ms }
+        workload:
+          clients: 2
+          open: unlimited
+          work: 5ms
+          timeout: 20s
+          arrivals: { curve: [{ at: 0s, rate: 5/s }, { at: 31s, rate: 5/s }, { at: 31s, rate: 0/s }] }
+        faults: [{ at: 30s, for: 8s, slow: { target: s1, factor: 300x } }]
+        """;
+
+    assertThat(run(ending, "checks=[{ timeToRecover: \"< " + limit + "\" }]"))
+        .startsWith(verdict)
+        .contains("1.66–30 s");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1s, VIOLATION", "5s, UNDECIDED"})
+  void aLoadThatEndsDuringADipShowsNoLateRecovery(String limit, String verdict) {
+    String curve = "[{ at: 0s, rate: 50/s }, { at: 7s, rate: 50/s }, { at: 7s, rate: 0/s }]";
+
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "workload={ clients: 2, work: 10ms, timeout: 300ms, arrivals: { curve: "
+                    + curve
+                    + " } }",
+                "faults=[{ at: 5s, for: 3s, crash: { target: s1 } }]",
+                "checks=[{ timeToRecover: \"< " + limit + "\" }]"))
+        .startsWith(verdict);
   }
 
   @Test

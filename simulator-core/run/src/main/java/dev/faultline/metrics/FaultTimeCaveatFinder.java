@@ -106,8 +106,12 @@ final class FaultTimeCaveatFinder {
         : Optional.empty();
   }
 
-  /** Returns whether service came back in a time without operations that includes the limit. */
+  /** Returns whether service may have come back in time while no operation could show it. */
   static boolean isUnobserved(FaultImpact impact, long limit, ServiceLevels levels) {
+    if (impact.recover().stayedOut()) {
+      return impact.recover().nanos() > limit
+          && levels.isIdle(impact.fault().from() + limit, impact.until());
+    }
     return impact.recoveryRange(levels).filter(range -> range.contains(limit)).isPresent();
   }
 

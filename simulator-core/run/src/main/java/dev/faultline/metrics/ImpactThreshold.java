@@ -83,7 +83,9 @@ public sealed interface ImpactThreshold extends Validation {
       // Such a fault violates nothing, and its caveat leaves the gate undecided.
       Function<FaultImpact, TimeTo> figure =
           impact ->
-              FaultTimeCaveatFinder.isUnobserved(impact, (long) threshold.limit(), levels)
+              threshold.admits(0)
+                      && FaultTimeCaveatFinder.isUnobserved(
+                          impact, (long) threshold.limit(), levels)
                   ? TimeTo.NO_DIP
                   : impact.recover();
       Judgement measured = times(this, ending, impacts, figure, "recovery");

@@ -67,9 +67,19 @@ public record RecoveryRange(long least, long most) {
       busyUntil = Math.max(busyUntil, table.ended(next));
       chance *= hasPaused ? 1 : goodShare;
     }
-    return hasPaused
-        ? Optional.of(new RecoveryRange(least, Math.max(busyUntil, slowUntil) - start))
+    return isStillSlow && chance > Significance.LEVEL
+        ? Optional.of(new RecoveryRange(least, firstGoodEnd(slowUntil, isBad, levels) - start))
         : Optional.empty();
+  }
+
+  /** Returns when the first good operation from a time on ended, or else the fault phase did. */
+  private static long firstGoodEnd(long from, IntPredicate isBad, ServiceLevels levels) {
+    OperationTable table = levels.table();
+    return IntStream.range(table.rowAt(from), table.size())
+        .filter(isBad.negate())
+        .mapToLong(table::ended)
+        .findFirst()
+        .orElse(Math.max(from, levels.faults().until()));
   }
 
   /** Returns whether a success that misses a stated objective ended well after its dip. */

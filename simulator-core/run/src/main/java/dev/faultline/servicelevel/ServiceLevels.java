@@ -130,6 +130,13 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     return table().lostWhileOpenAt(since, time, row -> true);
   }
 
+  /** Returns whether no operation was open at any time of a period. */
+  public boolean isIdle(long from, long to) {
+    OperationTable all = table();
+    return IntStream.range(all.firstOpenAt(from), all.rowAt(to))
+        .allMatch(row -> all.ended(row) < from);
+  }
+
   /** Returns when the first of the operations scheduled from a time on succeeded, if one did. */
   public Optional<Long> firstSuccessFrom(long time) {
     OperationTable all = table();
