@@ -26,7 +26,8 @@ class GeneralsScenariosTest {
   void theExplanationShowsTheLieBeforeTheDecisionThatItChanged() {
     assertThat(InProcess.run("explain", "generals/signed-two-traitors-of-four").output())
         .containsSubsequence(
-            "n2 lied to n3: 'opposite' in place of its Relay", "n3 decided to retreat")
+            "n2 lied to n3: 'opposite' in place of its Relay",
+            "n3 runs the timer 'end of round': openAgreements 1 → 0; decided to retreat")
         .containsOnlyOnce("lied to");
   }
 

@@ -33,7 +33,11 @@ final class Benchmark {
   }
 
   static Scenario ordinary(String protocol) {
-    return load(SCENARIOS.resolve(protocol).resolve(protocol + ".yaml"));
+    return scenario(protocol, protocol);
+  }
+
+  static Scenario scenario(String protocol, String name) {
+    return load(SCENARIOS.resolve(protocol).resolve(name + ".yaml"));
   }
 
   /** Returns the hand-written scenarios that show the flaws of a protocol. */

@@ -1,5 +1,6 @@
 package dev.faultline.reports.story;
 
+import dev.faultline.history.Operation;
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
@@ -17,11 +18,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +28,14 @@ final class CausalGraph {
   /** Further events are ignored, which bounds the time that an explanation takes. */
   private static final int MAX_EVENTS = 20_000;
 
-  /** A message is late if it takes this many times as long as the median. */
+  /** How many of the indexed events may follow the focus, if a run has too many. */
+  private static final int MAX_EVENTS_AFTER_FOCUS = MAX_EVENTS / 4;
+
+  /** A message is late if it takes this many times the median, which jitter does not explain. */
   private static final int LATE_FACTOR = 10;
 
-  /** The most events from a request to its reply: receipt, two syncs, and the request itself. */
-  private static final int MAX_ROUND_TRIP = 4;
+  /** Less is needed if the recording shows that the message was held up, as by a pause. */
+  private static final double HELD_LATE_FACTOR = 2.5;
 
   /** A field of a node's state view; after a restart, {@code before} is its value at the crash. */
   record Change(String field, @Nullable Object before, @Nullable Object after) {}
@@ -49,6 +50,15 @@ final class CausalGraph {
       return step.node();
     }
 
+    long time() {
+      return step.time();
+    }
+
+    boolean isMessageFromOtherThan(Set<NodeId> nodes) {
+      NodeId peer = step.peer();
+      return peer != null && !nodes.contains(peer);
+    }
+
     boolean changesState() {
       return !facts.isEmpty() || !changes.isEmpty();
     }
@@ -58,6 +68,9 @@ final class CausalGraph {
     }
   }
 
+  /** Events, and the nodes on which they ran; neither set has a defined order. */
+  record CausalPast(Set<Long> events, Set<NodeId> nodes) {}
+
   private record Field(NodeId node, String name) {}
 
   private final Recording recording;
@@ -65,7 +78,7 @@ final class CausalGraph {
   private final List<Handler> handlers = new ArrayList<>();
   private final long until;
   private final boolean isComplete;
-  private final long lateNanos;
+  private final long medianTransit;
 
   // The maps and sets are never iterated.
   private final Map<Long, Handler> byEvent = new HashMap<>();
@@ -81,12 +94,12 @@ final class CausalGraph {
    */
   CausalGraph(Account account, long focus, long until) {
     this.recording = account.recording();
-    List<Step> all = recording.steps();
-    int available = all.size() - BinarySearch.since(until + 1, all, Step::time).size();
-    int atFocus = all.size() - BinarySearch.since(focus, all, Step::time).size();
-    int end = Math.min(available, Math.max(MAX_EVENTS, atFocus + MAX_EVENTS / 4));
-    List<Step> steps = all.subList(Math.max(0, end - MAX_EVENTS), end);
-    this.isComplete = steps.size() == available && recording.forgotten() == 0;
+    List<Step> available = stepsBefore(until + 1, recording.steps());
+    int wanted =
+        Math.max(MAX_EVENTS, stepsBefore(focus, available).size() + MAX_EVENTS_AFTER_FOCUS);
+    int end = Math.min(available.size(), wanted);
+    List<Step> steps = available.subList(Math.max(0, end - MAX_EVENTS), end);
+    this.isComplete = steps.size() == available.size() && recording.forgotten() == 0;
     this.until = steps.isEmpty() ? 0 : steps.getLast().time();
     long from = steps.isEmpty() ? 0 : steps.getFirst().time();
     this.sentMessages = new SentMessageIndex(recording, from, this.until);
@@ -107,7 +120,11 @@ final class CausalGraph {
         .forEach(this::addUnsynced);
     long[] transits =
         handlers.stream().mapToLong(this::transit).filter(nanos -> nanos > 0).sorted().toArray();
-    this.lateNanos = transits.length == 0 ? 0 : LATE_FACTOR * transits[transits.length / 2];
+    this.medianTransit = transits.length == 0 ? 0 : transits[transits.length / 2];
+  }
+
+  private static List<Step> stepsBefore(long time, List<Step> steps) {
+    return steps.subList(0, steps.size() - BinarySearch.since(time, steps, Step::time).size());
   }
 
   private void add(Step step) {
@@ -177,29 +194,19 @@ final class CausalGraph {
     return all.subList(0, all.size() - later).reversed();
   }
 
-  /** Returns the other nodes' replies to the same request that a node got before, and kept. */
-  List<Handler> earlierReplies(Handler reply) {
-    Optional<Long> request = request(reply);
-    return before(reply).stream()
-        .takeWhile(each -> request.filter(event -> each.event() > event).isPresent())
-        .filter(each -> each.step().type().equals(reply.step().type()))
-        .filter(each -> !Objects.equals(each.step().peer(), reply.step().peer()))
-        .filter(each -> each.sent().isEmpty() && request(each).equals(request))
-        .toList()
-        .reversed();
+  /** Returns the facts of all handlers, in order. */
+  Stream<Reported> facts() {
+    return handlers.stream().flatMap(handler -> handler.facts().stream());
   }
 
-  /** Returns the event on a handler's own node that is among its nearest causes. */
-  private Optional<Long> request(Handler reply) {
-    return Stream.iterate(cause(reply), Optional::isPresent, each -> each.flatMap(this::cause))
-        .limit(MAX_ROUND_TRIP)
-        .flatMap(Optional::stream)
-        .filter(each -> each.node().equals(reply.node()))
-        .findFirst()
-        .map(Handler::event);
+  /** Returns the messages with which a client began an operation. */
+  Stream<Object> requests(Operation operation) {
+    return handler(recording.beginning(operation.id())).stream()
+        .flatMap(handler -> handler.sent().stream())
+        .map(Sending::content);
   }
 
-  int count(NodeId node) {
+  int handlerCount(NodeId node) {
     return byNode.getOrDefault(node, List.of()).size();
   }
 
@@ -219,29 +226,43 @@ final class CausalGraph {
   /** Returns the nanoseconds since a handler's message was sent; 0 if it has none. */
   long transit(Handler handler) {
     return handler.step().kind() == EventKind.MESSAGE
-        ? cause(handler).map(sender -> handler.step().time() - sender.step().time()).orElse(0L)
+        ? cause(handler).map(sender -> handler.time() - sender.time()).orElse(0L)
         : 0;
   }
 
+  /** Returns the nanoseconds that a typical message of this run takes. */
+  long medianTransit() {
+    return medianTransit;
+  }
+
   boolean isLate(Handler handler) {
-    long transit = transit(handler);
-    return transit > lateNanos || (held.contains(handler.event()) && transit > lateNanos / 4);
+    double factor = held.contains(handler.event()) ? HELD_LATE_FACTOR : LATE_FACTOR;
+    return (double) transit(handler) > factor * (double) medianTransit;
   }
 
   /** Returns whether a message that was neither delivered nor lost should have arrived by now. */
   boolean isOverdue(Sending sending) {
-    return until - sending.time() > lateNanos;
+    return !isPrompt(until - sending.time());
   }
 
   /** Returns whether a duration is no longer than a message may take without being late. */
   boolean isPrompt(long nanos) {
-    return nanos <= lateNanos;
+    return nanos <= LATE_FACTOR * medianTransit;
   }
 
   /** Returns whether the network has delivered a handler's message before. */
   boolean isDuplicate(Handler handler) {
     Handler first = firstDeliveries.get(handler.step().message());
     return handler.step().message() != 0 && first != null && first.event() != handler.event();
+  }
+
+  boolean isLateOrDuplicate(Handler handler) {
+    return isLate(handler) || isDuplicate(handler);
+  }
+
+  /** Returns whether a handler got a late or duplicated message, or sent one that was lost. */
+  boolean hasMessageFault(Handler handler) {
+    return isLateOrDuplicate(handler) || losesMessage(handler);
   }
 
   boolean isRestart(Handler handler) {
@@ -258,26 +279,20 @@ final class CausalGraph {
             : handler.changesState());
   }
 
-  /** Returns the nodes with an event in the {@link #past} of these; all nodes if there are none. */
-  Set<NodeId> influencing(Collection<Long> events) {
-    Set<Long> past = past(events);
-    return handlers.stream()
-        .filter(handler -> events.isEmpty() || past.contains(handler.event()))
-        .map(Handler::node)
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  /** Returns these events and all that happened before them, in Lamport's sense. */
-  Set<Long> past(Collection<Long> events) {
+  /**
+   * Returns these events and all that happened before them, in Lamport's sense. Without events, as
+   * for a stall, it returns the whole graph.
+   */
+  CausalPast past(Collection<Long> events) {
     Set<Long> past = new HashSet<>(events);
-    Set<NodeId> reached = new HashSet<>();
+    Set<NodeId> nodes = new HashSet<>();
     for (Handler handler : handlers.reversed()) {
-      if (past.contains(handler.event()) || reached.contains(handler.node())) {
-        reached.add(handler.node());
+      if (events.isEmpty() || past.contains(handler.event()) || nodes.contains(handler.node())) {
+        nodes.add(handler.node());
         past.add(handler.event());
         past.add(handler.step().cause());
       }
     }
-    return past;
+    return new CausalPast(past, nodes);
   }
 }

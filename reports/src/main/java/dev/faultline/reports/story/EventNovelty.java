@@ -70,11 +70,9 @@ final class EventNovelty {
       behaviours.put(handler.event(), behaviour);
       Stream.concat(Stream.of(behaviour), outputs(handler))
           .forEach(what -> counts.merge(new AtNode(handler.node(), what), 1, Integer::sum));
-      NodeId peer = handler.step().peer();
-      if (peer != null && !clients.contains(peer) && !clients.contains(handler.node())) {
-        observe(handler, peer, handler.step().type(), handler.step().content());
-        // A number may also fall from one sender to the next, as the epoch of a deposed leader
-        // does.
+      if (handler.isMessageFromOtherThan(clients) && !clients.contains(handler.node())) {
+        observe(handler, handler.step().peer(), handler.step().type(), handler.step().content());
+        // A number may also fall from one sender to the next, as with a deposed leader.
         observe(handler, null, handler.step().type(), handler.step().content());
       }
       for (Reported fact : handler.facts()) {
@@ -141,7 +139,7 @@ final class EventNovelty {
 
   /** Returns 1 to 2 if a node behaved like this only once, the more the more events it had. */
   double rarity(Handler handler) {
-    return Math.clamp(StrictMath.log10(graph.count(handler.node())), 1, 2)
+    return Math.clamp(StrictMath.log10(graph.handlerCount(handler.node())), 1, 2)
         / count(handler, behaviour(handler));
   }
 

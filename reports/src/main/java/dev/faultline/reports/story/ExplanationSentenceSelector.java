@@ -5,14 +5,13 @@ import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Collects candidate sentences for a run's explanation, and keeps the most important ones. */
 public final class ExplanationSentenceSelector {
-  private final List<ExplanationSentence> sentences = new ArrayList<>();
+  private final List<MergedSentence> sentences = new ArrayList<>();
 
   private final Function<Reported, String> factWords;
 
@@ -30,10 +29,24 @@ public final class ExplanationSentenceSelector {
 
   /** Adds a sentence for a fact that gives this value, such as a term, for what was violated. */
   void fact(Reported fact, String value, Priority priority) {
-    List<Long> events = fact.event() > 0 ? List.of(fact.event()) : List.of();
-    Set<NodeId> who = new LinkedHashSet<>(List.of(fact.node()));
+    sentences.add(new MergedSentence(List.of(sentence(fact, value, priority))));
+  }
+
+  /** Adds one sentence for equal facts of different nodes, given in time order. */
+  void equalFacts(List<Reported> facts, Priority priority) {
     sentences.add(
-        new ExplanationSentence(fact.time(), events, who, factWords.apply(fact), value, priority));
+        new MergedSentence(facts.stream().map(fact -> sentence(fact, "", priority)).toList()));
+  }
+
+  private ExplanationSentence sentence(Reported fact, String value, Priority priority) {
+    return new ExplanationSentence(
+        fact.time(),
+        fact.event(),
+        List.of(fact.node()),
+        factWords.apply(fact),
+        Optional.of(fact),
+        value,
+        priority);
   }
 
   /** Adds a complete sentence about one event (0 for none). */
@@ -43,21 +56,29 @@ public final class ExplanationSentenceSelector {
 
   /** Adds a sentence about one event (0 for none) that begins with the names of {@code who}. */
   public void add(long time, long event, List<NodeId> who, String words, Priority priority) {
-    List<Long> events = event > 0 ? List.of(event) : List.of();
-    sentences.add(
-        new ExplanationSentence(time, events, new LinkedHashSet<>(who), words, "", priority));
+    ExplanationSentence sentence =
+        new ExplanationSentence(time, event, who, words, Optional.empty(), "", priority);
+    sentences.add(new MergedSentence(List.of(sentence)));
   }
 
   public List<Story.Step> steps() {
-    long causes = sentences.stream().filter(each -> each.priority() == Priority.CAUSE).count();
-    return steps((int) Math.min(Story.MOST_STEPS + causes, Story.MAX_DETAILED_STEPS));
+    return selected().stream().map(MergedSentence::step).toList();
   }
 
   public List<Story.Step> steps(int most) {
+    return selected(most).stream().map(MergedSentence::step).toList();
+  }
+
+  List<MergedSentence> selected() {
+    long causes = sentences.stream().filter(each -> each.priority() == Priority.CAUSE).count();
+    return selected((int) Math.min(Story.MOST_STEPS + causes, Story.MAX_DETAILED_STEPS));
+  }
+
+  List<MergedSentence> selected(int most) {
     sentences.sort(
-        Comparator.comparingLong(ExplanationSentence::time)
-            .thenComparingLong(ExplanationSentence::firstEvent));
-    List<ExplanationSentence> included = merged(sentences);
+        Comparator.comparingLong(MergedSentence::time)
+            .thenComparingLong(MergedSentence::firstEvent));
+    List<MergedSentence> included = merged(sentences);
     if (included.size() > most) {
       shortenSeries(included);
     }
@@ -65,11 +86,11 @@ public final class ExplanationSentenceSelector {
       included.remove(leastImportant(included));
       included = merged(included);
     }
-    return included.stream().map(ExplanationSentence::step).toList();
+    return included;
   }
 
   /** Keeps only the last of consecutive sentences that differ only in a number. */
-  private static void shortenSeries(List<ExplanationSentence> included) {
+  private static void shortenSeries(List<MergedSentence> included) {
     for (int i = included.size() - 1; i > 0; i--) {
       if (included.get(i).continues(included.get(i - 1))) {
         included.remove(i - 1);
@@ -82,26 +103,26 @@ public final class ExplanationSentenceSelector {
    * sentences of priority {@code SUBJECT} or higher, the oldest is spared, because it introduces
    * the violation's subject.
    */
-  private static ExplanationSentence leastImportant(List<ExplanationSentence> included) {
+  private static MergedSentence leastImportant(List<MergedSentence> included) {
     Priority least =
         included.stream()
-            .map(ExplanationSentence::priority)
+            .map(MergedSentence::priority)
             .min(Comparator.naturalOrder())
             .orElseThrow();
-    List<ExplanationSentence> candidates =
+    List<MergedSentence> candidates =
         included.stream().filter(each -> each.priority() == least).toList();
     boolean keepsFirst = least.compareTo(Priority.SUBJECT) >= 0 && candidates.size() > 2;
     return candidates.get(keepsFirst ? 1 : 0);
   }
 
-  private static boolean isFault(ExplanationSentence sentence) {
+  private static boolean isFault(MergedSentence sentence) {
     return sentence.priority() == Priority.FAULT || sentence.priority() == Priority.CAUSE;
   }
 
   /** Merges equal sentences of different nodes, even if a fault lies between them. */
-  private static List<ExplanationSentence> merged(List<ExplanationSentence> all) {
-    List<ExplanationSentence> result = new ArrayList<>();
-    for (ExplanationSentence each : all) {
+  private static List<MergedSentence> merged(List<MergedSentence> all) {
+    List<MergedSentence> result = new ArrayList<>();
+    for (MergedSentence each : all) {
       int last = result.size() - 1;
       while (last > 0 && isFault(result.get(last))) {
         last--;

@@ -66,16 +66,19 @@ final class FactConflictExplainer {
     SortedSet<Long> shown = slice.events();
     shown.addAll(events);
     RelevantFaultSelector relevant = slice.faults(shown, from, since);
-    List<Story.Step> steps = slice.mergedWith(steps(about, relevant, slice), relevant);
+    SliceDescriber describer = new SliceDescriber(slice);
+    FactDescriber facts = describer.facts();
+    List<Story.Step> steps =
+        describer.mergedWith(sentences(about, relevant, slice, facts), relevant);
     events.addAll(shown);
     return new Story(
         Story.Opening.FACTS,
-        slice.headline(violation),
+        facts.headline(violation),
         account.reason(violation.check()),
         "",
         steps,
         Picture.of(account, events, relevant.faults())
-            .with(subject.name(), DiagramFactLabels.of(subject, about, slice::words)));
+            .with(subject.name(), DiagramFactLabels.of(subject, about, facts::words)));
   }
 
   /** Returns the recorded facts, preceded by evidence that is older than the recording. */
@@ -111,9 +114,12 @@ final class FactConflictExplainer {
     events.removeIf(event -> recording.step(event).isEmpty());
   }
 
-  private List<Story.Step> steps(
-      List<Reported> about, RelevantFaultSelector relevant, CausalSlice slice) {
-    ExplanationSentenceSelector builder = new ExplanationSentenceSelector(slice::words);
+  private List<MergedSentence> sentences(
+      List<Reported> about,
+      RelevantFaultSelector relevant,
+      CausalSlice slice,
+      FactDescriber facts) {
+    ExplanationSentenceSelector builder = new ExplanationSentenceSelector(facts::words);
     about.forEach(
         fact -> builder.fact(fact, subject.value(fact).orElse(""), priority(fact, about)));
     leaders(about).forEach(fact -> builder.fact(fact, Priority.LEADER));
@@ -130,26 +136,21 @@ final class FactConflictExplainer {
         .max(Comparator.comparingLong(fault -> fault.to() - fault.from()))
         .ifPresent(pause -> {
           causes.add(pause);
-          describeConclusion(pause, about, slice, builder);
+          describeConclusion(pause, about, builder);
         });
     relevant.describe(
         builder, fault -> causes.contains(fault) ? Priority.CAUSE : priority(fault, about));
-    return builder.steps();
+    return builder.selected();
   }
 
   private void describeConclusion(
-      FaultSpan pause,
-      List<Reported> about,
-      CausalSlice slice,
-      ExplanationSentenceSelector builder) {
+      FaultSpan pause, List<Reported> about, ExplanationSentenceSelector builder) {
     List<Reported> same = PauseConsequenceFinder.conclusion(recording, pause);
     if (same.isEmpty() || about.contains(same.getFirst())) {
       return;
     }
-    Reported first = same.getFirst();
-    events.add(first.event());
-    List<NodeId> who = same.stream().map(Reported::node).toList();
-    builder.add(first.time(), first.event(), who, slice.words(first), Priority.CAUSE);
+    same.forEach(fact -> events.add(fact.event()));
+    builder.equalFacts(same, Priority.CAUSE);
   }
 
   /** Returns whether the fault paused a node in the middle of the violation's causal chain. */

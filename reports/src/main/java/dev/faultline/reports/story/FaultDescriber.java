@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
 /** Describes a fault in a plain sentence, omitting what follows {@code until} (nanoseconds). */
 record FaultDescriber(Account account, FaultSpan fault, long until) {
 
+  /** Shrinking reduces a downtime that does not matter to a few nanoseconds. */
+  private static final long MIN_STATED_DOWNTIME_NANOS = 1_000;
+
   String text() {
     String names = NodeListFormatter.joined(fault.nodes()) + domains();
     String length = " for " + Durations.format(fault.to() - fault.from());
@@ -119,8 +122,11 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
     if (start.isEmpty() || start.getAsLong() >= until) {
       return "";
     }
-    String length = Durations.format(rounded(start.getAsLong() - fault.from()));
-    return verb(", and starts again after ", ", and start again after ") + length;
+    long downtime = start.getAsLong() - fault.from();
+    return verb(", and starts again ", ", and start again ")
+        + (downtime < MIN_STATED_DOWNTIME_NANOS
+            ? "immediately"
+            : "after " + Durations.format(rounded(downtime)));
   }
 
   /** Rounds down to whole milliseconds, unless the duration is shorter than one. */

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -26,15 +25,17 @@ import java.util.stream.Collectors;
  * 1; after a sync, sends PrepareOk to n1}.
  *
  * @param isShown whether another sentence describes a handler, and so the message that it got
- * @param factWords the words for a fact; empty if another sentence has it
+ * @param isRequired whether a fact must be described, even in a batch
+ * @param isOmitted whether another sentence describes a fact
  * @param isBrief whether to omit the contents of sent messages, and most facts and changes
  */
 record HandlerDescriber(
-    CausalGraph graph,
-    TrackedValues values,
+    SliceContext context,
     ContentFormatter formatter,
+    FactDescriber facts,
     Predicate<Handler> isShown,
-    Function<Reported, Optional<String>> factWords,
+    Predicate<Reported> isRequired,
+    Predicate<Reported> isOmitted,
     boolean isBrief) {
   /** A longer description is replaced by a brief one. */
   private static final int MAX_LENGTH = 260;
@@ -44,40 +45,52 @@ record HandlerDescriber(
   private static final int MAX_MESSAGES = 3;
 
   private HandlerDescriber brief() {
-    return new HandlerDescriber(graph, values, formatter, isShown, factWords, true);
+    return new HandlerDescriber(context, formatter, facts, isShown, isRequired, isOmitted, true);
   }
 
-  /**
-   * Describes a handler and the syncs that follow it, as a phrase that follows the names of one or
-   * several nodes.
-   *
-   * @param times how often the node handled the same and sent the same
-   * @param isComplete whether the handler returned, as opposed to throwing
-   */
-  String describe(List<Handler> handlers, int times, boolean isComplete, boolean isPlural) {
-    Handler first = handlers.getFirst();
+  private CausalGraph graph() {
+    return context.graph();
+  }
+
+  private TrackedValues values() {
+    return context.values();
+  }
+
+  /** Describes an action, as a phrase that follows the names of one or several nodes. */
+  String describe(NodeAction action, boolean isPlural) {
+    Handler first = action.first();
     List<String> clauses = effects(first, isPlural);
-    for (Handler sync : handlers.subList(1, handlers.size())) {
+    for (Handler sync : action.syncs()) {
       List<String> effects = effects(sync, isPlural);
       if (!effects.isEmpty()) {
         clauses.add("after a sync, " + String.join("; ", effects));
       }
     }
-    if (graph.isUnsynced(first) && (first.changesState() || !values.of(first).isEmpty())) {
+    if (graph().isUnsynced(first) && (first.changesState() || !values().of(first).isEmpty())) {
       clauses.add("no sync covers this before the crash");
     }
     boolean isIgnored =
-        first.step().kind() == EventKind.MESSAGE && handlers.stream().noneMatch(Handler::hasEffect);
-    if (isIgnored && isComplete) {
+        first.step().kind() == EventKind.MESSAGE
+            && action.handlers().stream().noneMatch(Handler::hasEffect);
+    if (isIgnored && !threw(first)) {
       clauses.add(isPlural ? "send nothing" : "sends nothing");
     }
+    int times = 1 + action.repetitions().size();
     String text =
         trigger(first, isPlural)
-            + (times > 1 ? " (" + (graph.isComplete() ? "" : "at least ") + times + " times)" : "")
+            + (times > 1
+                ? " (" + (graph().isComplete() ? "" : "at least ") + times + " times)"
+                : "")
             + (clauses.isEmpty() ? "" : ": " + String.join("; ", clauses));
-    return isBrief || text.length() <= MAX_LENGTH
-        ? text
-        : brief().describe(handlers, times, isComplete, isPlural);
+    return isBrief || text.length() <= MAX_LENGTH ? text : brief().describe(action, isPlural);
+  }
+
+  private boolean threw(Handler handler) {
+    return context
+        .account()
+        .violation()
+        .filter(violation -> violation.stack().isPresent() && violation.event() == handler.event())
+        .isPresent();
   }
 
   private String trigger(Handler handler, boolean isPlural) {
@@ -85,14 +98,14 @@ record HandlerDescriber(
     String s = isPlural ? "" : "s";
     return switch (step.kind()) {
       case MESSAGE -> "get" + s + " " + message(handler);
-      case START -> (graph.isRestart(handler) ? "restart" : "start") + s + state(handler);
+      case START -> (graph().isRestart(handler) ? "restart" : "start") + s + state(handler);
       case TIMER ->
           NodeEventDescriber.signal(step).orElse("run" + s + " the timer '" + step.type() + "'");
       case SYNC ->
           "complete"
               + s
               + " a sync"
-              + graph.cause(handler).map(cause -> sync(cause, step)).orElse("");
+              + graph().cause(handler).map(cause -> sync(cause, step)).orElse("");
       case OPERATION -> "begin" + s + " " + formatter.message(step.type(), step.content());
       case SYNC_FAILED, FAULT, FAULT_END -> NodeEventDescriber.of(step);
     };
@@ -103,28 +116,28 @@ record HandlerDescriber(
     return formatter.message(step.type(), step.content())
         + " from "
         + step.peer()
-        + (graph.isDuplicate(handler) ? " a second time" : again(handler))
-        + (graph.isLate(handler) ? ", sent " + length(graph.transit(handler)) + " earlier" : "")
+        + (graph().isDuplicate(handler) ? " a second time" : again(handler))
+        + (graph().isLate(handler) ? ", sent " + length(graph().transit(handler)) + " earlier" : "")
         + (handler.hasEffect() ? earlierReplies(handler) : "");
   }
 
   /** Says when the node first got an equal message, if it is about the violation's values. */
   private String again(Handler handler) {
     Object content = handler.step().content();
-    return values.isIn(content)
-        ? graph.before(handler).reversed().stream()
+    return values().isDistinctive(content)
+        ? graph().before(handler).reversed().stream()
             .filter(each -> Objects.equals(each.step().content(), content))
             .filter(each -> Objects.equals(each.step().peer(), handler.step().peer()))
             .findFirst()
-            .map(first -> " again (as at " + NumberFormats.moment(first.step().time()) + ")")
+            .map(first -> " again (as at " + NumberFormats.moment(first.time()) + ")")
             .orElse("")
         : "";
   }
 
-  /** Describes the rest of a quorum: a node acts on its last reply, which may matter least. */
+  /** Describes those replies of a quorum that have no sentence of their own. */
   private String earlierReplies(Handler last) {
     Map<String, List<NodeId>> senders = new LinkedHashMap<>();
-    for (Handler reply : graph.earlierReplies(last)) {
+    for (Handler reply : new QuorumReplyFinder(graph()).before(last)) {
       Step step = reply.step();
       if (!isShown.test(reply) && step.peer() != null) {
         String text =
@@ -146,7 +159,7 @@ record HandlerDescriber(
         cause.step().kind() == EventKind.MESSAGE
             ? " for " + cause.step().type() + " from " + cause.step().peer()
             : "";
-    return what + " after " + length(sync.time() - cause.step().time());
+    return what + " after " + length(sync.time() - cause.time());
   }
 
   private static String length(long nanos) {
@@ -155,7 +168,7 @@ record HandlerDescriber(
 
   /** Describes the state after a restart, beginning with what differs from before the crash. */
   private String state(Handler handler) {
-    if (!graph.isRestart(handler) || handler.changes().isEmpty()) {
+    if (!graph().isRestart(handler) || handler.changes().isEmpty()) {
       return "";
     }
     return handler.changes().stream()
@@ -182,27 +195,31 @@ record HandlerDescriber(
               .limit(isBrief ? MAX_FIELDS / 2 : MAX_FIELDS)
               .collect(Collectors.joining(", ")));
     }
-    clauses.addAll(facts(handler));
+    clauses.addAll(reports(handler));
     sent(handler).forEach(messages -> clauses.add((isPlural ? "send " : "sends ") + messages));
     clauses.removeIf(String::isEmpty);
     return clauses;
   }
 
-  /** Of a batch of facts, describes those about the violation's values, or else the first. */
-  private List<String> facts(Handler handler) {
-    List<Reported> all =
-        handler.facts().stream().filter(fact -> factWords.apply(fact).isPresent()).toList();
+  /**
+   * Of a batch of facts, describes the required ones, and those about the violation's values or
+   * else the first.
+   */
+  private List<String> reports(Handler handler) {
+    List<Reported> all = handler.facts().stream().filter(isOmitted.negate()).toList();
+    List<Reported> optional = all.stream().filter(isRequired.negate()).toList();
     int most = isBrief ? 1 : MAX_FACTS;
-    boolean hasTracked = handler.facts().stream().anyMatch(fact -> values.isIn(fact.fact()));
-    List<Reported> shown =
-        all.size() <= most + 1
-            ? all
-            : all.stream()
-                .filter(fact -> !hasTracked || values.isIn(fact.fact()))
+    Predicate<Reported> isTracked = fact -> values().isDistinctive(fact.fact());
+    boolean hasTracked = handler.facts().stream().anyMatch(isTracked);
+    List<Reported> chosen =
+        optional.size() <= most + 1
+            ? optional
+            : optional.stream()
+                .filter(fact -> !hasTracked || isTracked.test(fact))
                 .limit(most)
                 .toList();
-    List<String> clauses = new ArrayList<>();
-    shown.forEach(fact -> factWords.apply(fact).ifPresent(clauses::add));
+    List<Reported> shown = all.stream().filter(isRequired.or(chosen::contains)).toList();
+    List<String> clauses = new ArrayList<>(shown.stream().map(facts::words).toList());
     if (shown.size() < all.size()) {
       clauses.add("reports " + NumberFormats.count(all.size() - shown.size(), "other fact"));
     }
@@ -231,7 +248,7 @@ record HandlerDescriber(
     boolean showsContent =
         !isBrief
             && all.stream().allMatch(each -> each.content().equals(first.content()))
-            && all.stream().noneMatch(each -> graph.delivery(each).filter(isShown).isPresent());
+            && all.stream().noneMatch(each -> graph().delivery(each).filter(isShown).isPresent());
     Map<String, List<NodeId>> byFate = new LinkedHashMap<>();
     for (Sending sending : all) {
       byFate.computeIfAbsent(fate(sending), fate -> new ArrayList<>()).add(sending.to());
@@ -246,11 +263,11 @@ record HandlerDescriber(
   }
 
   private String fate(Sending sending) {
-    if (graph.delivery(sending).isPresent()) {
+    if (graph().delivery(sending).isPresent()) {
       return "";
     }
-    return switch (graph.loss(sending).map(Lost::why).orElse("")) {
-      case "" -> graph.isOverdue(sending) ? " (not yet delivered)" : "";
+    return switch (graph().loss(sending).map(Lost::why).orElse("")) {
+      case "" -> graph().isOverdue(sending) ? " (not yet delivered)" : "";
       case "down" -> " (lost: down)";
       case "cut" -> " (lost: cut off)";
       case "corrupt" -> " (lost: damaged)";

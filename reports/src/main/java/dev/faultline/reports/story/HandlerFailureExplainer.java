@@ -51,7 +51,7 @@ record HandlerFailureExplainer(Account account, Violation violation) {
         ViolationMessageTimeEditor.abbreviated(violation.message()),
         isDeterminismViolation() ? REASON_FOR_DETERMINISM : REASON,
         violation.stack().orElse(""),
-        slice.mergedWith(builder.steps(), relevant),
+        new SliceDescriber(slice).mergedWith(builder.selected(), relevant),
         Picture.of(account, events, relevant.faults()));
   }
 

@@ -125,7 +125,8 @@ public final class HistoryAnomalyExplainer {
             CausalSlice.MAX_SENTENCES);
     events.addAll(slice.events());
     RelevantFaultSelector relevant = slice.faults(events, from, 0);
-    ExplanationSentenceSelector builder = new ExplanationSentenceSelector(slice::words);
+    SliceDescriber describer = new SliceDescriber(slice);
+    ExplanationSentenceSelector builder = new ExplanationSentenceSelector(describer.facts()::words);
     new OperationDescriber(account, traces, values).describe(culprits, builder);
     leaders.forEach(fact -> builder.fact(fact, Priority.LEADER));
     relevant.describe(builder);
@@ -137,9 +138,10 @@ public final class HistoryAnomalyExplainer {
         .filter(account.system()::contains)
         .forEach(participants::add);
     return assemble(
-        slice.headline(violation),
-        slice.mergedWith(
-            builder.steps(account.minimal() ? Story.MAX_DETAILED_STEPS : MAX_OWN_STEPS), relevant),
+        describer.facts().headline(violation),
+        describer.mergedWith(
+            builder.selected(account.minimal() ? Story.MAX_DETAILED_STEPS : MAX_OWN_STEPS),
+            relevant),
         Picture.of(events, participants.lanes(relevant.faults()), relevant.faults()));
   }
 

@@ -21,7 +21,7 @@ final class PauseConsequenceFinder {
    * name the paused node, it picks the fact type that was the last to appear, because earlier types
    * tend to result from messages that were still in flight.
    *
-   * @return the first fact of that type, and equal facts from other nodes; may be empty
+   * @return the first fact of that type, and the first equal fact of each other node; may be empty
    */
   static List<Reported> conclusion(Recording recording, FaultSpan pause) {
     Pattern name =
@@ -37,10 +37,15 @@ final class PauseConsequenceFinder {
             .filter(fact -> name.matcher(fact.fact().inWords()).find())
             .toList();
     Set<Class<?>> kinds = new HashSet<>();
+    Set<NodeId> reporters = new HashSet<>();
     return naming.stream()
         .filter(fact -> kinds.add(fact.fact().getClass()))
         .reduce((earlier, later) -> later)
-        .map(last -> naming.stream().filter(fact -> fact.fact().equals(last.fact())).toList())
+        .map(last ->
+            naming.stream()
+                .filter(fact -> fact.fact().equals(last.fact()))
+                .filter(fact -> reporters.add(fact.node()))
+                .toList())
         .orElse(List.of());
   }
 }

@@ -152,7 +152,8 @@ final class StallExplainer {
             account,
             new Criterion(List.of(), List.of(), List.of(), stalled(), gap.from(), gap.to()),
             MAX_SLICE);
-    ExplanationSentenceSelector builder = new ExplanationSentenceSelector(slice::words);
+    SliceDescriber describer = new SliceDescriber(slice);
+    ExplanationSentenceSelector builder = new ExplanationSentenceSelector(describer.facts()::words);
     SortedSet<Long> events = slice.events();
     if (slowest.isEmpty()) {
       lastSuccess(gap.from())
@@ -186,7 +187,7 @@ final class StallExplainer {
         ViolationMessageTimeEditor.abbreviated(violation.message()),
         slowest.isPresent() ? LATENCY_REASON : STALL_REASON,
         "",
-        slice.mergedWith(builder.steps(), relevant),
+        describer.mergedWith(builder.selected(), relevant),
         Picture.of(account, events, relevant.faults())
             .with(
                 slowest.map(operation -> new Bar(operation, true)).stream().toList(),

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.SampleRun;
+import dev.faultline.trace.EventKind;
+import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +24,22 @@ class FaultDescriberTest {
       assertThat(sentence(kind)).isEqualTo("Admin command: " + kind + " n1");
     }
     assertThat(sentence("slow")).isEqualTo("A fault: slow n1");
+  }
+
+  @Test
+  void aRestartAfterLessThanAMicrosecondIsImmediate() {
+    assertThat(crash(1)).isEqualTo("n1 crashes, and starts again immediately");
+    assertThat(crash(500_000)).isEqualTo("n1 crashes, and starts again after 500us");
+  }
+
+  private static String crash(long nanos) {
+    NodeId node = NodeId.of("n1");
+    Recording recording = new Recording();
+    recording.handled(1, nanos, EventKind.START, node, null, TypeName.of("start"), null, 0, 0);
+    Account restarted =
+        new Account(SampleRun.typical(), recording, List.of(node), List.of(), Optional.empty());
+    FaultSpan fault = new FaultSpan("f", "crash", "crash n1", List.of(node), 0, nanos, "");
+    return new FaultDescriber(restarted, fault, Long.MAX_VALUE).text();
   }
 
   private String sentence(String kind) {

@@ -40,8 +40,8 @@ class ExplainCommandTest {
   void facts() {
     assertThat(explained(shell.scenario(FORGETTING)))
         .startsWith("Wrote[version=3] comes after Wrote[version=4]\n\n  1  ")
-        .containsPattern("  3  0\\.[0-9]{3} s  n1 gets Request.*: number 4 → 5")
-        .containsPattern("  4  0\\.[0-9]{3} s  n1 wrote \\(version 3\\)")
+        .containsPattern("  1  0\\.[0-9]{3} s  n1 gets Request.*: number 3 → 4; wrote \\(version 4")
+        .containsPattern("  2  0\\.[0-9]{3} s  n1 gets Request.*: number 4 → 5; wrote \\(version 3")
         .contains("\n  replay        ./faultline run ");
   }
 

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stories of real failures name the culprits. */
 class StoriesTest {
@@ -29,18 +28,19 @@ class StoriesTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @ValueSource(
-      strings = {
-        "raft/flaw-r01-commit-by-counting",
-        "two-phase-commit/flaw-t02-told-early",
-        "two-phase-commit/flaw-t04-abandoned",
-        "paxos/flaw-p02-own-value"
-      })
-  @DisplayName("a story has at most 16 steps, in order, and all its events are in the picture")
-  void steps(String name) {
+  @CsvSource({
+    "raft/flaw-r01-commit-by-counting, 10",
+    "raft/flaw-r04-forgotten-vote, 8",
+    "two-phase-commit/flaw-t02-told-early, 8",
+    "two-phase-commit/flaw-t04-abandoned, 13",
+    "paxos/flaw-p02-own-value, 8",
+    "generals/signed-two-traitors-of-four, 11"
+  })
+  @DisplayName("a story has few steps, in order, and all its events are in the picture")
+  void steps(String name, int most) {
     Story story = Told.library(name).story();
 
-    assertThat(story.steps()).hasSizeBetween(2, 16).isSortedAccordingTo(BY_TIME);
+    assertThat(story.steps()).hasSizeBetween(2, most).isSortedAccordingTo(BY_TIME);
     assertThat(story.reason()).isNotEmpty();
     List<Long> told =
         culprits(story).stream().flatMap(step -> step.events().stream()).distinct().toList();
@@ -69,13 +69,17 @@ class StoriesTest {
   }
 
   @Test
-  @DisplayName("nodes that did the same share a sentence, which knows all its events")
+  @DisplayName(
+      "nodes that did the same share a sentence, which has all its events and their period")
   void merged() {
     Told run = Told.library("raft/flaw-r01-commit-by-counting");
 
     assertThat(run.story().steps())
         .anySatisfy(step -> {
-          assertThat(step.text()).containsPattern("^n4 and n1 appended entry 16");
+          assertThat(step.text())
+              .startsWith("n4 and n1 appended entry 16")
+              .endsWith("; last event at 1.771 s.");
+          assertThat(step.time()).isBetween(1_764_000_000L, 1_765_000_000L);
           assertThat(step.events()).hasSize(2).isSorted();
         });
   }
@@ -146,12 +150,17 @@ class StoriesTest {
     assertThat(story.steps())
         .extracting(step -> step.text().replaceAll(" = \\d+| #\\d+", ""))
         .noneMatch(text -> text.contains("c3"))
-        .containsSubsequence(
-            "c2 got the lock k1.",
-            "r1 let c2 read k1.",
-            "c2 pauses for 4s.",
-            "n1 found that k1 of c2 had run out.")
-        .endsWith("r1 let c2 write k1.");
+        .zipSatisfy(
+            List.of(
+                "c2 got the lock k1.",
+                "let c2 read k1",
+                "c2 pauses for 4s.",
+                "found that k1 of c2 had run out",
+                "c1 got the lock k1.",
+                "let c1 read k1",
+                "let c1 write k1",
+                "let c2 write k1"),
+            (text, expected) -> assertThat(text).contains(expected));
   }
 
   private static List<String> sentences(String scenario) {
@@ -164,6 +173,24 @@ class StoriesTest {
         .anyMatch(text ->
             text.matches(
                 "n3 gets Vote\\(term 77, .* sent 190ms earlier: role CANDIDATE → LEADER.*"));
+  }
+
+  @Test
+  void aFactThatTheViolationCitesIsPartOfTheStepOfItsEvent() {
+    Story story = Told.library("two-phase-commit/flaw-t02-told-early").story();
+
+    assertThat(story.steps())
+        .filteredOn(step -> step.text().contains("aborted T1.1"))
+        .singleElement()
+        .matches(Step::culprit)
+        .matches(step -> step.text().startsWith("n3 gets Decision("));
+  }
+
+  @Test
+  void anOrdinaryEventWithAClaimIsShownOnlyByItsFact() {
+    assertThat(sentences("raft/flaw-r04-forgotten-vote"))
+        .contains("n1 voted for n3 in term 24.")
+        .noneMatch(text -> text.startsWith("n1 gets RequestVote"));
   }
 
   @Test
