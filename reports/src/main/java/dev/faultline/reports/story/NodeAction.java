@@ -4,6 +4,7 @@ import dev.faultline.reports.story.CausalGraph.Handler;
 import dev.faultline.trace.TraceEntry.Reported;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A handler, the syncs that directly follow it, and the later handlers that only repeat it. */
@@ -19,6 +20,18 @@ final class NodeAction {
 
   void addRepetition(Handler handler) {
     repetitions.add(handler);
+  }
+
+  /** Returns a copy without messages, and without the syncs that follow the last such fact. */
+  NodeAction upToLast(Predicate<Reported> isLast) {
+    NodeAction copy = new NodeAction();
+    handlers.reversed().stream()
+        .dropWhile(each -> each.facts().stream().noneMatch(isLast))
+        .map(each -> new Handler(each.step(), List.of(), each.facts(), each.changes()))
+        .forEach(copy.handlers::addFirst);
+    copy.repetitions.addAll(repetitions);
+    copy.score = score;
+    return copy;
   }
 
   Handler first() {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -52,7 +53,7 @@ final class SliceDescriber {
     Set<Long> events = new HashSet<>();
     groups.forEach(group -> group.handlers().forEach(handler -> events.add(handler.event())));
     List<ActionGroup> shown =
-        groups.stream().filter(group -> !isExplainedByOthers(group, sentences)).toList();
+        groups.stream().flatMap(group -> shortened(group, sentences).stream()).toList();
     List<Story.Step> steps = new ArrayList<>();
     shown.forEach(group -> steps.add(step(group, events, sentences)));
     Set<String> aboutMessages = faults.messageSentences();
@@ -84,12 +85,30 @@ final class SliceDescriber {
   }
 
   /**
-   * Returns whether a claim or a lie already says what these actions did. How a node came to report
-   * it matters only if that decided the violation, or if something went wrong there.
+   * Leaves out what a claim or a lie already says about actions in which nothing went wrong. How a
+   * node came to report it matters only if that decided the violation; what followed does not.
    */
-  private boolean isExplainedByOthers(ActionGroup group, List<ExplanationSentence> sentences) {
-    return sentences.stream().anyMatch(each -> each.isClaimOrLie() && isAbout(each, group))
-        && group.handlers().noneMatch(each -> context.isDeciding(each) || isAbnormal(each));
+  private Optional<ActionGroup> shortened(ActionGroup group, List<ExplanationSentence> sentences) {
+    List<ExplanationSentence> about = about(group, sentences);
+    if (about.stream().noneMatch(ExplanationSentence::isClaimOrLie)
+        || group.handlers().anyMatch(this::isAbnormal)) {
+      return Optional.of(group);
+    }
+    if (group.handlers().noneMatch(context::isDeciding)) {
+      return Optional.empty();
+    }
+    Predicate<Reported> isStated = hasWordsOf(about);
+    return Optional.of(
+        new ActionGroup(
+            group.actions().stream().map(action -> action.upToLast(isStated)).toList()));
+  }
+
+  private Predicate<Reported> hasWordsOf(List<ExplanationSentence> sentences) {
+    return fact -> sentences.stream().anyMatch(each -> each.words().equals(facts.words(fact)));
+  }
+
+  private static List<ExplanationSentence> about(ActionGroup group, List<ExplanationSentence> all) {
+    return all.stream().filter(each -> isAbout(each, group)).toList();
   }
 
   private boolean isAbnormal(Handler handler) {
@@ -112,12 +131,11 @@ final class SliceDescriber {
   }
 
   private Story.Step step(ActionGroup group, Set<Long> shown, List<ExplanationSentence> sentences) {
-    List<ExplanationSentence> taken =
-        sentences.stream().filter(each -> isAbout(each, group)).toList();
+    List<ExplanationSentence> taken = about(group, sentences);
     HandlerDescriber describer =
         describer(
             handler -> shown.contains(handler.event()),
-            fact -> taken.stream().anyMatch(each -> each.words().equals(facts.words(fact))),
+            hasWordsOf(taken),
             fact -> sentences.stream().anyMatch(each -> quotes(each, fact)));
     List<NodeId> nodes = group.handlers().map(Handler::node).distinct().toList();
     String text =

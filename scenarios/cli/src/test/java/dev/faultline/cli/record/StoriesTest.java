@@ -194,6 +194,14 @@ class StoriesTest {
   }
 
   @Test
+  void aConflictingClaimIsShownWithItsCauseButNotItsConsequences() {
+    assertThat(culprits(Told.library("raft/flaw-r04-forgotten-vote").story()).getFirst().text())
+        .startsWith("n2 gets Vote(term 24, granted true) from n1")
+        .contains("became leader of term 24")
+        .doesNotContain("sends", "after a sync");
+  }
+
+  @Test
   void aRestartIsShownWithTheStateThatItLost() {
     assertThat(sentences("two-phase-commit/flaw-t05-voted-early"))
         .anyMatch(
