@@ -42,7 +42,7 @@ public final class Simulations {
   private int seeds = 100;
   private long firstSeed = FIRST_SEED;
   private int stopAfter = 3;
-  private Duration patience = Duration.ofSeconds(10);
+  private Duration patience = Swarm.DEFAULT_HANG_TIMEOUT;
   private boolean swarm;
   private String folder = "";
 

@@ -15,6 +15,6 @@ public final class DefaultCampaigns extends DefaultFuzzScorer {
       BiFunction<Scenario, Long, Scenario> swarm,
       SeedRunner runner,
       BooleanSupplier interruption) {
-    super(plan, swarm, runner, interruption);
+    super(plan, () -> swarm, runner, interruption);
   }
 }

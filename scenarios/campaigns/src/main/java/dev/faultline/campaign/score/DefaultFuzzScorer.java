@@ -35,6 +35,7 @@ public class DefaultFuzzScorer {
 
   private final DefaultPlan plan;
   private final BiFunction<Scenario, Long, Scenario> swarm;
+  private final Supplier<BiFunction<Scenario, Long, Scenario>> swarms;
   private final SeedRunner runner;
   private final SingleThreadedCampaignRunner campaigns;
   private final BooleanSupplier interruption;
@@ -42,16 +43,17 @@ public class DefaultFuzzScorer {
   /**
    * Prepares the default campaigns of a plan.
    *
-   * @param swarm generates the complete scenario for a seed from a base scenario
+   * @param swarms creates a generator of the scenario for a base scenario and a seed
    * @param interruption returns true when the caller wants to stop and take the partial result
    */
   public DefaultFuzzScorer(
       DefaultPlan plan,
-      BiFunction<Scenario, Long, Scenario> swarm,
+      Supplier<BiFunction<Scenario, Long, Scenario>> swarms,
       SeedRunner runner,
       BooleanSupplier interruption) {
     this.plan = plan;
-    this.swarm = swarm;
+    this.swarms = swarms;
+    this.swarm = swarms.get();
     this.runner = runner;
     this.campaigns = new SingleThreadedCampaignRunner(runner, interruption);
     this.interruption = interruption;
@@ -78,7 +80,7 @@ public class DefaultFuzzScorer {
   }
 
   private List<Supplier<FlawlessBaselineRuns>> batches() {
-    LongFunction<Scenario> correct = seed -> draw(plan.ordinary().scenario(), seed);
+    LongFunction<Scenario> correct = seed -> draw(swarm, plan.ordinary().scenario(), seed);
     List<Supplier<FlawlessBaselineRuns>> batches = new ArrayList<>();
     for (int campaign = 0; campaign < plan.campaigns(); campaign++) {
       for (int done = 0; done < plan.seeds(); done += BATCH_SIZE) {
@@ -90,11 +92,11 @@ public class DefaultFuzzScorer {
     return batches;
   }
 
-  private Scenario draw(Scenario base, long seed) {
+  private Scenario draw(BiFunction<Scenario, Long, Scenario> generator, Scenario base, long seed) {
     if (interruption.getAsBoolean()) {
       throw new CancellationException();
     }
-    return swarm.apply(base, seed);
+    return generator.apply(base, seed);
   }
 
   /** Merges each {@code ofCampaign} consecutive batches into the result of one campaign. */
@@ -143,12 +145,13 @@ public class DefaultFuzzScorer {
 
   /**
    * Measures the CPU time of a campaign's first seeds. The search skipped the seeds that the flaw
-   * does not change, but a user's campaign runs them too.
+   * does not change, but a user's campaign runs them too, and starts without cached profiles.
    */
   private long cpuNanos(Scenario flawed, long first, int seeds) {
+    BiFunction<Scenario, Long, Scenario> uncached = swarms.get();
     long began = CpuTimeClock.ofThread();
     for (int i = 0; i < seeds; i++) {
-      runner.run(draw(flawed, first + i));
+      runner.run(draw(uncached, flawed, first + i));
     }
     return CpuTimeClock.ofThread() - began;
   }

@@ -1,6 +1,5 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.disk.DiskSettings;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Ask;
 import dev.faultline.fault.Effect;
@@ -9,9 +8,11 @@ import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.Schedule;
 import dev.faultline.fault.Target;
+import dev.faultline.random.Distribution;
 import dev.faultline.random.RandomValues;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.ScenarioDraft;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.fault.FaultParameterSource;
@@ -21,10 +22,12 @@ import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
+import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Draws the faults of a scenario: which kinds occur, how often, and for how long.
@@ -89,7 +92,7 @@ public record FaultGenerator(
   List<Fault> targeted(
       SystemProfile profile,
       List<FaultKind> kinds,
-      DiskSettings disk,
+      ScenarioDraft draft,
       Budgets budgets,
       SeededRandom random) {
     TargetedEffectGenerator effects =
@@ -98,12 +101,40 @@ public record FaultGenerator(
             new FaultParameterGenerator(scene, world, usual, false),
             kinds,
             budgets,
-            (double) Math.max(1, disk.sync().sample(RandomValues.atQuantile(0.5))),
+            Math.max(1, medianNanos(draft.disk.sync())),
+            draft
+                .workload
+                .flatMap(WorkloadSettings::work)
+                .map(FaultGenerator::medianNanos)
+                .orElse(0.0),
             Optional.of(scene.losable())
                 .filter(servers -> !servers.isEmpty())
                 .map(random.at("wiped")::pick));
     return new TargetedFaultGenerator(effects, scene.duration(), random)
         .draw(quietStart(random.at("from")));
+  }
+
+  /**
+   * Draws admin commands that add and remove a spare throughout the run. A spare that only joins
+   * gives a run one membership change, which seldom meets another fault.
+   */
+  List<Fault> membershipChurn(List<NodeId> spares, SeededRandom random) {
+    Target spare = new Target.Named(List.of(random.at("spare").pick(spares)));
+    Rate rate = usual.ratePerTimeScale(random.at("rate").logUniform(1, 8));
+    Schedule schedule =
+        new FaultRule.AtRandom(rate, Duration.ZERO, Duration.ZERO, Optional.empty());
+    Optional<DurationRange> timeout =
+        Optional.of(DurationRange.of(usual.drawn(1, 3, random.at("timeout"))));
+    return Stream.of(new Ask.Add(random.at("learner").chance(0.5)), new Ask.Remove())
+        .map(ask -> new Effect.Order(ask, spare))
+        .<Fault>map(effect ->
+            new Fault.Repeated(
+                new FaultRule(effect.kind() + "-targeted-0", schedule, timeout, effect)))
+        .toList();
+  }
+
+  private static double medianNanos(Distribution times) {
+    return (double) times.sample(RandomValues.atQuantile(0.5));
   }
 
   /** Draws the length of the fault-free start: enough for some work, and at most half the run. */

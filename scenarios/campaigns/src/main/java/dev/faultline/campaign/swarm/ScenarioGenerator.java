@@ -2,7 +2,6 @@ package dev.faultline.campaign.swarm;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.clock.ClockSettings;
-import dev.faultline.disk.DiskSettings;
 import dev.faultline.fault.Ask;
 import dev.faultline.fault.Effect;
 import dev.faultline.network.Placement;
@@ -42,6 +41,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Generates the random scenario for one seed, section by section. */
 public final class ScenarioGenerator {
@@ -53,6 +53,9 @@ public final class ScenarioGenerator {
 
   /** The probability that a targeted seed also has the faults of an untargeted one. */
   private static final double UNTARGETED_FAULTS_PROBABILITY = 0.15;
+
+  /** The probability that a targeted seed adds and removes a spare throughout, if it can. */
+  private static final double MEMBERSHIP_CHURN_PROBABILITY = 0.5;
 
   private final Protocols protocols;
   private final boolean beyondBudget;
@@ -265,7 +268,9 @@ public final class ScenarioGenerator {
       drawn =
           takesTurns && own.at("longWork").chance(profile.isPresent() ? 0.5 : LONG_WORK_PROBABILITY)
               ? draw.withLongWork(
-                  drawn, DefaultFuzzRanges.of(draft.system.config()), own.at("work"))
+                  draw.withTimedKinds(drawn, service, base, own.at("timed")),
+                  DefaultFuzzRanges.of(draft.system.config()),
+                  own.at("work"))
               : WorkloadGenerator.withWork(
                   drawn, evenly ? draft.system.firstTier().size() : 1, own.at("work"));
     }
@@ -360,7 +365,7 @@ public final class ScenarioGenerator {
     kinds = kinds.stream().filter(kind -> kind != FaultKind.TRAITOR).toList();
     faults.addAll(
         profile.isPresent()
-            ? targeted(draw, kinds, draft.disk, Budgets.of(deployment))
+            ? targeted(draw, kinds, draft, Budgets.of(deployment))
             : drawn(draw, kinds, scene));
     Optional<RandomizableConfig> config = GuardedRandomizableConfig.of(draft.system.config());
     if (config.isPresent()) {
@@ -387,7 +392,20 @@ public final class ScenarioGenerator {
 
   /** Draws targeted faults, and sometimes also the kinds that only untargeted seeds have. */
   private List<Fault> targeted(
-      FaultGenerator draw, List<FaultKind> kinds, DiskSettings disk, Budgets budgets) {
+      FaultGenerator draw, List<FaultKind> kinds, ScenarioDraft draft, Budgets budgets) {
+    if (hasMembershipChurn(draft.system, kinds)) {
+      // After a replacement, removing the spare would leave too few members to lose a disk.
+      List<FaultKind> own =
+          kinds.stream()
+              .filter(kind -> kind != FaultKind.WIPE && kind != FaultKind.REPLACE)
+              .toList();
+      return Stream.concat(
+              draw
+                  .targeted(profile.orElseThrow(), own, draft, budgets, random.at("targeted"))
+                  .stream(),
+              draw.membershipChurn(draft.system.spares(), random.at("churn")).stream())
+          .toList();
+    }
     // Pauses within a bound are such a kind, and a protocol with such a bound depends on them.
     double probability = budgets.timing().pause().isPresent() ? 0.5 : UNTARGETED_FAULTS_PROBABILITY;
     boolean hasUntargeted = random.at("untargeted").chance(probability);
@@ -396,11 +414,18 @@ public final class ScenarioGenerator {
         kinds.stream().filter(kind -> !hasUntargeted || kind != FaultKind.WIPE).toList();
     List<Fault> faults =
         new ArrayList<>(
-            draw.targeted(profile.orElseThrow(), own, disk, budgets, random.at("targeted")));
+            draw.targeted(profile.orElseThrow(), own, draft, budgets, random.at("targeted")));
     if (hasUntargeted || faults.isEmpty()) {
       faults.addAll(drawn(draw, kinds, draw.scene()));
     }
     return faults;
+  }
+
+  private boolean hasMembershipChurn(SystemSection system, List<FaultKind> kinds) {
+    return !system.spares().isEmpty()
+        && !pinned.includes(Kept.FAULTS)
+        && kinds.containsAll(List.of(FaultKind.ADD, FaultKind.REMOVE))
+        && random.at("churn").chance(MEMBERSHIP_CHURN_PROBABILITY);
   }
 
   /** Draws the faults, and redraws them without {@code remove} if no voter might remain. */

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -35,27 +34,25 @@ import java.util.stream.Stream;
 public final class Swarm {
   public static final Duration DEFAULT_HANG_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final int MAX_REDRAWS = 3;
   private static final int SAMPLED_SEEDS = 10;
 
   private final Protocols protocols;
   private final ScenarioValidator validator;
   private final boolean beyondBudget;
-  private final Duration hangTimeout;
+  private final ProbeRunner probes;
   private final boolean simulates;
   private final TargetedSeeds targeted;
   private final ProgressPrecheck precheck;
 
   public Swarm(Protocols protocols) {
-    this(protocols, false, DEFAULT_HANG_TIMEOUT, true);
+    this(protocols, false, new ProbeRunner(Optional.of(DEFAULT_HANG_TIMEOUT)), true);
   }
 
-  private Swarm(
-      Protocols protocols, boolean beyondBudget, Duration hangTimeout, boolean simulates) {
+  private Swarm(Protocols protocols, boolean beyondBudget, ProbeRunner probes, boolean simulates) {
     this.simulates = simulates;
-    this.hangTimeout = hangTimeout;
-    this.precheck = new ProgressPrecheck(protocols, hangTimeout);
-    this.targeted = new TargetedSeeds(protocols, beyondBudget, hangTimeout, this::validDraw);
+    this.probes = probes;
+    this.precheck = new ProgressPrecheck(protocols, probes);
+    this.targeted = new TargetedSeeds(protocols, beyondBudget, probes, this::validDraw);
     this.protocols = protocols;
     this.validator = new ScenarioValidator(protocols);
     this.beyondBudget = beyondBudget;
@@ -66,17 +63,22 @@ public final class Swarm {
    * tolerates. Liveness is then not checked, but safety still is.
    */
   public Swarm beyondBudget() {
-    return new Swarm(protocols, true, hangTimeout, simulates);
+    return new Swarm(protocols, true, probes, simulates);
   }
 
   /** Returns a generator whose profiling runs count as hanging after this time. */
   public Swarm withHangTimeout(Duration timeout) {
-    return new Swarm(protocols, beyondBudget, timeout, simulates);
+    return new Swarm(protocols, beyondBudget, new ProbeRunner(Optional.of(timeout)), simulates);
+  }
+
+  /** Returns a generator that simulates on the calling thread, whose CPU time then includes it. */
+  public Swarm withoutWatchdog() {
+    return new Swarm(protocols, beyondBudget, new ProbeRunner(Optional.empty()), simulates);
   }
 
   /** Returns a generator that simulates nothing, so that no seed is targeted or drawn again. */
   public Swarm untargeted() {
-    return new Swarm(protocols, beyondBudget, hangTimeout, false);
+    return new Swarm(protocols, beyondBudget, probes, false);
   }
 
   /** Explains each fault kind or value that {@code fuzz} lists but no seed gets, in a sentence. */
@@ -199,20 +201,22 @@ public final class Swarm {
   /** Redraws all but the system if nothing can succeed; a system that never works is a finding. */
   private Scenario draw(PinnedScenarioSections pinned, long seed) {
     Scenario first = firstDraw(pinned, seed);
-    if (!simulates || pinned.generator().isPresent() || precheck.accepts(first)) {
-      return first;
-    }
-    PinnedScenarioSections sameSystem = pinned.withSystem(first.system()).and(Kept.SYSTEM);
-    Optional<SystemProfile> profile = targeted.profile(pinned, seed);
-    return IntStream.rangeClosed(1, MAX_REDRAWS)
-        .mapToObj(attempt -> SeededRandom.of("redrawn", seed).at("attempt", attempt))
-        .map(random ->
-            new ScenarioGenerator(protocols, beyondBudget, sameSystem, random, profile)
-                .scenario(seed))
-        .map(drawn -> targeted.withoutAbsentLeader(drawn, pinned))
-        .filter(drawn -> validator.accepts(drawn) && precheck.accepts(drawn))
-        .findFirst()
-        .orElse(first);
+    return simulates && pinned.generator().isEmpty()
+        ? precheck.select(first, attempt -> redraw(pinned, first, attempt))
+        : first;
+  }
+
+  private Optional<Scenario> redraw(PinnedScenarioSections pinned, Scenario first, int attempt) {
+    long seed = first.seed();
+    Scenario drawn =
+        new ScenarioGenerator(
+                protocols,
+                beyondBudget,
+                pinned.withSystem(first.system()).and(Kept.SYSTEM),
+                SeededRandom.of("redrawn", seed).at("attempt", attempt),
+                targeted.profile(pinned, seed))
+            .scenario(seed);
+    return Optional.of(targeted.withoutAbsentLeader(drawn, pinned)).filter(validator::accepts);
   }
 
   private Scenario firstDraw(PinnedScenarioSections pinned, long seed) {

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  *
  * @param kinds the kinds of fault that are allowed
  * @param syncNanos the median duration of a sync
+ * @param workNanos the median work of an operation; 0 if the workload has none
  * @param wipeable the only server that may lose its disk
  */
 record TargetedEffectGenerator(
@@ -33,6 +34,7 @@ record TargetedEffectGenerator(
     List<FaultKind> kinds,
     Budgets budgets,
     double syncNanos,
+    double workNanos,
     Optional<NodeId> wipeable) {
   /** The kinds that {@link Shape#OTHER} leaves out, because they depend on the whole run. */
   private static final Set<FaultKind> DEPENDENT =
@@ -40,6 +42,9 @@ record TargetedEffectGenerator(
 
   private static final Set<FaultKind> COMMANDS =
       Set.of(FaultKind.ADD, FaultKind.REPLACE, FaultKind.TRANSFER);
+
+  /** The weight of {@link Shape#CLIENT} if a client holds a lease for as long as it works. */
+  private static final int LONG_WORK_CLIENT_WEIGHT = 10;
 
   /** The failures that are drawn, with their weights. */
   enum Shape {
@@ -58,19 +63,24 @@ record TargetedEffectGenerator(
     COMMAND(5),
     OTHER(2);
 
-    final int weight;
+    private final int weight;
 
     Shape(int weight) {
       this.weight = weight;
     }
 
-    /** Returns whether the fault can hit whichever server triggers it. */
-    boolean canFollowTrigger() {
+    /** Returns whether the fault can hit a server that is only chosen when it is injected. */
+    boolean canChooseLate() {
       return this != WIPE && this != LINK && this != SPLIT && this != CLIENT;
     }
   }
 
   record Drawn(Effect effect, Duration length) {}
+
+  int weight(Shape shape) {
+    boolean isWorkLong = workNanos > profile.timeScale() / 2;
+    return shape == Shape.CLIENT && isWorkLong ? LONG_WORK_CLIENT_WEIGHT : shape.weight;
+  }
 
   /** Returns the shapes of which a sample fault is allowed, and always {@link Shape#OTHER}. */
   List<Shape> possibleShapes() {
@@ -103,7 +113,7 @@ record TargetedEffectGenerator(
           case ISOLATION -> of(new Effect.Partition(new Cut.Isolate(target)), noticed);
           case SPLIT -> split(server, random).flatMap(effect -> of(effect, noticed));
           case CLIENT ->
-              client(random).flatMap(effect -> of(effect, profile.time(1, 6, random.at("for"))));
+              client(random).flatMap(effect -> of(effect, sessionLoss(random.at("for"))));
           case LINK -> link(server, random).flatMap(effect -> of(effect, noticed));
           case SLOW_DISK -> slowDisk(target, random).flatMap(effect -> of(effect, noticed));
           case CLOCK_JUMP -> of(clockJump(target, random), noticed);
@@ -144,6 +154,11 @@ record TargetedEffectGenerator(
         ? Optional.empty()
         : Optional.of(
             new Effect.Partition(RandomPartitions.aroundClients(parameters.scene(), random)));
+  }
+
+  /** Draws a time that may outlast a client's session, and the work that it does in it. */
+  private Duration sessionLoss(SeededRandom random) {
+    return profile.time(1, 6, random).plus(ValueRangeSampler.duration(workNanos / 2));
   }
 
   /** Cuts or clogs the links between a server and another role, or one server of that role. */

@@ -50,16 +50,19 @@ final class TargetedFaultGenerator {
     this.effects = effects;
     this.duration = duration.toNanos();
     this.random = random;
-    this.shapes = enabledShapes(effects.possibleShapes(), random.at("shapes"));
+    this.shapes = enabledShapes(effects, random.at("shapes"));
   }
 
   /** As in swarm testing, a run has only some shapes, which then often occur together. */
-  private static List<Shape> enabledShapes(List<Shape> possible, SeededRandom random) {
+  private static List<Shape> enabledShapes(TargetedEffectGenerator effects, SeededRandom random) {
+    List<Shape> possible = effects.possibleShapes();
     double share = random.pick(List.of(0.3, 0.5, 1.0));
     List<Shape> enabled =
         possible.stream().filter(shape -> random.at(shape.name()).chance(share)).toList();
     return (enabled.size() < 2 ? possible : enabled)
-        .stream().flatMap(shape -> Collections.nCopies(shape.weight, shape).stream()).toList();
+        .stream()
+            .flatMap(shape -> Collections.nCopies(effects.weight(shape), shape).stream())
+            .toList();
   }
 
   List<Fault> draw(Duration from) {
@@ -72,6 +75,9 @@ final class TargetedFaultGenerator {
     int recurring = random.at("recurring").pick(List.of(0, 0, 1, 2, 3));
     for (int number = 0; number < recurring; number++) {
       recurringMessageFault(from, random.at("recurring", number));
+    }
+    if (profile.hasLeader() && random.at("elections").chance(0.3)) {
+      recurringLeaderIsolation(from, random.at("isolation"));
     }
     return faults;
   }
@@ -99,8 +105,8 @@ final class TargetedFaultGenerator {
             && !profile.triggers().isEmpty()
             && random.at("triggered").chance(0.4);
     Target target =
-        isTriggered && shape.canFollowTrigger() && random.at("reporter").chance(0.7)
-            ? new Target.Reporter()
+        shape.canChooseLate()
+            ? target(server, isFirst, isTriggered, random)
             : TargetedEffectGenerator.named(server);
     Optional<Drawn> drawn = effects.draw(shape, server, target, random.at("effect"));
     if (drawn.isEmpty()) {
@@ -123,6 +129,17 @@ final class TargetedFaultGenerator {
     }
     // What follows a message fault should come soon, because it acts on the next messages.
     return new Previous(server, at, at + (shape == Shape.MESSAGE ? length / 4 : length));
+  }
+
+  /** Draws the server that triggers a fault, the leader at that time, or else a given server. */
+  private Target target(NodeId server, boolean isFirst, boolean isTriggered, SeededRandom random) {
+    if (isTriggered && random.at("reporter").chance(0.7)) {
+      return new Target.Reporter();
+    }
+    // A role that moves is in no profile, so a named server leads only by chance.
+    return profile.hasLeader() && random.at("leader").chance(isFirst ? 0.5 : 0.2)
+        ? new Target.Leader()
+        : TargetedEffectGenerator.named(server);
   }
 
   /** Draws a time just after a fault's start, during it, at the reaction to it, or near its end. */
@@ -178,6 +195,18 @@ final class TargetedFaultGenerator {
         .map(drawn -> new Drawn(drawn.effect(), profile.time(0.1, 1, random.at("for"))))
         .ifPresent(drawn ->
             addRule(new FaultRule.AtRandom(rate, Duration.ZERO, from, Optional.empty()), drawn));
+  }
+
+  /** Deposes each leader after a while, so that whatever else happens meets a stale leader. */
+  private void recurringLeaderIsolation(Duration from, SeededRandom random) {
+    Rate rate =
+        new Rate(ValueRangeSampler.rounded(1e9 / (double) nanos(0.5, 2, random.at("wait"))));
+    Duration stability = profile.time(1, 1, random);
+    effects
+        .draw(Shape.ISOLATION, profile.server(random), new Target.Leader(), random.at("effect"))
+        .map(drawn -> new Drawn(drawn.effect(), profile.time(1.2, 2.5, random.at("for"))))
+        .ifPresent(drawn ->
+            addRule(new FaultRule.AtRandom(rate, stability, from, Optional.empty()), drawn));
   }
 
   private void addRule(FaultRule.Schedule schedule, Drawn drawn) {

@@ -1,7 +1,6 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.campaign.HangException;
-import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
@@ -55,7 +54,7 @@ final class TargetedSeeds {
 
   private final Protocols protocols;
   private final boolean beyondBudget;
-  private final Duration hangTimeout;
+  private final ProbeRunner probes;
   private final BiFunction<PinnedScenarioSections, Long, Optional<Scenario>> untargeted;
   private final Map<Key, Slot> blocks = new LinkedHashMap<>();
 
@@ -89,11 +88,11 @@ final class TargetedSeeds {
   TargetedSeeds(
       Protocols protocols,
       boolean beyondBudget,
-      Duration hangTimeout,
+      ProbeRunner probes,
       BiFunction<PinnedScenarioSections, Long, Optional<Scenario>> untargeted) {
     this.protocols = protocols;
     this.beyondBudget = beyondBudget;
-    this.hangTimeout = hangTimeout;
+    this.probes = probes;
     this.untargeted = untargeted;
   }
 
@@ -208,13 +207,14 @@ final class TargetedSeeds {
                   drawn.edited(draft -> draft.system = system),
                   ScenarioGenerator.possibleKinds(key.pinned().fuzz(), deployment, false),
                   protocols);
-          return new Profiled(system, WatchdogTaskRunner.call(hangTimeout, profiler::profile));
+          return new Profiled(system, probes.run(profiler::profile));
         });
   }
 
   /**
    * Draws a scenario for the system of a block. A campaign has few blocks, so of several systems it
-   * prefers one with enough servers and many settings changed, unless {@code fuzz} states those.
+   * prefers one with enough servers, a spare and many settings changed, unless {@code fuzz} states
+   * those.
    */
   private Optional<Scenario> drawSystem(Key key) {
     long first = key.block() * BLOCK_SIZE + 1;
@@ -236,7 +236,8 @@ final class TargetedSeeds {
                 .thenComparingLong(drawn ->
                     fuzz.config().isPresent()
                         ? 0
-                        : changedSettings(written.config(), drawn.system().config())));
+                        : changedSettings(written.config(), drawn.system().config())
+                            + Math.min(1, drawn.system().spares().size())));
   }
 
   /** Counts the settings that differ, other than times, which are scaled together. */

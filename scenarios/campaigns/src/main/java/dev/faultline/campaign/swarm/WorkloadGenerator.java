@@ -7,6 +7,7 @@ import dev.faultline.service.Service;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
+import dev.faultline.values.RecordShape;
 import dev.faultline.values.Share;
 import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
@@ -155,6 +156,34 @@ public record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
             drawn.mix(),
             timeout)
         .withWork(DistributionGenerator.around(work, random.at("shape")));
+  }
+
+  /**
+   * For most targeted seeds, keeps only the kinds of write that have a duration, if there are any.
+   * Long work leaves a run few operations, and other kinds would take most of them.
+   */
+  WorkloadSettings withTimedKinds(
+      WorkloadSettings drawn, Service service, Scenario base, SeededRandom random) {
+    List<String> allowed = kinds(service, base);
+    SortedMap<String, Integer> weights = new TreeMap<>();
+    service.kinds().stream()
+        .filter(kind -> allowed.contains(kind.name()) && !kind.readsOnly() && hasDuration(kind))
+        .forEach(kind -> weights.put(kind.name(), 1));
+    boolean applies = usual.targeted() && fuzz.mix().isEmpty() && !weights.isEmpty();
+    return applies && random.chance(0.6)
+        ? new WorkloadSettings(
+            drawn.service(),
+            drawn.clients(),
+            drawn.rate(),
+            drawn.keys(),
+            percent(weights),
+            drawn.timeout())
+        : drawn;
+  }
+
+  private static boolean hasDuration(Service.Kind kind) {
+    return RecordShape.of(kind.type()).components().stream()
+        .anyMatch(field -> field.getType() == Duration.class);
   }
 
   /** Draws an operation mix that omits some kinds and favours others, but always has a write. */

@@ -44,7 +44,7 @@ class DefaultFuzzScorerTest {
                 scenario.system().flaw().ifPresent(flaw -> runWithFlaw.add(scenario.seed())));
 
     DefaultScore score =
-        new DefaultFuzzScorer(plan, DefaultFuzzScorerTest::draw, runner, () -> false)
+        new DefaultFuzzScorer(plan, () -> DefaultFuzzScorerTest::draw, runner, () -> false)
             .score(Progress.NONE);
 
     Encounter encounter = score.tallies().getFirst().encounters().getFirst();

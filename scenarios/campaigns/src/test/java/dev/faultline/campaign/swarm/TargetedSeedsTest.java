@@ -6,14 +6,18 @@ import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.swarm.SystemProfile.Frequency;
 import dev.faultline.execution.SimulationStartListener;
+import dev.faultline.fault.Cut;
+import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,5 +107,54 @@ class TargetedSeedsTest {
         .extracting(Fault::effect)
         .isNotEmpty()
         .noneMatch(effect -> effect.isAimedAt(new Target.Leader()));
+  }
+
+  @Test
+  void someSeedsChangeTheMembersThroughoutAndThenLoseNoDisk() {
+    List<Scenario> churning =
+        draw(parse(RAFT), 100).stream().filter(each -> hasFault(each, "remove-targeted-")).toList();
+
+    assertThat(churning)
+        .hasSizeBetween(5, 45)
+        .allMatch(each -> hasFault(each, "add-targeted-"))
+        .flatExtracting(Scenario::faults)
+        .extracting(fault -> FaultKind.of(fault.effect()))
+        .doesNotContain(FaultKind.WIPE, FaultKind.REPLACE);
+  }
+
+  @Test
+  void manyTargetedFaultsHitWhicheverServerLeads() {
+    List<Fault> pauses =
+        draw(parse(RAFT), 50).stream()
+            .flatMap(each -> each.faults().stream())
+            .filter(fault -> fault.id().startsWith("pause-targeted-"))
+            .toList();
+
+    assertThat(pauses)
+        .filteredOn(fault -> fault.effect().isAimedAt(new Target.Leader()))
+        .hasSizeBetween(pauses.size() / 6, pauses.size() / 2);
+  }
+
+  @Test
+  void longWorkIsOftenAllOfTheLoadWhileClientsAreCutOff() {
+    List<Scenario> electing =
+        draw(parse("system: { protocol: coordination, nodes: 3 }\n"), 60).stream()
+            .filter(each -> each.workload().orElseThrow().mix().keySet().equals(Set.of("elect")))
+            .toList();
+
+    assertThat(electing).hasSizeBetween(5, 25);
+    assertThat(electing)
+        .flatExtracting(Scenario::faults)
+        .filteredOn(TargetedSeedsTest::cutsOffOnlyClients)
+        .hasSizeGreaterThan(electing.size());
+  }
+
+  private static boolean cutsOffOnlyClients(Fault fault) {
+    return fault.effect() instanceof Effect.Partition(Cut.Groups(List<List<NodeId>> sides))
+        && sides.getFirst().stream().allMatch(node -> node.name().startsWith("c"));
+  }
+
+  private static boolean hasFault(Scenario scenario, String idPrefix) {
+    return scenario.faults().stream().anyMatch(fault -> fault.id().startsWith(idPrefix));
   }
 }

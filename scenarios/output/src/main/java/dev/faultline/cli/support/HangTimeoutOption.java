@@ -1,5 +1,6 @@
 package dev.faultline.cli.support;
 
+import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,7 +18,7 @@ public final class HangTimeoutOption {
       description =
           "reports your handler or check as hung, which is a failure, when it runs or blocks"
               + " for this long (default: 10s)")
-  private String text = "10s";
+  private String text = Swarm.DEFAULT_HANG_TIMEOUT.toSeconds() + "s";
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;

@@ -184,7 +184,10 @@ public final class ScoreCommand implements Callable<Integer> {
     try (DelayedProgressBar bar = environment.startTask("default campaign")) {
       first =
           new DefaultFuzzScorer(
-                  ordinary, new Swarm(protocols)::draw, new SeedRunner(protocols), interruption)
+                  ordinary,
+                  () -> new Swarm(protocols).withoutWatchdog()::draw,
+                  new SeedRunner(protocols),
+                  interruption)
               .score(bar);
     }
     Score score;
