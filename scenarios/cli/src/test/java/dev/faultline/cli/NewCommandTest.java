@@ -106,6 +106,24 @@ class NewCommandTest {
     assertThat(campaign.out()).startsWith("PASS  leader  ").contains("leader/read-locally");
   }
 
+  @Test
+  void aFactOfTheTemplateThatNoInvariantObservesCanTriggerAFault() throws IOException {
+    Path made = folder.resolve("leased");
+    shell.run("new", "protocol", made.toString(), "--template", "replicated");
+    assertThat(compile(sources(made), made.resolve("classes"))).isEmpty();
+
+    Answer run =
+        shell.run(
+            "run",
+            made.resolve("leased.yaml").toString(),
+            "--classpath=" + made.resolve("classes"),
+            "--set=faults=[{ at: 2s, for: 2s, pause: { target: leader } },"
+                + " { on: { fact: Resigned }, for: 10ms, crash: { target: reporter } }]",
+            "--no-files");
+
+    assertThat(run.out()).startsWith("PASS  leased  ").containsPattern("s +crash n\\d");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"single", "replicated"})
   void aMavenProjectHasTheStandardLayout(String template) throws IOException {

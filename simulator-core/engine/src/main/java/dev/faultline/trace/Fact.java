@@ -9,6 +9,9 @@ import org.apiguardian.api.API;
  *
  * <p>A fact must be a record whose components are numbers, booleans, strings, enums, {@link
  * dev.faultline.values.NodeId}s, or optionals, lists and records of these.
+ *
+ * <p>Let all facts of a protocol implement one sealed interface. If invariants observe any facts, a
+ * fault trigger can name only those, and the other members of their sealed interfaces.
  */
 @API(status = API.Status.STABLE)
 public interface Fact {

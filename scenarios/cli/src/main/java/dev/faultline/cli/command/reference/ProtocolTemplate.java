@@ -20,6 +20,7 @@ enum ProtocolTemplate {
           List.of(
               "Config.java",
               "Message.java",
+              "Event.java",
               "State.java",
               "Server.java",
               "Leader.java",
