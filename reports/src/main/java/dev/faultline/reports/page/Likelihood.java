@@ -69,7 +69,7 @@ public record Likelihood(
    * The nearest passing run.
    *
    * @param change how it was derived from the failing run: {@code without crash n3}
-   * @param removedFault the id of the removed fault; empty if the run is a fork
+   * @param removedFault the id of the removed fault; empty if something else was changed
    * @param onlyFailing the first steps that only the failing run has, up to its violation
    * @param onlyPassing the first steps that only the passing run has, up to the same time
    * @param omitted whether later differences are left out

@@ -68,7 +68,7 @@ class LikelihoodCommandTest extends Fuzzing {
             "passing");
     assertThat(json.at("/horizonMillis").asInt()).isEqualTo(3_950);
     assertThat(json.at("/complete").asBoolean()).isFalse();
-    assertThat(json.at("/curve/0/forks").asInt()).isEqualTo(30);
+    assertThat(json.at("/curve/0/forks").asInt()).isEqualTo(15);
     assertThat(json.at("/passing/onlyFailing/0/text").asString()).startsWith("partition");
     assertThat(json.at("/passing/file").isNull()).isTrue();
   }
@@ -116,7 +116,7 @@ class LikelihoodCommandTest extends Fuzzing {
 
     assertThat(Shell.read(group.resolveSibling("report.html")))
         .contains("\"likelihood\":{", "only with these faults and operations")
-        .contains("./faultline likelihood " + group);
+        .contains("./faultline likelihood " + group, " --runs 1800");
     assertThat(shell.probe("likelihood", group, "--no-files", "--runs", "200").out())
         .contains(group.resolve("generated.yaml").toString())
         .doesNotContain("listed operation");

@@ -87,6 +87,14 @@ record FailingRun(
     return violation().event() > 0 ? violation().event() : index.lastEventAt(violation().time());
   }
 
+  /** Returns whether a violation has ended the run by an event, so that its forks need no run. */
+  boolean hasFailedBy(long event) {
+    return event > 0
+        && event == violation().event()
+        && event == result.events()
+        && !violation().needsRecovery();
+  }
+
   /** Returns the scenario with additional forks. */
   Scenario forked(List<EventFork> forks) {
     Chance chance = EventFork.append(scenario.chance().orElse(Chance.PLAIN), forks);

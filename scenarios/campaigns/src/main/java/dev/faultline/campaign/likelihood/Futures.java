@@ -3,6 +3,7 @@ package dev.faultline.campaign.likelihood;
 import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.SimulationStartListener;
+import dev.faultline.random.Decision;
 import dev.faultline.random.EventFork;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -11,13 +12,15 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Runs forks of a failing run in parallel, and keeps the budget. */
-final class Futures {
+final class Futures implements ForkSampler {
   private final FailingRun run;
   private final CancellableTasks tasks;
   private final LikelihoodAnalysis.Budget budget;
   private final Progress progress;
   private long runs;
   private long events;
+  private long forks;
+  private long eventsOfForks;
   private boolean cutShort;
 
   Futures(
@@ -28,17 +31,40 @@ final class Futures {
     this.progress = progress;
   }
 
-  /**
-   * Runs one future for each list of forks.
-   *
-   * @return the indexes of those that fail; empty if the budget does not cover all of them
-   */
-  Optional<BitSet> failing(List<List<EventFork>> futures) {
+  @Override
+  public long lastEvent() {
+    return run.lastEvent();
+  }
+
+  @Override
+  public long time(long event) {
+    return run.index().time(event);
+  }
+
+  @Override
+  public List<Decision> decisions(long event) {
+    return run.index().decisions(event);
+  }
+
+  @Override
+  public long remaining() {
+    // A fork may fail early, or go on long after the violation's event, as in a recovery phase.
+    long eventsPerFork = Math.max(1, forks == 0 ? lastEvent() : eventsOfForks / forks);
+    return Math.min(budget.runs() - runs, (budget.events() - events) / eventsPerFork);
+  }
+
+  @Override
+  public Optional<BitSet> failing(List<List<EventFork>> futures) {
+    if (futures.stream().allMatch(future -> run.hasFailedBy(future.getFirst().after()))) {
+      BitSet all = new BitSet();
+      all.set(0, futures.size());
+      return Optional.of(all);
+    }
     if (!affords(futures.size())) {
       return Optional.empty();
     }
     List<Function<SimulationStartListener, FailingRun.Future>> work = new ArrayList<>();
-    futures.forEach(forks -> work.add(listener -> run.fork(forks, listener)));
+    futures.forEach(future -> work.add(listener -> run.fork(future, listener)));
     List<Optional<FailingRun.Future>> ended = tasks.all(work, Progress.NONE);
     BitSet failed = new BitSet();
     for (int i = 0; i < ended.size(); i++) {
@@ -47,6 +73,8 @@ final class Futures {
         return Optional.empty();
       }
       spend(ended.get(i).get().events());
+      forks++;
+      eventsOfForks += ended.get(i).get().events();
       failed.set(i, ended.get(i).get().fails());
     }
     return Optional.of(failed);
@@ -54,10 +82,7 @@ final class Futures {
 
   /** Returns whether the budget covers this many runs, and remembers a refusal. */
   boolean affords(int more) {
-    // A future may go on long after the event of the violation, as in a recovery phase.
-    long eventsPerRun = Math.max(run.lastEvent(), events / Math.max(1, runs));
-    boolean affords =
-        runs + more <= budget.runs() && more * eventsPerRun <= budget.events() - events;
+    boolean affords = more <= remaining();
     cutShort |= !affords;
     return affords;
   }

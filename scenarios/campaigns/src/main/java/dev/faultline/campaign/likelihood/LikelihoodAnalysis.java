@@ -3,7 +3,6 @@ package dev.faultline.campaign.likelihood;
 import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.likelihood.PassingRunFinder.Found;
 import dev.faultline.execution.Progress;
-import dev.faultline.random.EventFork;
 import dev.faultline.reports.page.Likelihood;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -28,7 +28,7 @@ public record LikelihoodAnalysis(Protocols protocols, CancellableTasks tasks, Bu
    * @param events the events of all runs together
    */
   public record Budget(long runs, long events) {
-    /** The runs that the first five points of a curve need. */
+    /** About the runs that a curve with one jump needs. */
     public static final int LEAST_RUNS = 200;
 
     /** Returns a budget that limits only the runs. */
@@ -95,26 +95,24 @@ public record LikelihoodAnalysis(Protocols protocols, CancellableTasks tasks, Bu
   }
 
   private Result analyse(FailingRun run, Futures futures) {
-    Optional<Found> passing =
-        tasks
-            .one(listener -> new PassingRunFinder(run, futures, listener).withoutOneFault())
-            .flatMap(found -> found);
-    JumpSearch search = new JumpSearch(run, futures);
+    Optional<Found> withoutFault = find(run, futures, PassingRunFinder::withoutOneFault);
+    JumpSearch search = new JumpSearch(futures);
     search.search();
     List<Likelihood.Jump> jumps = jumps(run, search);
-    List<EventFork> forks = search.passingForks();
-    for (int i = 0; passing.isEmpty() && i < Math.min(forks.size(), MAX_PASSING_FORKS); i++) {
-      EventFork fork = forks.get(i);
-      passing =
-          tasks
-              .one(listener -> new PassingRunFinder(run, futures, listener).of(fork))
-              .flatMap(found -> found);
-    }
+    List<String> remarks = LikelihoodSentences.remarks(search.curve(), jumps, futures.isCutShort());
+    Optional<Found> passing =
+        withoutFault
+            .or(() ->
+                search.passingForks().stream()
+                    .limit(MAX_PASSING_FORKS)
+                    .flatMap(fork -> find(run, futures, finder -> finder.of(fork)).stream())
+                    .findFirst())
+            .or(() -> find(run, futures, PassingRunFinder::withoutOneOperation));
     Likelihood likelihood =
         new Likelihood(
             LikelihoodSentences.measure(run),
             LikelihoodSentences.fixed(run.scenario()),
-            LikelihoodSentences.remarks(search.curve(), jumps, futures.isCutShort()),
+            remarks,
             search.curve(),
             jumps,
             passing.map(Found::comparison));
@@ -126,6 +124,13 @@ public record LikelihoodAnalysis(Protocols protocols, CancellableTasks tasks, Bu
         futures.runs(),
         futures.events(),
         !futures.isCutShort());
+  }
+
+  private Optional<Found> find(
+      FailingRun run, Futures futures, Function<PassingRunFinder, Optional<Found>> method) {
+    return tasks
+        .one(listener -> method.apply(new PassingRunFinder(run, futures, listener)))
+        .flatMap(found -> found);
   }
 
   private List<Likelihood.Jump> jumps(FailingRun run, JumpSearch search) {

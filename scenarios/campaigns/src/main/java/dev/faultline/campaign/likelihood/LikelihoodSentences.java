@@ -49,7 +49,7 @@ final class LikelihoodSentences {
     if (curve.isEmpty()) {
       return List.of("No share was measured: the run is too long for the budget.");
     }
-    if (curve.getFirst().failed() == curve.getFirst().forks()) {
+    if (curve.size() == 1 && curve.getFirst().failed() >= JumpSearch.FULL_SAMPLE) {
       return List.of(
           "No jump: all "
               + curve.getFirst().forks()

@@ -20,8 +20,10 @@ import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NumberFormats;
+import dev.faultline.workload.PlannedOperation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +32,7 @@ import java.util.stream.Collectors;
 /** Finds the passing run that has the longest prefix in common with a failing one. */
 record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener listener) {
   private static final int MAX_ROWS = 20;
+  private static final int MAX_REMOVED_OPERATIONS = 20;
 
   /** Leaves room for a suffix within the limit on the names of scenarios. */
   private static final int MAX_NAME_LENGTH = 90;
@@ -53,18 +56,55 @@ record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener
       List<FaultAction> others = new ArrayList<>(actions);
       others.removeIf(action -> action.id().equals(fault.id()));
       Scenario variant = withFaults(run.scenario(), others);
-      Simulation simulation = run.simulate(variant, listener);
-      futures.spend(simulation.events());
-      String change = "without " + fault.title();
       Optional<Found> found =
-          simulation.violations().isEmpty()
-              ? found(variant, change, Optional.of(fault.id()), fault.from())
-              : Optional.empty();
+          attempt(variant, "without " + fault.title(), Optional.of(fault.id()), fault.from());
       if (found.isPresent()) {
         return found;
       }
     }
     return Optional.empty();
+  }
+
+  /** Removes one listed operation at a time, the latest first. */
+  Optional<Found> withoutOneOperation() {
+    List<PlannedOperation> listed = run.scenario().operations();
+    // A scenario without listed operations would generate some.
+    if (listed.size() < 2) {
+      return Optional.empty();
+    }
+    List<PlannedOperation> latest =
+        listed.stream()
+            .filter(operation -> operation.at().toNanos() <= run.violation().time())
+            .sorted(Comparator.comparing(PlannedOperation::at).reversed())
+            .limit(MAX_REMOVED_OPERATIONS)
+            .toList();
+    for (PlannedOperation operation : latest) {
+      if (!futures.affords(1)) {
+        break;
+      }
+      List<PlannedOperation> others = new ArrayList<>(listed);
+      others.remove(operation);
+      Scenario variant =
+          withFaults(run.scenario(), run.result().actions())
+              .edited(draft -> draft.operations = others);
+      long from = operation.at().toNanos();
+      String change =
+          "without the operation of " + operation.client() + " at " + NumberFormats.moment(from);
+      Optional<Found> found = attempt(variant, change, Optional.empty(), from);
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Found> attempt(
+      Scenario variant, String change, Optional<String> fault, long from) {
+    Simulation simulation = run.simulate(variant, listener);
+    futures.spend(simulation.events());
+    return simulation.violations().isEmpty()
+        ? found(variant, change, fault, from)
+        : Optional.empty();
   }
 
   /** Returns the run of a fork, unless it violates some check. */

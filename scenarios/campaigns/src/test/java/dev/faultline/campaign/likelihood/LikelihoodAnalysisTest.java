@@ -1,5 +1,7 @@
 package dev.faultline.campaign.likelihood;
 
+import static dev.faultline.campaign.likelihood.CoinProtocol.FIRST_COIN;
+import static dev.faultline.campaign.likelihood.CoinProtocol.SECOND_COIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -11,12 +13,15 @@ import dev.faultline.execution.Progress;
 import dev.faultline.reports.page.Likelihood;
 import dev.faultline.reports.page.Likelihood.Point;
 import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +53,8 @@ class LikelihoodAnalysisTest {
     Result result = analyse(scenario, AMPLE, 1);
 
     assertThat(result.likelihood().jumps())
-        .singleElement()
+        .hasSize(2)
+        .last()
         .satisfies(jump -> {
           assertThat(jump.text()).isEqualTo("crash n3");
           assertThat(jump.decisions()).containsExactly("which unsynced writes survive");
@@ -57,6 +63,51 @@ class LikelihoodAnalysisTest {
         });
     assertThat(result.complete()).isTrue();
     assertThat(analyse(scenario, AMPLE, 3).likelihood()).isEqualTo(result.likelihood());
+  }
+
+  @Test
+  void theJumpsAndSharesOfAProtocolWithKnownProbabilitiesAreFound() {
+    Protocols protocols = Protocols.of(List.of(new CoinProtocol()));
+    Scenario coins =
+        new ScenarioLoader(protocols)
+            .parse(
+                "{ name: coins, duration: 1s, system: { protocol: coins, nodes: 1 } }",
+                "coins",
+                List.of());
+    CancellableTasks tasks =
+        new CancellableTasks(() -> false, 1, Duration.ofMinutes(5), Duration.ZERO);
+    LikelihoodAnalysis analysis = new LikelihoodAnalysis(protocols, tasks, AMPLE);
+    List<Likelihood> failures =
+        LongStream.iterate(1, seed -> seed + 1)
+            .mapToObj(seed -> analysis.of(coins.withSeed(seed), Optional.empty(), Progress.NONE))
+            .flatMap(Optional::stream)
+            .limit(10)
+            .map(Result::likelihood)
+            .toList();
+    List<Long> jumps =
+        failures.stream()
+            .flatMap(failure -> failure.jumps().stream())
+            .map(jump -> jump.after().event())
+            .toList();
+    List<Point> points = failures.stream().flatMap(failure -> failure.curve().stream()).toList();
+
+    assertThat(jumps).containsOnly(FIRST_COIN, SECOND_COIN).hasSizeGreaterThanOrEqualTo(18);
+    assertThat(points)
+        .filteredOn(point -> {
+          double share = point.event() < FIRST_COIN ? 0.1 : point.event() < SECOND_COIN ? 0.5 : 1;
+          return share < point.low() || share > point.high();
+        })
+        .hasSizeLessThan(points.size() / 10);
+  }
+
+  @Test
+  void ifEveryForkFailsAndNoFaultIsListedAnOperationIsRemoved() {
+    Result result = analyse(Scenarios.load("redlock/flaw-l05-no-owner-check"), AMPLE, 2);
+    Likelihood.PassingRun passing = result.likelihood().passing().orElseThrow();
+
+    assertThat(passing.change()).startsWith("without the operation of c2 at 1.200 s");
+    assertThat(passing.onlyFailing().getFirst().text()).startsWith("c2 begins Hold");
+    assertThat(assertPasses(result).operations()).hasSize(1);
   }
 
   @Test
@@ -74,7 +125,7 @@ class LikelihoodAnalysisTest {
   @Test
   void theNearestPassingRunLacksTheLatestFaultThatMatters() {
     Result result =
-        analyse(Scenarios.load("raft/flaw-r04-forgotten-vote"), new Budget(20, 100_000), 1);
+        analyse(Scenarios.load("raft/flaw-r04-forgotten-vote"), new Budget(12, 100_000), 1);
     Likelihood.PassingRun passing = result.likelihood().passing().orElseThrow();
 
     assertThat(passing.change()).isEqualTo("without crash n1 (other invariants are off)");

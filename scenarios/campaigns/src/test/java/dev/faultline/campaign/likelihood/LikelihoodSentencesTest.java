@@ -32,6 +32,12 @@ class LikelihoodSentencesTest {
   }
 
   @Test
+  void aFewFailingForksDoNotShowThatRandomDecisionsHardlyMatter() {
+    assertThat(LikelihoodSentences.remarks(List.of(Point.of(0, 0, 8, 8)), List.of(), true))
+        .containsExactly(CUT_SHORT);
+  }
+
+  @Test
   void aLongStepIsCutBetweenCharacters() {
     assertThat(new StepLog.Step(1, 0, true, "😀".repeat(200)).brief())
         .isEqualTo("😀".repeat(159) + "…");

@@ -35,11 +35,13 @@ record FuzzLikelihood(
     FuzzPlan plan,
     CampaignFolder folder,
     Consumer<String> notes) {
-  /** The default budget of a page with at most this many failures; more of them share it. */
+  /** With more failures than this, they share their runs, and none is forked as it was found. */
   private static final int FULL_BUDGETS = 3;
 
   private static final long RUNS = 900;
-  private static final long EVENTS = 300_000;
+
+  /** The events that all failures of a page share. */
+  private static final long EVENTS = 900_000;
 
   /** Follows the name of a failure in the label of its run before shrinking. */
   static final String AS_FOUND = ", as found";
@@ -47,7 +49,7 @@ record FuzzLikelihood(
   /**
    * Returns the page of a failure with its analysis, and writes the passing run to its folder. A
    * shrunk scenario leaves little to chance, so if it has no jump, the rest of the budget goes to
-   * the run as it was found. That run follows if a curve could be measured for it.
+   * the run as it was found. That run follows if its curve has more than the two ends.
    *
    * @param failures the number of failures on the page
    * @param pageAsFound records the run as it was found, given the command that runs it
@@ -70,8 +72,12 @@ record FuzzLikelihood(
     if (!Files.exists(generated)) {
       return List.of(page.with(likelihood, runPassing, Optional.empty()));
     }
+    // By default the command has hardly more events than a campaign; --runs lifts that limit.
     Optional<String> fork =
-        Optional.of(environment.commandLine(options.classPath, "likelihood", folder.of(name)));
+        Optional.of(
+            environment.commandLine(options.classPath, "likelihood", folder.of(name))
+                + " --runs "
+                + 2 * budget.orElseThrow().runs());
     SeedRun found = failure.group().smallest();
     Optional<Likelihood> asFound =
         budget
@@ -79,7 +85,7 @@ record FuzzLikelihood(
             .filter(all -> result.get().complete() && likelihood.jumps().isEmpty())
             .flatMap(all -> analyse(name + AS_FOUND, found.scenario(), all.after(result.get())))
             .map(Result::likelihood)
-            .filter(other -> other.curve().size() > 1);
+            .filter(other -> other.curve().size() > 2);
     if (asFound.isEmpty()) {
       return List.of(page.with(likelihood, runPassing, fork));
     }
@@ -109,7 +115,7 @@ record FuzzLikelihood(
     int shares = Math.max(failures, FULL_BUDGETS);
     return options.noLikelihood || scenario.system().hasExternalProcesses()
         ? Optional.empty()
-        : Optional.of(new Budget(RUNS * FULL_BUDGETS / shares, EVENTS * FULL_BUDGETS / shares));
+        : Optional.of(new Budget(RUNS * FULL_BUDGETS / shares, EVENTS / failures));
   }
 
   private Optional<Result> analyse(String name, Scenario scenario, Budget budget) {

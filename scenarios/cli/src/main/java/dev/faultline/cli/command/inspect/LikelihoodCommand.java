@@ -67,7 +67,7 @@ import picocli.CommandLine.Spec;
       "  faultline likelihood faultline-out/my-scenario/latest --runs 10000"
     })
 public final class LikelihoodCommand implements Callable<Integer> {
-  private static final Budget DEFAULT_BUDGET = new Budget(3_000, 5_000_000);
+  private static final Budget DEFAULT_BUDGET = new Budget(3_000, 1_000_000);
   private static final Budget PROGRAM_BUDGET = new Budget(500, DEFAULT_BUDGET.events());
 
   private final CliEnvironment environment;
@@ -80,7 +80,7 @@ public final class LikelihoodCommand implements Callable<Integer> {
       names = "--runs",
       paramLabel = "N",
       description =
-          "the most runs, at least 200 (default: 3000, or 500 for programs, with at most 5 million events)")
+          "stops the search after about N runs; at least 200 (default: 3000, or 500 for programs, or after 1 million events)")
   private @Nullable Long runs;
 
   @Option(
@@ -159,9 +159,11 @@ public final class LikelihoodCommand implements Callable<Integer> {
   private Path file() {
     Path found = environment.findScenario(options.scenario());
     Path generated = found.resolveSibling(CampaignFolder.GENERATED);
-    return Files.isDirectory(Path.of(options.scenario())) && Files.exists(generated)
-        ? generated
-        : found;
+    return namesFolder() && Files.exists(generated) ? generated : found;
+  }
+
+  private boolean namesFolder() {
+    return Files.isDirectory(Path.of(options.scenario()));
   }
 
   private ParameterException badOption(String message) {
@@ -200,7 +202,7 @@ public final class LikelihoodCommand implements Callable<Integer> {
       return;
     }
     Rows rows = LikelihoodSummary.of(result, environment.ink());
-    if (Files.isDirectory(Path.of(options.scenario()))) {
+    if (namesFolder()) {
       rows.whole("scenario", selected.file().toString());
     }
     if (!noFiles) {
