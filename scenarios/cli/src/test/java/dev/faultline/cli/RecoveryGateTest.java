@@ -273,19 +273,20 @@ class RecoveryGateTest extends GateScenarios {
   }
 
   @ParameterizedTest
-  @CsvSource({"1s, VIOLATION", "5s, UNDECIDED"})
-  void aLoadThatEndsDuringADipShowsNoLateRecovery(String limit, String verdict) {
+  @CsvSource({"1s, VIOLATION, no recovery within", "2.5s, UNDECIDED, when the load ended"})
+  void aLoadThatEndsDuringADipShowsNoLateRecovery(String limit, String verdict, String reason) {
     String curve = "[{ at: 0s, rate: 50/s }, { at: 7s, rate: 50/s }, { at: 7s, rate: 0/s }]";
 
     assertThat(
             run(
                 FOUR_SERVERS,
-                "workload={ clients: 2, work: 10ms, timeout: 300ms, arrivals: { curve: "
+                "workload={ clients: 2, work: 10ms, open: unlimited, timeout: 3s, arrivals: { curve: "
                     + curve
                     + " } }",
                 "faults=[{ at: 5s, for: 3s, crash: { target: s1 } }]",
                 "checks=[{ timeToRecover: \"< " + limit + "\" }]"))
-        .startsWith(verdict);
+        .startsWith(verdict)
+        .contains(reason);
   }
 
   @Test

@@ -130,11 +130,16 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     return table().lostWhileOpenAt(since, time, row -> true);
   }
 
-  /** Returns whether no operation was open at any time of a period. */
+  /**
+   * Returns whether no operation probed the system in a period: none was scheduled, and none
+   * succeeded late. A closed loop is never idle, because its clients are then waiting.
+   */
   public boolean isIdle(long from, long to) {
     OperationTable all = table();
-    return IntStream.range(all.firstOpenAt(from), all.rowAt(to))
-        .allMatch(row -> all.ended(row) < from);
+    return !settings.isClosedLoop()
+        && IntStream.range(all.firstOpenAt(from), all.rowAt(to))
+            .allMatch(
+                row -> all.scheduled(row) < from && (all.isLost(row) || all.ended(row) < from));
   }
 
   /** Returns when the first of the operations scheduled from a time on succeeded, if one did. */

@@ -125,7 +125,7 @@ public record FaultGenerator(
         new FaultRule.AtRandom(rate, Duration.ZERO, Duration.ZERO, Optional.empty());
     Optional<DurationRange> timeout =
         Optional.of(DurationRange.of(usual.drawn(1, 3, random.at("timeout"))));
-    return Stream.of(new Ask.Add(random.at("learner").chance(0.5)), new Ask.Remove())
+    return Stream.of(new Ask.Add(random.at("learner").chance(0.1)), new Ask.Remove())
         .map(ask -> new Effect.Order(ask, spare))
         .<Fault>map(effect ->
             new Fault.Repeated(

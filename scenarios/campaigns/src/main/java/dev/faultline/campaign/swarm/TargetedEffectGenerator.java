@@ -70,8 +70,11 @@ record TargetedEffectGenerator(
     }
 
     /** Returns whether the fault can hit a server that is only chosen when it is injected. */
-    boolean canChooseLate() {
-      return this != WIPE && this != LINK && this != SPLIT && this != CLIENT;
+    boolean acceptsDynamicTarget() {
+      return switch (this) {
+        case RESTART, CRASH, PAUSE, ISOLATION, SLOW_DISK, CLOCK_JUMP -> true;
+        case POWER_FAILURE, WIPE, SPLIT, CLIENT, LINK, MESSAGE, COMMAND, OTHER -> false;
+      };
     }
   }
 

@@ -105,7 +105,7 @@ final class TargetedFaultGenerator {
             && !profile.triggers().isEmpty()
             && random.at("triggered").chance(0.4);
     Target target =
-        shape.canChooseLate()
+        shape.acceptsDynamicTarget()
             ? target(server, isFirst, isTriggered, random)
             : TargetedEffectGenerator.named(server);
     Optional<Drawn> drawn = effects.draw(shape, server, target, random.at("effect"));

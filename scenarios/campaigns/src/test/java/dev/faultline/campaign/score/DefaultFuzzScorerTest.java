@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class DefaultFuzzScorerTest {
@@ -43,13 +44,23 @@ class DefaultFuzzScorerTest {
             .withListener((scenario, simulation) ->
                 scenario.system().flaw().ifPresent(flaw -> runWithFlaw.add(scenario.seed())));
 
+    AtomicInteger generators = new AtomicInteger();
+
     DefaultScore score =
-        new DefaultFuzzScorer(plan, () -> DefaultFuzzScorerTest::draw, runner, () -> false)
+        new DefaultFuzzScorer(
+                plan,
+                () -> {
+                  generators.incrementAndGet();
+                  return DefaultFuzzScorerTest::draw;
+                },
+                runner,
+                () -> false)
             .score(Progress.NONE);
 
     Encounter encounter = score.tallies().getFirst().encounters().getFirst();
     assertThat(encounter.differing()).isOne();
     assertThat(encounter.cpuNanos()).isPresent();
+    assertThat(generators).as("the timed campaign has a generator of its own").hasValue(2);
     assertThat(runWithFlaw).containsExactly(FIRST_SEED, 12L, 13L, FAILING_SEED);
   }
 

@@ -8,6 +8,7 @@ import dev.faultline.campaign.swarm.SystemProfile.Frequency;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
@@ -133,6 +134,18 @@ class TargetedSeedsTest {
     assertThat(pauses)
         .filteredOn(fault -> fault.effect().isAimedAt(new Target.Leader()))
         .hasSizeBetween(pauses.size() / 6, pauses.size() / 2);
+  }
+
+  @Test
+  void someSeedsIsolateEachLeaderInTurn() {
+    Effect isolation = new Effect.Partition(new Cut.Isolate(new Target.Leader()));
+
+    assertThat(draw(parse(RAFT), 50))
+        .flatExtracting(Scenario::faults)
+        .filteredOn(fault -> fault.id().contains("-targeted-") && fault.effect().equals(isolation))
+        .anyMatch(fault ->
+            fault instanceof Fault.Repeated(FaultRule rule)
+                && rule.schedule() instanceof FaultRule.AtRandom);
   }
 
   @Test
