@@ -1,13 +1,17 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.campaign.shrink.RunTrace.Message;
-import dev.faultline.fault.Effect.Fate;
+import dev.faultline.fault.Effect.MessageFault;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -22,8 +26,13 @@ record ExplicitMessageFaultsPass(Scenario defaults, ShrinkPass fewer, ScenarioCo
   private static final List<Duration> DELAY_THRESHOLDS =
       List.of(Duration.ofMillis(50), Duration.ofMillis(10), Duration.ofMillis(3), Duration.ZERO);
 
-  private static final ShrinkPass COARSE_REMOVAL =
-      new ChunkRemovalPass<>(ScenarioEditor::actions, ScenarioEditor::withActions, 8);
+  private static final int COARSE_CHUNKS = 8;
+
+  /** Removing faults one by one is expensive, and rarely lowers the cost by a larger factor. */
+  private static final int MAX_COST_RATIO = 4;
+
+  /** The most candidates that are reduced; each has more faults than the one before. */
+  private static final int MAX_REDUCED = 2;
 
   private static final int MAX_FAULTS = 1_500;
 
@@ -34,16 +43,41 @@ record ExplicitMessageFaultsPass(Scenario defaults, ShrinkPass fewer, ScenarioCo
     if (sample.scenario().network().equals(defaults.network())) {
       return sample;
     }
-    RunTrace trace = RunTrace.of(sample, runner);
-    return candidates(sample.scenario(), trace)
+    ObservedMessageFaults observed = new ObservedMessageFaults(sample, RunTrace.of(sample, runner));
+    return candidates(sample.scenario(), observed)
         .flatMap(candidate -> runner.attempt(candidate).stream())
-        .map(found -> COARSE_REMOVAL.shrink(found, runner))
-        // Removing hundreds of faults one by one is expensive, and rarely leaves few enough.
-        .filter(found -> cost.of(found) < 2 * cost.of(sample))
+        .limit(MAX_REDUCED)
+        .map(found -> coarseRemoval().shrink(found, runner))
+        .filter(found -> cost.of(found) < MAX_COST_RATIO * cost.of(sample))
         .map(found -> fewer.shrink(found, runner))
         .filter(found -> cost.of(found) < cost.of(sample))
         .findFirst()
         .orElse(sample);
+  }
+
+  private ShrinkPass coarseRemoval() {
+    return FixedPointPass.of(
+        new ChunkRemovalPass<>(ScenarioEditor::actions, ScenarioEditor::withActions, COARSE_CHUNKS),
+        new GreedyShrinkPass(ExplicitMessageFaultsPass::withoutOneGroup, cost));
+  }
+
+  /** Returns copies without the faults of one message type or link, the largest group first. */
+  static List<Scenario> withoutOneGroup(Scenario scenario) {
+    List<FaultAction> actions = ScenarioEditor.actions(scenario);
+    Map<Object, Set<FaultAction>> groups = new LinkedHashMap<>();
+    for (FaultAction action : actions) {
+      if (action.effect() instanceof MessageFault fault) {
+        for (Object key : List.of(fault.message(), List.of(fault.from(), fault.to()))) {
+          groups.computeIfAbsent(key, unused -> new HashSet<>()).add(action);
+        }
+      }
+    }
+    return groups.values().stream()
+        .filter(group -> group.size() > 2)
+        .map(group -> actions.stream().filter(action -> !group.contains(action)).toList())
+        .sorted(Comparator.comparingInt(List::size))
+        .map(left -> ScenarioEditor.withActions(scenario, left))
+        .toList();
   }
 
   /**
@@ -51,20 +85,19 @@ record ExplicitMessageFaultsPass(Scenario defaults, ShrinkPass fewer, ScenarioCo
    * first. The first use the default network, and have delay faults only for long delays. The last
    * uses the lowest observed latency, so that its faults reproduce the noisy network exactly.
    */
-  private Stream<Scenario> candidates(Scenario scenario, RunTrace trace) {
-    long fastest = trace.messages().stream().mapToLong(Message::latency).min().orElse(0);
+  private Stream<Scenario> candidates(Scenario scenario, ObservedMessageFaults observed) {
     return Stream.concat(
             DELAY_THRESHOLDS.stream()
                 .map(threshold ->
-                    explicit(scenario, trace, DEFAULT_LATENCY_NANOS, threshold.toNanos())),
-            Stream.of(explicit(scenario, trace, fastest, 0)))
+                    explicit(scenario, observed, DEFAULT_LATENCY_NANOS, threshold.toNanos())),
+            Stream.of(explicit(scenario, observed, observed.lowestLatency(), 0)))
         .flatMap(Optional::stream)
         .distinct();
   }
 
   private Optional<Scenario> explicit(
-      Scenario scenario, RunTrace trace, long latency, long threshold) {
-    List<FaultAction> faults = faults(trace, latency, threshold);
+      Scenario scenario, ObservedMessageFaults observed, long latency, long threshold) {
+    List<FaultAction> faults = new ArrayList<>(observed.faults(latency, threshold));
     if (faults.size() > MAX_FAULTS) {
       return Optional.empty();
     }
@@ -76,31 +109,5 @@ record ExplicitMessageFaultsPass(Scenario defaults, ShrinkPass fewer, ScenarioCo
             draft.network =
                 ShrinkCandidateSettingsGenerator.steady(
                     defaults.network(), Duration.ofNanos(latency))));
-  }
-
-  private static List<FaultAction> faults(RunTrace trace, long latency, long threshold) {
-    List<FaultAction> faults = new ArrayList<>();
-    for (Message message : trace.messages()) {
-      if (!message.from().equals(message.to())) {
-        fate(message, latency, threshold)
-            .ifPresent(fate -> faults.add(message.fault("message-" + faults.size(), fate)));
-      }
-    }
-    return faults;
-  }
-
-  /** Returns how a message was lost, duplicated or delayed; empty if it arrived once, on time. */
-  private static Optional<Fate> fate(Message message, long latency, long threshold) {
-    List<Long> arrivals = message.arrivals();
-    if (arrivals.isEmpty()) {
-      return Optional.of(new Fate.Drop());
-    }
-    if (arrivals.size() > 1) {
-      return Optional.of(new Fate.Duplicate(Duration.ofNanos(arrivals.get(1) - arrivals.get(0))));
-    }
-    long late = arrivals.get(0) - message.time() - latency;
-    return late > threshold
-        ? Optional.of(new Fate.Delay(Duration.ofNanos(late)))
-        : Optional.empty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.campaign.shrink;
 
+import dev.faultline.campaign.shrink.MessageDeliveryPruner.Order;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,9 +22,12 @@ record FailureWithRequiredSteps(ScenarioWithResult sample, List<Step> steps, Min
   static FailureWithRequiredSteps underBestSeed(
       ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     ScenarioWithResult best = sample;
-    MessageDeliveryPruner fewest = MessageDeliveryPruner.firstRound(sample, runner);
-    fewest.finish();
+    MessageDeliveryPruner fewest = pruned(sample, Order.EARLIEST_FIRST, runner);
     Minimal.End end = runner.end();
+    MessageDeliveryPruner backwards = pruned(sample, Order.LAST_FIRST, runner);
+    if (backwards.steps().size() <= fewest.steps().size() && !runner.isExhausted()) {
+      fewest = backwards;
+    }
     long limit = runner.work() + SEED_WORK;
     // The steps grow with the events, so a much longer run does not need fewer.
     long maxEvents = sample.result().events() * 9 / 8;
@@ -39,7 +43,11 @@ record FailureWithRequiredSteps(ScenarioWithResult sample, List<Step> steps, Min
         continue;
       }
       examined++;
-      MessageDeliveryPruner pruner = MessageDeliveryPruner.firstRound(other.get(), runner);
+      if (hasSameTiming(other.get(), sample)) {
+        continue;
+      }
+      MessageDeliveryPruner pruner =
+          MessageDeliveryPruner.firstRound(other.get(), fewest.order(), runner);
       if (pruner.steps().size() < fewest.steps().size()) {
         pruner.finish();
         if (!runner.isExhausted()) {
@@ -50,6 +58,18 @@ record FailureWithRequiredSteps(ScenarioWithResult sample, List<Step> steps, Min
       }
     }
     return new FailureWithRequiredSteps(best, fewest.steps(), end);
+  }
+
+  private static MessageDeliveryPruner pruned(
+      ScenarioWithResult sample, Order order, ShrinkCandidateRunner runner) {
+    MessageDeliveryPruner pruner = MessageDeliveryPruner.firstRound(sample, order, runner);
+    pruner.finish();
+    return pruner;
+  }
+
+  /** Without noise and random timeouts, the seed changes only identifiers. */
+  private static boolean hasSameTiming(ScenarioWithResult one, ScenarioWithResult other) {
+    return one.result().events() == other.result().events() && one.shows() == other.shows();
   }
 
   /**

@@ -2,17 +2,23 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.Lie;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.fault.FaultDescriptor;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Replaces the faults of a scenario with weaker or simpler ones, one at a time. */
+/** Replaces the faults of a scenario with weaker or simpler ones. */
 final class FaultWeakener {
   private FaultWeakener() {}
 
@@ -30,6 +36,35 @@ final class FaultWeakener {
                     servers.containsAll(ScenarioEditor.targets(effect))
                         || !servers.containsAll(ScenarioEditor.targets(action.effect())))
                 .map(effect -> ScenarioEditor.withEffect(action, effect)));
+  }
+
+  /** Returns copies in which all faults that drop the same kind of message have become one. */
+  static List<Scenario> withMergedDrops(Scenario scenario) {
+    List<FaultAction> actions = ScenarioEditor.actions(scenario);
+    Map<Effect.MessageFault, List<FaultAction>> alike = new LinkedHashMap<>();
+    for (FaultAction action : actions) {
+      if (action.effect() instanceof Effect.MessageFault fault
+          && fault.fate() instanceof Effect.Fate.Drop) {
+        alike.computeIfAbsent(withCount(fault, 1), unused -> new ArrayList<>()).add(action);
+      }
+    }
+    List<Scenario> merged = new ArrayList<>();
+    alike.forEach((drop, group) -> {
+      if (group.size() > 1) {
+        FaultAction first = Collections.min(group, Comparator.comparing(ScenarioEditor::time));
+        int count =
+            group.stream().mapToInt(each -> ((Effect.MessageFault) each.effect()).count()).sum();
+        List<FaultAction> left = new ArrayList<>(actions);
+        left.removeAll(group);
+        left.add(ScenarioEditor.withEffect(first, withCount(drop, count)));
+        merged.add(ScenarioEditor.withActions(scenario, left));
+      }
+    });
+    return merged;
+  }
+
+  private static Effect.MessageFault withCount(Effect.MessageFault fault, int count) {
+    return new Effect.MessageFault(fault.fate(), fault.from(), fault.to(), fault.message(), count);
   }
 
   private static Stream<Effect> effects(Effect effect) {

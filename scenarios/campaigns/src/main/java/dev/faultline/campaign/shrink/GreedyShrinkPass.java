@@ -3,6 +3,7 @@ package dev.faultline.campaign.shrink;
 import dev.faultline.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -12,21 +13,28 @@ import java.util.function.Function;
  *
  * @param neighbours generates the candidates for a scenario, simplest first
  */
-record GreedyShrinkPass(Function<Scenario, List<Scenario>> neighbours, ScenarioCostFunction cost)
+record GreedyShrinkPass(
+    BiFunction<ScenarioWithResult, ShrinkCandidateRunner, List<Scenario>> neighbours,
+    ScenarioCostFunction cost)
     implements ShrinkPass {
   private static final long MAX_RUNS = 1_000;
+
+  /** Creates a pass whose candidates depend only on the scenario, not on its run. */
+  GreedyShrinkPass(Function<Scenario, List<Scenario>> neighbours, ScenarioCostFunction cost) {
+    this((sample, runner) -> neighbours.apply(sample.scenario()), cost);
+  }
 
   @Override
   public ScenarioWithResult shrink(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     ScenarioWithResult simplest = sample;
-    List<Scenario> candidates = neighbours.apply(sample.scenario());
+    List<Scenario> candidates = neighbours.apply(sample, runner);
     long last = runner.runs() + MAX_RUNS;
     int next = 0;
     while (next < candidates.size() && runner.runs() < last && !runner.isExhausted()) {
       Optional<ScenarioWithResult> simpler = ifSimpler(candidates.get(next), simplest, runner);
       if (simpler.isPresent()) {
         simplest = simpler.get();
-        candidates = neighbours.apply(simplest.scenario());
+        candidates = neighbours.apply(simplest, runner);
       } else {
         next++;
       }

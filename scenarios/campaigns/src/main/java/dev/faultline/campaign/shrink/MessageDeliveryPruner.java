@@ -4,6 +4,7 @@ import dev.faultline.campaign.shrink.RunTrace.Message;
 import dev.faultline.check.ViolationMessageTimeEditor;
 import dev.faultline.fault.Effect.Fate;
 import dev.faultline.fault.FaultAction;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,9 +15,9 @@ import java.util.stream.Stream;
 
 /**
  * Finds the steps that a violation requires, by dropping every message that it does not depend on.
- * It first tries all messages of a node or of a type. It continues with the last messages, whose
- * loss changes the run least, and doubles the number of messages dropped at once while the
- * violation persists, so a long run takes little longer than a short one.
+ * It first tries all messages of a node or of a type. It continues with single messages, and
+ * doubles the number dropped at once while the violation persists, so a long run takes little
+ * longer than a short one.
  */
 final class MessageDeliveryPruner {
   /** The id prefix of the faults that drop the messages which the violation does not need. */
@@ -28,23 +29,31 @@ final class MessageDeliveryPruner {
   private static final long RETRY_EVENTS = 100;
 
   private final ShrinkCandidateRunner runner;
+  private final Order order;
   private final String violation;
   private final long maxEvents;
 
   /** The messages that proved necessary for the violation in the current round. */
-  private final Set<Key> needed = new HashSet<>();
+  private final Set<Message.Key> needed = new HashSet<>();
 
   private ScenarioWithResult smallest;
   private ViolationStepLister lister;
 
-  private record Key(String from, String to, String type, long sent) {
-    static Key of(Message message) {
-      return new Key(message.from().name(), message.to().name(), message.type(), message.time());
-    }
+  /** The order in which messages are dropped. Neither always leaves fewer steps. */
+  enum Order {
+    /**
+     * The loss of a late message changes the run least. A drop fault waits for its message, which
+     * later drops may delay; but if they prevent it, the fault can hit a needed message instead.
+     */
+    LAST_FIRST,
+    /** Later drops cannot move the messages dropped so far, so each fault lasts only an instant. */
+    EARLIEST_FIRST
   }
 
-  private MessageDeliveryPruner(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
+  private MessageDeliveryPruner(
+      ScenarioWithResult sample, Order order, ShrinkCandidateRunner runner) {
     this.runner = runner;
+    this.order = order;
     this.violation = withoutTimes(sample);
     this.maxEvents = 2 * sample.result().events() + RETRY_EVENTS;
     this.smallest = sample;
@@ -52,11 +61,12 @@ final class MessageDeliveryPruner {
   }
 
   /** Tries to drop each message of a failing run once, which finds most that are not needed. */
-  static MessageDeliveryPruner firstRound(ScenarioWithResult sample, ShrinkCandidateRunner runner) {
-    MessageDeliveryPruner pruner = new MessageDeliveryPruner(sample, runner);
+  static MessageDeliveryPruner firstRound(
+      ScenarioWithResult sample, Order order, ShrinkCandidateRunner runner) {
+    MessageDeliveryPruner pruner = new MessageDeliveryPruner(sample, order, runner);
     pruner.dropGroups(message -> Stream.of(message.from(), message.to()));
     pruner.dropGroups(message -> Stream.of(message.type()));
-    pruner.dropFromTheEnd();
+    pruner.dropInOrder();
     return pruner;
   }
 
@@ -64,8 +74,12 @@ final class MessageDeliveryPruner {
   void finish() {
     boolean dropped = true;
     while (dropped && !runner.isExhausted()) {
-      dropped = dropFromTheEnd();
+      dropped = dropInOrder();
     }
+  }
+
+  Order order() {
+    return order;
   }
 
   /** Returns the steps that remain without the dropped messages. */
@@ -85,39 +99,45 @@ final class MessageDeliveryPruner {
     }
   }
 
-  private boolean dropFromTheEnd() {
+  private boolean dropInOrder() {
     needed.clear();
     boolean any = false;
     int count = 1;
-    List<Message> last = last(count);
-    while (!last.isEmpty() && !runner.isExhausted()) {
-      if (tryDropping(last)) {
+    List<Message> next = next(count);
+    while (!next.isEmpty() && !runner.isExhausted()) {
+      if (tryDropping(next)) {
         any = true;
-        count = 2 * last.size();
-      } else if (last.size() == 1) {
-        needed.add(Key.of(last.getFirst()));
+        count = 2 * next.size();
+      } else if (next.size() == 1) {
+        needed.add(next.getFirst().key());
       } else {
-        count = last.size() / 2;
+        count = next.size() / 2;
       }
-      last = last(count);
+      next = next(count);
     }
     return any;
   }
 
-  /** Returns the last delivered messages that are not known to be needed, the latest first. */
-  private List<Message> last(int count) {
-    return lister.deliveries().reversed().stream()
-        .filter(message -> !needed.contains(Key.of(message)))
-        .limit(count)
-        .toList();
+  /** Returns the next delivered messages in order that are not known to be needed. */
+  private List<Message> next(int count) {
+    List<Message> deliveries = lister.deliveries();
+    return (order == Order.LAST_FIRST ? deliveries.reversed() : deliveries)
+        .stream().filter(message -> !needed.contains(message.key())).limit(count).toList();
   }
 
   private boolean tryDropping(List<Message> messages) {
     List<FaultAction> actions = new ArrayList<>(ScenarioEditor.actions(smallest.scenario()));
-    messages.forEach(message -> actions.add(message.fault(LOST + actions.size(), new Fate.Drop())));
+    Optional<Duration> lasts =
+        order == Order.LAST_FIRST ? Optional.empty() : Optional.of(Duration.ofNanos(1));
+    for (Message message : messages) {
+      actions.add(
+          ScenarioEditor.lasting(message.fault(LOST + actions.size(), new Fate.Drop()), lasts));
+    }
+    // The end of such a fault is an event too.
+    long allowed = maxEvents + (lasts.isPresent() ? actions.size() : 0);
     Optional<ScenarioWithResult> same =
         runner
-            .attempt(ScenarioEditor.withActions(smallest.scenario(), actions), maxEvents)
+            .attempt(ScenarioEditor.withActions(smallest.scenario(), actions), allowed)
             .filter(other -> withoutTimes(other).equals(violation));
     Optional<ViolationStepLister> shorter =
         same.map(other -> ViolationStepLister.of(other, runner))

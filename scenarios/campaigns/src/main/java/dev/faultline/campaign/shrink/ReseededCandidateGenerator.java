@@ -27,6 +27,9 @@ record ReseededCandidateGenerator(SettingsShrinker settings) implements RandomCa
   /** With more entries, changing one gains little, and listing all changes takes much memory. */
   private static final int MAX_ENTRIES = 50;
 
+  /** A later message counts as lost, which over TCP it probably was before its retransmission. */
+  private static final long STALL_NANOS = Duration.ofMillis(100).toNanos();
+
   @Override
   public Function<KeyedRandom, Scenario> from(
       ScenarioWithResult sample, RunTrace trace, ShrinkCandidateRunner runner) {
@@ -40,21 +43,23 @@ record ReseededCandidateGenerator(SettingsShrinker settings) implements RandomCa
     }
     List<RunTrace.Message> lost =
         trace.messages().stream()
-            .filter(message -> message.arrivals().isEmpty() && !message.from().equals(message.to()))
+            .filter(
+                message -> message.latency() > STALL_NANOS && !message.from().equals(message.to()))
             .filter(message -> message.time() < scenario.duration().toNanos())
             .toList();
     Scenario reliable = settings.withDefaultNetwork(scenario);
     if (!lost.isEmpty() && !reliable.equals(scenario)) {
       changes.add(random -> isolating(reliable, RandomShrinkChoices.of(lost, random), random));
     }
-    return random ->
-        RandomShrinkChoices.of(changes, random)
-            .apply(random)
-            .edited(draft -> {
-              draft.seed = 1L + random.nextInt(SEEDS);
-              // A shrunk run ends right after its violation, which another seed may delay.
-              draft.duration = draft.duration.plus(draft.duration.dividedBy(4));
-            });
+    return random -> reseeded(RandomShrinkChoices.of(changes, random).apply(random), random);
+  }
+
+  static Scenario reseeded(Scenario scenario, KeyedRandom random) {
+    return scenario.edited(draft -> {
+      draft.seed = 1L + random.nextInt(SEEDS);
+      // A shrunk run ends right after its violation, which another seed may delay.
+      draft.duration = draft.duration.plus(draft.duration.dividedBy(4));
+    });
   }
 
   private List<List<Scenario>> simplifications(Scenario scenario, Protocols protocols) {
@@ -65,8 +70,7 @@ record ReseededCandidateGenerator(SettingsShrinker settings) implements RandomCa
         withoutOneEntry(scenario),
         settings.simpler(scenario),
         OperationSimplifier.simpler(scenario, protocols),
-        ServerCountShrinker.withFirstServers(scenario),
-        TimestampRoundingPass.sooner(scenario));
+        ServerCountShrinker.withFirstServers(scenario));
   }
 
   private static List<Scenario> withoutOneEntry(Scenario scenario) {

@@ -25,18 +25,30 @@ final class RunTrace implements Consumer<TraceEntry> {
   private final List<Reported> facts = new ArrayList<>();
   private final List<Message> messages = new ArrayList<>();
 
-  /** The sent messages, for matching deliveries to them. Never iterated. */
-  private final Map<Key, Message> latest = new HashMap<>();
-
-  private record Key(long event, NodeId from, NodeId to, String type, String content) {}
+  /** The sent messages by their numbers. Never iterated. */
+  private final Map<Long, Message> byNumber = new HashMap<>();
 
   /** A message and its delivery times, in virtual nanoseconds. */
   static final class Message {
     private final Sent sent;
     private final List<Long> arrivals = new ArrayList<>();
 
+    private long deliveryEvent;
+
+    /** What a fault can tell messages apart by. */
+    record Key(NodeId from, NodeId to, String type, long sent) {}
+
     Message(Sent sent) {
       this.sent = sent;
+    }
+
+    Key key() {
+      return new Key(from(), to(), type(), time());
+    }
+
+    /** Returns the id of the last event that delivered the message; 0 if it was lost. */
+    long deliveryEvent() {
+      return deliveryEvent;
     }
 
     NodeId from() {
@@ -97,18 +109,16 @@ final class RunTrace implements Consumer<TraceEntry> {
   private void send(Sent entry) {
     Message message = new Message(entry);
     messages.add(message);
-    latest.put(
-        new Key(entry.event(), entry.from(), entry.to(), entry.type(), entry.content()), message);
+    byNumber.put(entry.message(), message);
   }
 
   private void handle(Handled event) {
     events.add(event);
     if (event.kind() == EventKind.MESSAGE) {
-      NodeId from = event.peer().orElseThrow();
-      Message message =
-          latest.get(new Key(event.cause(), from, event.node(), event.type(), event.content()));
+      Message message = byNumber.get(event.message());
       if (message != null) {
         message.arrivals.add(event.time());
+        message.deliveryEvent = event.id();
       }
     }
   }

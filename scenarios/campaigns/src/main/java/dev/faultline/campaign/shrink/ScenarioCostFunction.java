@@ -29,6 +29,9 @@ record ScenarioCostFunction(Scenario defaults) {
   private static final long SETTING = 50;
   private static final long NOISE = 300;
 
+  /** The cost of workload settings, most of which do not affect listed operations. */
+  private static final long WORKLOAD = 10;
+
   /** The cost of a safety violation in the recovery phase, which takes longer to understand. */
   private static final long LATE_VIOLATION = 300;
 
@@ -93,6 +96,7 @@ record ScenarioCostFunction(Scenario defaults) {
         + NOISE * SettingsShrinker.differences(scenario.clocks(), ClockSettings.TRUE)
         + NOISE * scenario.system().serviceTime().stream().count()
         + NOISE * scenario.chance().stream().count()
+        + (hasUsualWorkload(scenario) ? 0 : WORKLOAD)
         + SETTING * SettingsShrinker.differences(scenario.disk(), DiskSettings.DEFAULT)
         + SETTING
             * SettingsShrinker.differences(scenario.system().config(), defaults.system().config());
@@ -116,6 +120,13 @@ record ScenarioCostFunction(Scenario defaults) {
     return scenario.operations().stream()
         .mapToLong(each -> each.operation().toString().length() + each.client().name().length())
         .sum();
+  }
+
+  private boolean hasUsualWorkload(Scenario scenario) {
+    return scenario
+        .workload()
+        .flatMap(load -> defaults.workload().map(usual -> usual.withClients(load.clients())))
+        .equals(scenario.workload());
   }
 
   private boolean isUsualLatency(Scenario scenario) {

@@ -88,6 +88,10 @@ final class ScenarioEditor {
     return new FaultAction(action.id(), action.anchor(), action.lasts(), effect);
   }
 
+  static Effect withFate(Effect.MessageFault fault, Effect.Fate fate) {
+    return new Effect.MessageFault(fate, fault.from(), fault.to(), fault.message(), fault.count());
+  }
+
   static PlannedOperation at(PlannedOperation planned, Duration time) {
     return new PlannedOperation(time, planned.client(), planned.operation());
   }

@@ -71,6 +71,9 @@ final class ShrinkCandidateRunner {
   /** Whether each failing candidate is validated, and not only the result of a pass. */
   private boolean strict;
 
+  /** The work at which the current pass ends. */
+  private long workLimit = Long.MAX_VALUE;
+
   private long runs;
   private long work;
   private boolean outOfTime;
@@ -123,6 +126,17 @@ final class ShrinkCandidateRunner {
       return pass.shrink(sample, this);
     } finally {
       strict = false;
+    }
+  }
+
+  /** Like {@link #apply}, but ends the pass after this much {@linkplain #work work}. */
+  ScenarioWithResult applyWithin(long maxWork, ShrinkPass pass, ScenarioWithResult sample) {
+    long outer = workLimit;
+    workLimit = Math.min(outer, work + maxWork);
+    try {
+      return apply(pass, sample);
+    } finally {
+      workLimit = outer;
     }
   }
 
@@ -230,7 +244,7 @@ final class ShrinkCandidateRunner {
       deadline = now;
     }
     outOfTime = outOfTime || now - deadline >= 0;
-    return outOfTime || runs >= limit;
+    return outOfTime || runs >= limit || work >= workLimit;
   }
 
   /** Ends the search, and releases the runs and time that were reserved for the last phase. */

@@ -23,7 +23,15 @@ final class ShrinkPipeline {
   private static final int FEW_CHUNKS = 4;
 
   /** The cost above which a result counts as a poor local minimum. */
-  private static final long RESTART_COST = 1_400;
+  private static final long RESTART_COST = 700;
+
+  /** The work that a restart may take for each point of the cost that it has to beat. */
+  private static final long RESTART_WORK_PER_POINT = 1_000;
+
+  private static final long MAX_RESTART_WORK = 3_000_000;
+
+  /** In a run with more events, noise is made explicit before single entries are simplified. */
+  private static final long NOISY_RUN_EVENTS = 1_000;
 
   /** Removing entries from a run with more events takes longer than a search from scratch. */
   private static final long LONG_RUN_EVENTS = 5_000;
@@ -45,7 +53,7 @@ final class ShrinkPipeline {
   /** Adds about 400 short runs to that search for a scenario that costs more. */
   private static final long EXTRA_SEARCH_WORK = 150_000;
 
-  /** The most work of a search without a significant gain, and before the last attempt starts. */
+  /** The most work of a search without a significant gain. */
   private static final long MAX_SEARCH_WORK = 1_500_000;
 
   private final Protocols protocols;
@@ -81,7 +89,7 @@ final class ShrinkPipeline {
 
   private ShrinkPass thorough() {
     ShrinkPass searching =
-        FixedPointPass.of(structure("last"), search("long", mixed(), this::longWork));
+        FixedPointPass.of(structure(quick("last")), search("long", mixed(), this::longWork));
     return inOrder(
         narrower(),
         this::bestOfAttempts,
@@ -110,29 +118,35 @@ final class ShrinkPipeline {
             ? List.of(simplerSystem, none, fromScratch)
             : List.of(inOrder(fromScratch, simplerSystem), none);
     ScenarioWithResult best = attempt(firstPasses.getFirst(), 0).shrink(start, runner);
-    for (int i = 1;
-        i < firstPasses.size() && cost.of(best) > RESTART_COST && runner.work() < MAX_SEARCH_WORK;
-        i++) {
-      ScenarioWithResult other = attempt(firstPasses.get(i), i).shrink(start, runner);
+    for (int i = 1; i < firstPasses.size() && cost.of(best) > RESTART_COST; i++) {
+      long work = Math.min(MAX_RESTART_WORK, RESTART_WORK_PER_POINT * cost.of(best));
+      ScenarioWithResult other = runner.applyWithin(work, attempt(firstPasses.get(i), i), start);
       best = cost.of(other) < cost.of(best) ? other : best;
     }
     return best;
   }
 
   private ShrinkPass attempt(ShrinkPass first, int number) {
+    ShrinkPass quick = quick("attempt " + number);
     return inOrder(
         first,
-        structure("attempt " + number),
+        quick,
+        (sample, runner) ->
+            sample.result().events() > NOISY_RUN_EVENTS
+                ? explicitMessageFaults().shrink(sample, runner)
+                : sample,
+        structure(quick),
         explicitMessageFaults(),
         greedy(TimestampRoundingPass::rounder),
         rough());
   }
 
   /** Removes what it can, and then simplifies and moves the rest. */
-  private ShrinkPass structure(String name) {
+  private ShrinkPass structure(ShrinkPass quick) {
     return FixedPointPass.of(
-        FixedPointPass.of(rough(), search(name, mixed(), this::briefWork)),
+        quick,
         ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE),
+        greedy(FaultWeakener::withMergedDrops),
         greedy(FaultWeakener::neighbours),
         greedy(ServerCountShrinker::withoutIdle),
         narrower(),
@@ -142,12 +156,17 @@ final class ShrinkPipeline {
         greedy(TimestampRoundingPass::later));
   }
 
+  private ShrinkPass quick(String name) {
+    return FixedPointPass.of(rough(), search(name, mixed(), this::briefWork));
+  }
+
   private ShrinkPass rough() {
     return FixedPointPass.of(
         ChunkRemovalPass.ofFaultsAndOperations(COARSE_CHUNKS),
         greedy(TimestampRoundingPass::shorter),
         greedy(ServerCountShrinker::withFirstServers),
-        greedy(settings::simpler));
+        greedy(settings::simpler),
+        new GreedyShrinkPass(IdleTimeRemover::neighbours, cost));
   }
 
   private ShrinkPass narrower() {
@@ -156,14 +175,16 @@ final class ShrinkPipeline {
   }
 
   private ShrinkPass explicitMessageFaults() {
-    ShrinkPass fewer = ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE);
     return new ExplicitMessageFaultsPass(
-        defaults, FixedPointPass.of(fewer, greedy(settings::simpler)), cost);
+        defaults,
+        FixedPointPass.of(rough(), ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE)),
+        cost);
   }
 
   private List<RandomCandidateGenerator> mixed() {
     return List.of(
         new ReseededCandidateGenerator(settings),
+        new ShorterRunGenerator(),
         new VariationGenerator(settings),
         new SmallScenarioGenerator(settings));
   }

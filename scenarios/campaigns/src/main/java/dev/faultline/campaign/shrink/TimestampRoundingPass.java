@@ -25,6 +25,9 @@ final class TimestampRoundingPass {
 
   private static final long FINEST_DELAY = Duration.ofMillis(5).toNanos();
 
+  /** A shift by less than the duration divided by this hardly ever saves an event. */
+  private static final long MAX_SHIFTS = 1_000;
+
   /** The times to try between the last fault or operation and the end of the run. */
   private static final List<Duration> TAILS =
       Stream.of(20, 50, 100, 200, 500, 1000, 2000, 5000).map(Duration::ofMillis).toList();
@@ -44,12 +47,13 @@ final class TimestampRoundingPass {
   /** Returns copies in which one fault or operation, and everything after it, happens earlier. */
   static List<Scenario> sooner(Scenario scenario) {
     List<Long> times = ScenarioEditor.times(scenario);
+    long least = scenario.duration().toNanos() / MAX_SHIFTS;
     List<Scenario> sooner = new ArrayList<>();
     for (int i = 0; i < times.size(); i++) {
       long from = times.get(i);
       long pause = from - (i == 0 ? 0 : times.get(i - 1));
       for (long by : GRANULARITIES) {
-        if (by <= pause) {
+        if (by <= pause && by >= least) {
           sooner.add(ScenarioEditor.moved(scenario, time -> time < from ? time : time - by));
         }
       }
@@ -123,9 +127,7 @@ final class TimestampRoundingPass {
   private static Stream<FaultAction> delays(FaultAction action) {
     return action.effect() instanceof Effect.MessageFault fault
         ? delays(fault.fate())
-            .map(fate ->
-                new Effect.MessageFault(
-                    fate, fault.from(), fault.to(), fault.message(), fault.count()))
+            .map(fate -> ScenarioEditor.withFate(fault, fate))
             .map(effect -> ScenarioEditor.withEffect(action, effect))
         : Stream.of();
   }

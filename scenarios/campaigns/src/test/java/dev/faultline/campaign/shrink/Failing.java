@@ -62,6 +62,11 @@ final class Failing {
         CpuTimeClock::ofThread);
   }
 
+  /** A runner that serves only to trace scenarios. */
+  static ShrinkCandidateRunner anyRunner() {
+    return runner(run(library("raft/flaw-r13-match-set-back")), candidate -> true);
+  }
+
   static Minimal shrink(Scenario scenario) {
     return new Shrinker(PROTOCOLS, "9.9", EFFORT).shrink(scenario).orElseThrow();
   }

@@ -25,6 +25,22 @@ class ShrinkCandidateRunnerTest {
   }
 
   @Test
+  void aWorkLimitEndsOnlyItsPass() {
+    ShrinkPass endless =
+        (start, same) -> {
+          while (!same.isExhausted()) {
+            same.attempt(failing);
+          }
+          return start;
+        };
+
+    runner.applyWithin(3 * ShrinkCandidateRunner.workOf(sample), endless, sample);
+
+    assertThat(runner.runs()).isBetween(2L, 3L);
+    assertThat(runner.isExhausted()).isFalse();
+  }
+
+  @Test
   void aCandidateThatCannotCostLessIsNotRun() {
     ScenarioCostFunction cost =
         new ScenarioCostFunction(new ScenarioWriter(Failing.PROTOCOLS).defaults(failing));
