@@ -52,8 +52,9 @@ final class FaultWeakener {
     alike.forEach((drop, group) -> {
       if (group.size() > 1) {
         FaultAction first = Collections.min(group, Comparator.comparing(ScenarioEditor::time));
-        int count =
-            group.stream().mapToInt(each -> ((Effect.MessageFault) each.effect()).count()).sum();
+        long sum =
+            group.stream().mapToLong(each -> ((Effect.MessageFault) each.effect()).count()).sum();
+        int count = Math.clamp(sum, 1, Integer.MAX_VALUE);
         List<FaultAction> left = new ArrayList<>(actions);
         left.removeAll(group);
         left.add(ScenarioEditor.withEffect(first, withCount(drop, count)));

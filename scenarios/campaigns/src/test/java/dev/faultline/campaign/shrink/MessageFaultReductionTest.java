@@ -42,4 +42,18 @@ class MessageFaultReductionTest {
         .map(left -> ScenarioEditor.actions(left).stream().map(FaultAction::id).toList())
         .containsExactlyInAnyOrder(List.of("c"), List.of("d"));
   }
+
+  @Test
+  void theCountOfMergedDropsDoesNotOverflow() {
+    Scenario unlimited =
+        raft(
+            """
+            - { id: a, at: 1s, drop: { message: Vote, count: 2147483647 } }
+            - { id: b, at: 2s, drop: { message: Vote, count: 1 } }
+            """);
+
+    assertThat(FaultWeakener.withMergedDrops(unlimited))
+        .map(Scenario::faults)
+        .containsExactly(unlimited.faults().subList(0, 1));
+  }
 }
