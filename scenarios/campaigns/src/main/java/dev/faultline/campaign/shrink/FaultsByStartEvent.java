@@ -8,18 +8,22 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry.Handled;
 import dev.faultline.values.Durations;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Describes the faults of a run, indexed by the event that starts each one. */
 final class FaultsByStartEvent {
   private final Map<String, FaultAction> actions = new HashMap<>();
   private final Map<Long, FaultSpan> spans = new HashMap<>();
+  private final long faultPhaseEnd;
 
   FaultsByStartEvent(ScenarioWithResult sample, List<Handled> events) {
+    faultPhaseEnd = sample.scenario().duration().toNanos();
     ScenarioEditor.actions(sample.scenario()).forEach(action -> actions.put(action.id(), action));
     List<FaultSpan> left = new ArrayList<>(sample.result().faults());
     left.removeIf(span -> !span.skipped().isEmpty());
@@ -55,7 +59,17 @@ final class FaultsByStartEvent {
     String label = listsSides ? span.title() : span.label();
     return action != null && action.effect() instanceof Effect.MessageFault fault
         ? label + words(fault)
-        : label + " for " + Durations.format(span.to() - span.from());
+        : label + length(span, action);
+  }
+
+  /** Gives no length for a fault that was cut short, since it would contradict the scenario. */
+  private String length(FaultSpan span, @Nullable FaultAction action) {
+    Duration actual = Duration.ofNanos(span.to() - span.from());
+    boolean isCutShort =
+        action != null && action.lasts().filter(stated -> stated.compareTo(actual) > 0).isPresent();
+    return isCutShort && span.to() == faultPhaseEnd
+        ? " until the end of the fault phase"
+        : " for " + Durations.format(actual.toNanos());
   }
 
   private static String words(Effect.MessageFault fault) {
