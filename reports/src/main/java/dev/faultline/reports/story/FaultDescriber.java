@@ -2,6 +2,7 @@ package dev.faultline.reports.story;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultLabelDetails;
 import dev.faultline.fault.FaultLabels;
 import dev.faultline.fault.FaultSpan;
@@ -22,6 +23,9 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
 
   String text() {
     String names = NodeListFormatter.joined(fault.nodes()) + domains();
+    if (fault.takesNodesDown() && wereAlreadyDown()) {
+      return names + whileDown() + lostWrites() + restart();
+    }
     String length = " for " + Durations.format(fault.to() - fault.from());
     return switch (fault.effectKind()) {
       case PARTITION -> partition(NodeListFormatter.joined(fault.nodes())) + end();
@@ -38,6 +42,19 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
       case CLOG, NETWORK, DROP, DELAY, DUPLICATE, CORRUPT, SLOW, DISK, CLOCK, ERRORS, OTHER ->
           "A fault: " + fault.label() + end();
     };
+  }
+
+  /** Returns whether earlier faults had stopped all of this fault's nodes when it began. */
+  private boolean wereAlreadyDown() {
+    return !fault.nodes().isEmpty()
+        && fault.nodes().stream()
+            .allMatch(node -> RestartTimeFinder.isDownAt(account.recording(), node, fault.from()));
+  }
+
+  private String whileDown() {
+    return fault.effectKind() == EffectKind.WIPE
+        ? verb(" loses its disk while it is down", " lose their disks while they are down")
+        : verb(" is", " are") + " already down when a " + fault.kind() + " fault begins";
   }
 
   /** Says when a lasting fault ended, if it did so in the explained period. */

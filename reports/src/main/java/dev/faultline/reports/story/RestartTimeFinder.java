@@ -41,6 +41,18 @@ public class RestartTimeFinder {
     return OptionalLong.of(last);
   }
 
+  /** Returns whether a server stopped before a time, and had not started again by then. */
+  static boolean isDownAt(Recording recording, NodeId node, long time) {
+    return recording.stops().reversed().stream()
+        .filter(stop -> stop.node().equals(node) && stop.time() < time)
+        .findFirst()
+        .filter(stop ->
+            recording.starts().stream()
+                .filter(start -> start.node().equals(node) && start.time() <= time)
+                .noneMatch(start -> start.event() > stop.event()))
+        .isPresent();
+  }
+
   private static OptionalLong start(Recording recording, NodeId node, long after) {
     return recording.starts().stream()
         .filter(step -> step.node().equals(node) && step.time() > after)

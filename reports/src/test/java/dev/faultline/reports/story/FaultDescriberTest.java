@@ -10,6 +10,7 @@ import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,30 @@ class FaultDescriberTest {
   void aRestartAfterLessThanAMicrosecondIsImmediate() {
     assertThat(crash(1)).isEqualTo("n1 crashes, and starts again immediately");
     assertThat(crash(500_000)).isEqualTo("n1 crashes, and starts again after 500us");
+  }
+
+  @Test
+  void aNodeThatIsDownDoesNotCrashAgain() {
+    NodeId node = NodeId.of("n1");
+    Recording recording = new Recording();
+    recording.handled(1, 0, EventKind.START, node, null, TypeName.of("start"), null, 0, 0);
+    recording.stopped(1, 1_000, node, 0, 0);
+    recording.handled(2, 5_000, EventKind.START, node, null, TypeName.of("start"), null, 0, 0);
+    Account restarted =
+        new Account(SampleRun.typical(), recording, List.of(node), List.of(), Optional.empty());
+    BiFunction<String, Long, String> at =
+        (kind, from) ->
+            new FaultDescriber(
+                    restarted,
+                    new FaultSpan("f", kind, kind + " n1", List.of(node), from, 9_000, ""),
+                    Long.MAX_VALUE)
+                .text();
+
+    assertThat(at.apply("crash", 1_000L)).isEqualTo("n1 crashes, and starts again after 4us");
+    assertThat(at.apply("crash", 2_000L))
+        .isEqualTo("n1 is already down when a crash fault begins, and starts again after 3us");
+    assertThat(at.apply("wipe", 2_000L)).startsWith("n1 loses its disk while it is down, and");
+    assertThat(at.apply("crash", 5_000L)).isEqualTo("n1 crashes");
   }
 
   private static String crash(long nanos) {
