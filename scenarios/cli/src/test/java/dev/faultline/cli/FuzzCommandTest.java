@@ -26,7 +26,8 @@ class FuzzCommandTest extends Fuzzing {
         .containsPattern("sometimes +(in every seed )?probe/wrote-often")
         .contains("facts         in every seed Wrote\n")
         .contains("gaps          probe/wrote-a-million never happened\n")
-        .containsPattern("again +./faultline fuzz .*sound.yaml --seeds 1..30 --classpath ");
+        .containsPattern(
+            "again +./faultline fuzz .*sound.yaml --seeds 1..30 --out .*out --classpath ");
   }
 
   @Test

@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
 
 /** The options of {@code fuzz}. Accessors throw {@link IllegalArgumentException} for bad values. */
 final class FuzzOptions {
+  private static final Path DEFAULT_OUT = Path.of("faultline-out");
   private static final String DEFAULT_SEEDS = "1000";
   private static final long DEFAULT_PROGRAM_SEEDS = 100;
   private static final String DEFAULT_MAX_UNDECIDED = FuzzPlan.DEFAULT_MAX_UNDECIDED.toString();
@@ -126,7 +127,7 @@ final class FuzzOptions {
       names = "--out",
       paramLabel = "DIR",
       description = "writes to DIR/<name>/fuzz/ (default: faultline-out)")
-  Path out = Path.of("faultline-out");
+  Path out = DEFAULT_OUT;
 
   @Option(
       names = "--junit-xml",
@@ -214,6 +215,10 @@ final class FuzzOptions {
       words.addAll(List.of("--max-undecided", maxUndecided));
     }
     overrides.forEach(each -> words.addAll(List.of("--set", each)));
+    // The output folder has the regression corpus, which an experiment must not share.
+    if (!out.equals(DEFAULT_OUT)) {
+      words.addAll(List.of("--out", out.toString()));
+    }
     return ShellCommand.of(program, classPath, words);
   }
 
