@@ -4,6 +4,7 @@ import dev.faultline.check.Linearizability.Counterexample;
 import dev.faultline.check.LinearizationSearch.End;
 import dev.faultline.check.NonLinearizableSubset.Kind;
 import dev.faultline.history.Operation;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
 
@@ -176,9 +177,9 @@ final class HistoryPartitionChecker {
             List.of(prefix.order().getLast(), prefix.next()),
             List.of(),
             what
-                + "; one that explains the "
-                + prefix.order().size()
-                + " before ends with "
+                + "; a valid order of "
+                + NumberFormats.count(prefix.order().size(), "other operation")
+                + " ends with "
                 + part.describe(prefix.order().getLast()));
   }
 }

@@ -269,8 +269,8 @@ class LinearizabilityTest {
       Counterexample found = check(story).counterexample().orElseThrow();
       assertThat(found.message())
           .isEqualTo(
-              "no order explains that c3 found k to be other than a (5s..6s); one that"
-                  + " explains the 2 before ends with c2 got k = a (3s..4s)");
+              "no order explains that c3 found k to be other than a (5s..6s); a valid order"
+                  + " of 2 other operations ends with c2 got k = a (3s..4s)");
       assertThat(found.prefix()).extracting(Operation::id).containsExactly(0L, 1L);
       assertThat(found.unplaced().id()).isEqualTo(2);
     }
