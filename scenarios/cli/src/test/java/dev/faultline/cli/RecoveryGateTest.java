@@ -290,6 +290,26 @@ class RecoveryGateTest extends GateScenarios {
   }
 
   @Test
+  void aLoadThatPausesUntilTheNextFaultHasNotEnded() {
+    String curve =
+        "[{ at: 0s, rate: 50/s }, { at: 7s, rate: 50/s }, { at: 7s, rate: 0/s },"
+            + " { at: 20s, rate: 0/s }, { at: 20s, rate: 50/s }]";
+
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "workload={ clients: 2, work: 10ms, open: unlimited, timeout: 3s, arrivals: { curve: "
+                    + curve
+                    + " } }",
+                "faults=[{ at: 5s, for: 3s, crash: { target: s1 } },"
+                    + " { at: 15s, for: 1s, crash: { target: s2 } }]",
+                "checks=[{ timeToRecover: \"< 2.5s\" }]"))
+        .startsWith("UNDECIDED")
+        .contains("no operation was sent around the time limit")
+        .doesNotContain("the load ended");
+  }
+
+  @Test
   void theWaitBeforeAFailbackIsNoTimeToRecover() {
     assertThat(
             run(

@@ -76,10 +76,10 @@ final class FaultTimeCaveatFinder {
   }
 
   private Optional<String> ofRecovery(FaultImpact impact) {
-    if (hasLoadEnded(impact, limit, levels)) {
+    long deadline = impact.fault().from() + limit;
+    if (isIdleAfterLimit(impact, limit, levels) && levels.isIdle(deadline, ending.duration())) {
       return Optional.of("service was not back when the load ended, before the time limit");
     }
-    long deadline = impact.fault().from() + limit;
     // The next fault also holds up the operations that are in progress when it begins.
     long next = levels.faults().startAfter(impact.fault().from());
     long undisturbed = next == ending.duration() ? next : next - levels.objective().nanos();
@@ -111,12 +111,12 @@ final class FaultTimeCaveatFinder {
 
   /** Returns whether service may have come back in time while no operation could show it. */
   static boolean isUnobserved(FaultImpact impact, long limit, ServiceLevels levels) {
-    return hasLoadEnded(impact, limit, levels)
+    return isIdleAfterLimit(impact, limit, levels)
         || impact.recoveryRange(levels).filter(range -> range.contains(limit)).isPresent();
   }
 
   /** Returns whether a dip lasts beyond the limit only because no operation followed. */
-  private static boolean hasLoadEnded(FaultImpact impact, long limit, ServiceLevels levels) {
+  private static boolean isIdleAfterLimit(FaultImpact impact, long limit, ServiceLevels levels) {
     return impact.recover().stayedOut()
         && impact.recover().nanos() > limit
         && levels.isIdle(impact.fault().from() + limit, impact.until());
