@@ -189,7 +189,14 @@ public final class Network implements Receiver {
     }
   }
 
-  /** Makes every stalled TCP connection retransmit immediately. */
+  /** Like {@link #retransmitNow}, for the sockets of ended processes that newer ones replaced. */
+  public void retransmitOrphansNow() {
+    if (tcp != null) {
+      tcp.retransmitOrphansNow();
+    }
+  }
+
+  /** Makes the newest TCP connection of each pair of nodes retransmit immediately if it stalls. */
   public void retransmitNow() {
     if (tcp != null) {
       tcp.retransmitNow();

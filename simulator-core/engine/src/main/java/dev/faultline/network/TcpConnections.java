@@ -1,6 +1,7 @@
 package dev.faultline.network;
 
 import dev.faultline.engine.Engine;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -14,6 +15,9 @@ final class TcpConnections {
 
   /** The newest socket for each ordered pair of nodes, keyed by the two nodes' endpoint indexes. */
   private final NavigableMap<Long, TcpSocket> sockets = new TreeMap<>();
+
+  /** The sockets of ended processes that a newer socket replaced while they still had data. */
+  private final List<TcpSocket> orphans = new ArrayList<>();
 
   TcpConnections(Network network, Engine engine, TcpSettings settings) {
     this.network = network;
@@ -39,7 +43,12 @@ final class TcpConnections {
 
   private void bind(TcpSocket socket) {
     socket.bind();
-    sockets.put(key(socket.local().index(), socket.peer().local().index()), socket);
+    TcpSocket older =
+        sockets.put(key(socket.local().index(), socket.peer().local().index()), socket);
+    if (older != null && older != socket && older.inTransit() > 0) {
+      orphans.removeIf(orphan -> orphan.inTransit() == 0);
+      orphans.add(older);
+    }
   }
 
   /**
@@ -77,6 +86,10 @@ final class TcpConnections {
 
   void retransmitNow() {
     sockets.values().forEach(TcpSocket::retransmitNow);
+  }
+
+  void retransmitOrphansNow() {
+    orphans.forEach(TcpSocket::retransmitNow);
   }
 
   List<TcpSocket> sockets() {
