@@ -31,7 +31,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,11 +50,6 @@ final class ProgramNode
   /** How often a node that waits for others checks whether it can start. */
   private static final Duration DEPENDENCY_POLL = Duration.ofMillis(50);
 
-  /**
-   * How long after a disk error a process may exit because of it, on the {@link RunningTimeClock}.
-   */
-  private static final Duration DISK_ERROR_GRACE = Duration.ofSeconds(5);
-
   record View(String main, boolean running) {}
 
   private final Context<Packet> context;
@@ -68,14 +62,13 @@ final class ProgramNode
   private final NodeFileStore files;
   private final StartSequence sequence;
   private final RunningTimeClock runningTime;
+  private final DiskErrorTracker diskErrors;
   private final CallSiteReporter calls;
   private final NodeNetwork network;
   private final ProgramDiagnostics diagnostics;
   private final Timer wake;
   private final Timer restart;
   private long wakeAt;
-  private boolean isGivingUp;
-  private OptionalLong diskErrorAt = OptionalLong.empty();
   private @Nullable GuestProcessProxy process;
   private @Nullable Shutdown shutdown;
 
@@ -94,6 +87,7 @@ final class ProgramNode
         context.self(), sequence, () -> process == null ? List.of() : process.busyThreads());
     this.log = new LogLineFactExtractor(context, config, spec.isClient());
     this.runningTime = new RunningTimeClock(context::nanoTime);
+    this.diskErrors = new DiskErrorTracker(runningTime);
     this.calls = new CallSiteReporter(context, runningTime, this::handle);
     this.wake = context.timer("timeout", () -> handle(new ProcessInputEvent.Wake()));
     this.restart = context.timer("restart", this::start);
@@ -101,7 +95,7 @@ final class ProgramNode
 
   @Override
   public void start() {
-    if (diskErrorAt.isPresent() && files.isBroken()) {
+    if (diskErrors.hasError() && files.isBroken()) {
       restart.restart(DISK_POLL);
       return;
     }
@@ -123,8 +117,7 @@ final class ProgramNode
 
   private void launch(ProcessSpec launched) {
     context.report(new LogMark("started " + launched.entryPoint()));
-    diskErrorAt = OptionalLong.empty();
-    isGivingUp = false;
+    diskErrors.processStarted();
     process = new GuestProcessProxy(context);
     if (!launched.isClient() && sequence.runningStep().isEmpty()) {
       context.report(new LogLineFactExtractor.ProcessStarted());
@@ -212,8 +205,7 @@ final class ProgramNode
       case ProcessOutputAction.GroupMembership membership -> network.update(membership);
       case ProcessOutputAction.Change change -> files.write(change.change());
       case ProcessOutputAction.Sync sync -> sync(sync);
-      case ProcessOutputAction.DiskError error ->
-          diskErrorAt = OptionalLong.of(runningTime.nanos());
+      case ProcessOutputAction.DiskError error -> diskErrors.errorOccurred();
       case ProcessOutputAction.Listen listen -> sequence.listens(listen.port());
       case ProcessOutputAction.Log line -> {
         log.report(line.line());
@@ -229,7 +221,7 @@ final class ProgramNode
       case ProcessOutputAction.Complete completion -> operations.complete(completion);
       case ProcessOutputAction.MainThrew thrown ->
           requireSupervised(FailureKind.EXCEPTION, thrown.reason(), thrown.stack());
-      case ProcessOutputAction.Exiting exiting -> noteGivingUp();
+      case ProcessOutputAction.Exiting exiting -> diskErrors.exiting();
       case ProcessOutputAction.Exit exit -> exited(exit);
       case ProcessOutputAction.Fail failure ->
           throw failure(failure.kind(), failure.reason(), failure.stack());
@@ -250,12 +242,6 @@ final class ProgramNode
         });
   }
 
-  private void noteGivingUp() {
-    isGivingUp |=
-        diskErrorAt.isPresent()
-            && runningTime.nanos() - diskErrorAt.getAsLong() <= DISK_ERROR_GRACE.toNanos();
-  }
-
   private void exited(ProcessOutputAction.Exit exit) {
     context.report(new LogMark(exit.reason()));
     release();
@@ -272,13 +258,10 @@ final class ProgramNode
     }
   }
 
-  /**
-   * Reports a failure, unless the scenario expects failures or the process is giving up on its
-   * disk.
-   */
+  /** Reports a failure, unless the scenario expects failures or a disk error explains it. */
   private void requireSupervised(FailureKind kind, String reason, String stack) {
-    noteGivingUp();
-    if (config.restartAfter().isEmpty() && shutdown == null && !isGivingUp) {
+    diskErrors.exiting();
+    if (config.restartAfter().isEmpty() && shutdown == null && !diskErrors.isExitExpected()) {
       throw failure(kind, reason, stack);
     }
   }
