@@ -26,7 +26,7 @@ public final class GuidedScenarios implements LongFunction<Scenario> {
 
   /**
    * @param first has learned nothing
-   * @param isReserved selects the seeds that neither learn nor teach
+   * @param isReserved selects the seeds that are generated without feedback, and give none
    * @param runner runs an earlier seed that the caller has not run
    */
   public GuidedScenarios(

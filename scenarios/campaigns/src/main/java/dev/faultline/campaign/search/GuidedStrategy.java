@@ -51,8 +51,8 @@ final class GuidedStrategy implements Strategy {
     return search.learns() ? block.orElse(seed) : seed - Math.floorMod(seed - 1, BLOCK);
   }
 
-  /** Returns how many seeds from the start of its block a seed learns from. */
-  private long teachers(long seed) {
+  /** Returns how many seeds, from the start of its block, are the input of a seed's generator. */
+  private long inputCount(long seed) {
     long position = seed - blockOf(seed);
     if (isReserved.test(seed) || position < FIRST_ROUND) {
       return 0;
@@ -68,13 +68,13 @@ final class GuidedStrategy implements Strategy {
       return Trial.of(first.scenario(seed));
     }
     long start = blockOf(seed);
-    if (!block.equals(OptionalLong.of(start)) || learned > teachers(seed)) {
+    if (!block.equals(OptionalLong.of(start)) || learned > inputCount(seed)) {
       block = OptionalLong.of(start);
       generator = first;
       learned = 0;
       runs.clear();
     }
-    while (learned < teachers(seed)) {
+    while (learned < inputCount(seed)) {
       learnRound(start + learned, Math.clamp(learned, FIRST_ROUND, LONGEST_ROUND));
     }
     return Trial.of(scenario(seed));
@@ -101,13 +101,13 @@ final class GuidedStrategy implements Strategy {
   @Override
   public boolean needs(long seed, long earlier) {
     long position = earlier - blockOf(seed);
-    return position >= 0 && position < teachers(seed);
+    return position >= 0 && position < inputCount(seed);
   }
 
   /** A campaign that is one block has no shards, and so keeps the scenarios that it has run. */
   @Override
   public boolean isCheapToRepeat(long seed) {
-    return search.learns() || teachers(seed) == 0;
+    return search.learns() || inputCount(seed) == 0;
   }
 
   @Override

@@ -41,7 +41,7 @@ class GuidedStrategyTest {
   private final List<Long> repeated = new ArrayList<>();
 
   /** The seeds that each seed has learned from. */
-  private final SortedMap<Long, List<Long>> teachers = new ConcurrentSkipListMap<>();
+  private final SortedMap<Long, List<Long>> inputs = new ConcurrentSkipListMap<>();
 
   /** Makes the duration of a scenario depend on every run that it has seen. */
   private final class Generator implements GuidedScenarios.Generator {
@@ -53,7 +53,7 @@ class GuidedStrategyTest {
 
     @Override
     public Scenario scenario(long seed) {
-      teachers.put(seed, runs.stream().map(SeedRun::seed).toList());
+      inputs.put(seed, runs.stream().map(SeedRun::seed).toList());
       int hash = runs.stream().map(run -> run.result().fingerprint()).toList().hashCode();
       return base.withSeed(seed)
           .edited(draft -> draft.duration = Duration.ofMillis(100 + Math.floorMod(hash, 200)));
@@ -96,7 +96,7 @@ class GuidedStrategyTest {
   void aSeedLearnsFromTheEarlierRoundsOfItsBlockAndNoneIsRunTwice() {
     campaign(Search.RANDOM, new Seeds(1, 40), 4);
 
-    assertThat(teachers)
+    assertThat(inputs)
         .containsEntry(4L, List.of())
         .containsEntry(5L, seeds(1, 4))
         .containsEntry(16L, seeds(1, 8))
@@ -136,7 +136,7 @@ class GuidedStrategyTest {
   void underCoverageASeedLearnsFromTheWholeCampaign() {
     campaign(Search.COVERAGE, new Seeds(11, 50), 2);
 
-    assertThat(teachers).containsEntry(60L, seeds(11, 58));
+    assertThat(inputs).containsEntry(60L, seeds(11, 58));
     assertThat(repeated).isEmpty();
   }
 }
