@@ -17,6 +17,8 @@ public final class ConfigValidator {
   public static final int MAX_NODES = 100;
 
   private static final Pattern FACT_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
+  private static final Pattern PACKAGE_NAME =
+      Pattern.compile("\\p{javaJavaIdentifierPart}++(?:\\.\\p{javaJavaIdentifierPart}++)*+");
   private static final int MAX_FILE_NAME = 255;
 
   private ConfigValidator() {}
@@ -39,6 +41,7 @@ public final class ConfigValidator {
         config.unavailable().stream().noneMatch(String::isBlank),
         "unavailable",
         "expected a method name prefix, got an empty string");
+    checkOwnPackages(config.ownPackages());
     for (String key : JvmOptions.parse(config.jvmOptions()).properties().keySet()) {
       require(
           !config.launch().properties().containsKey(key),
@@ -89,6 +92,19 @@ public final class ConfigValidator {
             require(other == null, setting + ".nodes", node + " already has the role " + other);
           }
         });
+  }
+
+  /** The empty name stands for the unnamed package. */
+  private static void checkOwnPackages(List<String> names) {
+    for (int i = 0; i < names.size(); i++) {
+      String name = names.get(i);
+      require(
+          name.isEmpty() || PACKAGE_NAME.matcher(name).matches(),
+          "ownPackages[" + i + "]",
+          "expected a package such as com.example, which includes those below it, got '"
+              + name
+              + "'");
+    }
   }
 
   private static void checkFact(String name, String pattern) {

@@ -49,6 +49,7 @@ class ProgramInputTest {
           .classpath=[absent.jar] | classpath[0]: there is no file
           .classpath=['absent/*'] | no jar matches
           .classpath=[store.yaml] | neither a folder nor a jar
+          .ownPackages=['com.example.*'] | ownPackages[0]: expected a package such as com.example
           .maxDown=3 | expected at most the number of servers
           .roles={a: {nodes: [n1], maxDown: 2}} | roles.a.maxDown: expected at most the number of its servers
           .init={args: [a]} | init.main: expected the name of the main class
