@@ -11,8 +11,8 @@ import dev.faultline.execution.LoggedRun;
 import dev.faultline.execution.Progress;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,15 +36,18 @@ import org.junit.jupiter.api.io.TempDir;
 class ProgramLogStreamingTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
 
-  private final Execution execution =
-      new Execution(
-          new ScenarioLoader(PROTOCOLS)
-              .parse(
-                  ProgramShell.SCENARIO,
-                  "store.yaml",
-                  List.of("system.config.classpath=['" + ProgramShell.CLASSES + "']")),
-          PROTOCOLS,
-          false);
+  private static final String CRASH = "faults=[{at: 2s, for: 200ms, crash: {target: n1}}]";
+
+  private final Execution execution = execution("faults=[]");
+
+  private static Execution execution(String faults) {
+    List<String> overrides =
+        List.of(faults, "system.config.classpath=['" + ProgramShell.CLASSES + "']");
+    return new Execution(
+        new ScenarioLoader(PROTOCOLS).parse(ProgramShell.SCENARIO, "store.yaml", overrides),
+        PROTOCOLS,
+        false);
+  }
 
   @Test
   void logsAreOnTheDiskDuringTheOnlyRun(@TempDir Path out) {
@@ -68,36 +71,60 @@ class ProgramLogStreamingTest {
   }
 
   @Test
-  void aSlowRunReportsItsProgressAndItsVerdict() throws InterruptedException {
+  void aSlowRunReportsItsProgress() throws InterruptedException {
     BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     try (RunProgressReporter progress =
         new RunProgressReporter(lines::add, Duration.ofMillis(50), Optional.of("note"))) {
       assertThat(lines.take()).isEqualTo("note");
       assertThat(lines.take()).endsWith("starting the programs");
-      var result = execution.withListener(progress).run(Progress.NONE).result();
-      lines.clear();
-      assertThat(lines.take()).contains("of the recovery phase simulated", "events");
-      progress.ended(result);
+      execution.withListener(progress).run(Progress.NONE);
+      assertThat(nextReport(lines)).contains("of the recovery phase simulated", "events");
+      progress.ended();
+      assertThat(nextReport(lines)).contains("running without faults");
     }
-    assertThat(lines).contains("the verdict is PASS");
+  }
+
+  /** Skips a report that may have been begun earlier. */
+  private static String nextReport(BlockingQueue<String> lines) throws InterruptedException {
+    lines.clear();
+    lines.take();
+    return lines.take();
   }
 
   @Test
-  void theVerdictPrecedesTheProgressOfTheRunWithoutFaults() {
-    RunResult result = execution.run(Progress.NONE).result();
-    BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-    try (RunProgressReporter progress =
-        new RunProgressReporter(lines::add, Duration.ofHours(1), Optional.empty())) {
-      progress.ended(result);
-      assertThat(lines).isEmpty();
-      progress.report(Duration.ofSeconds(10));
-      progress.report(Duration.ofSeconds(20));
-    }
-    assertThat(lines)
-        .hasSize(3)
-        .startsWith("the verdict is PASS")
-        .last()
+  void aViolationIsPrintedBeforeTheRestOfTheSummary(@TempDir Path folder) {
+    List<String> flushed = new ArrayList<>();
+    StringWriter out =
+        new StringWriter() {
+          @Override
+          public void flush() {
+            flushed.add(toString());
+          }
+        };
+    Shell shell = Shell.in(folder);
+    Shell.Answer answer =
+        shell.run(
+            out,
+            "run",
+            shell.write("store.yaml", ProgramShell.SCENARIO).toString(),
+            "--classpath=" + ProgramShell.CLASSES,
+            "--no-files",
+            "--set=system.config.properties={sync: 'false'}",
+            "--set=" + CRASH);
+
+    assertThat(flushed.stream().filter(text -> !text.isEmpty()))
+        .first()
         .asString()
-        .contains("without faults");
+        .startsWith("VIOLATION")
+        .contains("linearizable")
+        .doesNotContain("fingerprint");
+    assertThat(answer.out()).containsOnlyOnce("VIOLATION").contains("fingerprint");
+  }
+
+  @Test
+  void onlyARunWithFaultsAnnouncesItsVerdict() {
+    assertThat(RunProgressReporter.earlyVerdict(execution(CRASH).run(Progress.NONE).result()))
+        .contains("the verdict is PASS");
+    assertThat(RunProgressReporter.earlyVerdict(execution.run(Progress.NONE).result())).isEmpty();
   }
 }

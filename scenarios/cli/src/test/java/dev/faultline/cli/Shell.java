@@ -109,7 +109,11 @@ final class Shell {
 
   /** Runs a command. */
   Answer run(String... arguments) {
-    StringWriter out = new StringWriter();
+    return run(new StringWriter(), arguments);
+  }
+
+  /** Runs a command with this standard output. */
+  Answer run(StringWriter out, String... arguments) {
     StringWriter err = new StringWriter();
     CliEnvironment surroundings =
         new CliEnvironment(

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi;
 
@@ -116,7 +117,7 @@ public record CliEnvironment(
   /** Executes a run with a progress bar, under a watchdog that throws if the run hangs. */
   public CompletedRun runWatched(String task, Execution execution, Duration hangTimeout) {
     if (execution.scenario().system().hasExternalProcesses()) {
-      return runPrograms(execution, hangTimeout, Optional.empty()).run();
+      return runPrograms(execution, hangTimeout, Optional.empty(), CliEnvironment::announce).run();
     }
     try (DelayedProgressBar bar = startTask(task)) {
       return WatchdogTaskRunner.call(
@@ -130,9 +131,16 @@ public record CliEnvironment(
     }
   }
 
-  /** Like {@link #runWatched} for programs; a run that writes its logs also records itself. */
+  /**
+   * Like {@link #runWatched} for programs; a run that writes its logs also records itself.
+   *
+   * @param onVerdict gets the run before the run without faults, which can take as long again
+   */
   public LoggedRun runPrograms(
-      Execution execution, Duration hangTimeout, Optional<PartialLogWriter> logs) {
+      Execution execution,
+      Duration hangTimeout,
+      Optional<PartialLogWriter> logs,
+      Consumer<CompletedRun> onVerdict) {
     try (RunProgressReporter progress =
         startProgress(logs.map(each -> "the logs so far are in " + each.folder()))) {
       return WatchdogTaskRunner.call(
@@ -142,7 +150,8 @@ public record CliEnvironment(
             LoggedRun first =
                 logs.map(each -> LoggedRun.of(watched, each, Progress.NONE))
                     .orElseGet(() -> new LoggedRun(watched.run(Progress.NONE), Optional.empty()));
-            progress.ended(first.run().result());
+            progress.ended();
+            onVerdict.accept(first.run());
             new ServiceLevelFormatter(first.run().result()).simulateBaselineIfNeeded();
             return first;
           });
@@ -164,12 +173,19 @@ public record CliEnvironment(
     }
   }
 
-  /** Like a progress bar, the reports bypass {@link #err}: they depend on the machine's speed. */
   private static RunProgressReporter startProgress(Optional<String> firstNote) {
     return new RunProgressReporter(
-        line -> System.err.println("faultline: " + line),
-        RunProgressReporter.FIRST_DELAY,
-        firstNote);
+        CliEnvironment::printProgress, RunProgressReporter.FIRST_DELAY, firstNote);
+  }
+
+  /** Prints the verdict as progress, if the summary has to wait for the run without faults. */
+  public static void announce(CompletedRun run) {
+    RunProgressReporter.earlyVerdict(run.result()).ifPresent(CliEnvironment::printProgress);
+  }
+
+  /** Prints a line of progress. Like a bar, it is no result, and so bypasses {@link #err}. */
+  public static void printProgress(String line) {
+    System.err.println("faultline: " + line);
   }
 
   /** Prints to stdout and flushes it. */

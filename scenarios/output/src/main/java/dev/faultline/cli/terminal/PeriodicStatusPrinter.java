@@ -4,28 +4,34 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Prints the status of slow work at a fixed interval, in lines, which a pipe shows too. */
+/** Prints the status of slow work from time to time, in lines, which a pipe shows too. */
 public final class PeriodicStatusPrinter implements AutoCloseable {
+
+  /** The intervals grow up to this, so that long work does not fill the log of a CI job. */
+  private static final Duration MAX_INTERVAL = Duration.ofMinutes(1);
+
   private final Consumer<String> out;
   private final Supplier<String> status;
   private final Thread timer;
   private boolean isClosed;
 
-  /** Starts printing; {@code status} is called on another thread. */
-  public PeriodicStatusPrinter(Consumer<String> out, Duration interval, Supplier<String> status) {
+  /** Prints first after a delay; {@code out} and {@code status} are called on another thread. */
+  public PeriodicStatusPrinter(Consumer<String> out, Duration delay, Supplier<String> status) {
     this.out = out;
     this.status = status;
-    this.timer =
-        Thread.ofPlatform().name("progress").daemon().unstarted(() -> printEvery(interval));
+    this.timer = Thread.ofPlatform().name("progress").daemon().unstarted(() -> printAfter(delay));
     timer.start();
   }
 
-  private void printEvery(Duration interval) {
+  private void printAfter(Duration delay) {
     long began = System.nanoTime();
     try {
+      Thread.sleep(delay);
       while (true) {
-        Thread.sleep(interval);
-        print(Duration.ofNanos(System.nanoTime() - began));
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - began);
+        print(elapsed);
+        long third = elapsed.toMillis() / 3;
+        Thread.sleep(Math.min(MAX_INTERVAL.toMillis(), Math.max(delay.toMillis(), third)));
       }
     } catch (InterruptedException ignored) {
       // The work has ended.

@@ -7,9 +7,6 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NumberFormats;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -20,20 +17,12 @@ import java.util.function.Consumer;
 public final class RunProgressReporter implements SimulationStartListener, AutoCloseable {
   public static final Duration FIRST_DELAY = Duration.ofSeconds(10);
 
-  /** The intervals grow up to this, so that a long run does not fill the log of a CI job. */
-  private static final Duration MAX_INTERVAL = Duration.ofMinutes(1);
-
   private final Consumer<String> out;
-  private final Thread timer;
-
-  /** The lines that precede the next report. */
-  private final List<String> notes = new ArrayList<>();
-
-  private String status = "starting the programs";
+  private final PeriodicStatusPrinter printer;
+  private Optional<String> firstNote;
+  private String phase = "starting the programs";
   private Optional<Simulation> running = Optional.empty();
   private long durationNanos;
-  private boolean hasReported;
-  private boolean isClosed;
 
   /**
    * Starts reporting after a delay.
@@ -42,9 +31,8 @@ public final class RunProgressReporter implements SimulationStartListener, AutoC
    */
   public RunProgressReporter(Consumer<String> out, Duration delay, Optional<String> firstNote) {
     this.out = out;
-    firstNote.ifPresent(notes::add);
-    this.timer = Thread.ofPlatform().name("progress").daemon().unstarted(() -> reportAfter(delay));
-    timer.start();
+    this.firstNote = firstNote;
+    this.printer = new PeriodicStatusPrinter(this::print, delay, this::status);
   }
 
   @Override
@@ -53,53 +41,33 @@ public final class RunProgressReporter implements SimulationStartListener, AutoC
     durationNanos = scenario.duration().toNanos();
   }
 
-  /**
-   * Notes the verdict, because the summary may need another run. It is printed now if the run was
-   * slow, and otherwise before the first report.
-   */
-  public synchronized void ended(RunResult result) {
+  /** Notes that the run has ended, and only its summary can still take time. */
+  public synchronized void ended() {
+    running = Optional.empty();
+    phase = "running without faults, which the summary compares with";
+  }
+
+  /** Returns a line with the verdict, unless no run without faults can delay the summary. */
+  public static Optional<String> earlyVerdict(RunResult result) {
+    if (result.traffic().serviceLevels().faults().isEmpty()) {
+      return Optional.empty();
+    }
     String check =
         result.violations().stream()
             .findFirst()
             .map(first -> " (" + OutputSanitizer.of(first.check()) + ")")
             .orElse("");
-    notes.add("the verdict is " + result.verdict() + check);
-    if (hasReported) {
-      printNotes();
-    }
-    running = Optional.empty();
-    status = "running without faults, which the summary compares with";
+    return Optional.of("the verdict is " + result.verdict() + check);
   }
 
-  private void reportAfter(Duration delay) {
-    long began = System.nanoTime();
-    try {
-      for (Duration wait = delay; ; ) {
-        Thread.sleep(wait);
-        Duration elapsed = Duration.ofNanos(System.nanoTime() - began);
-        report(elapsed);
-        wait =
-            Collections.min(
-                List.of(MAX_INTERVAL, Collections.max(List.of(delay, elapsed.dividedBy(3)))));
-      }
-    } catch (InterruptedException ignored) {
-      // The run has ended.
-    }
+  private void print(String report) {
+    firstNote.ifPresent(out);
+    firstNote = Optional.empty();
+    out.accept(report);
   }
 
-  /** Prints a report now. */
-  public synchronized void report(Duration elapsed) {
-    if (!isClosed) {
-      printNotes();
-      hasReported = true;
-      out.accept(
-          "after " + elapsed.toSeconds() + " s: " + running.map(this::describe).orElse(status));
-    }
-  }
-
-  private void printNotes() {
-    notes.forEach(out);
-    notes.clear();
+  private synchronized String status() {
+    return running.map(this::describe).orElse(phase);
   }
 
   /** Reads the run without synchronization, as the watchdog does: the figures may be a bit old. */
@@ -116,8 +84,7 @@ public final class RunProgressReporter implements SimulationStartListener, AutoC
   }
 
   @Override
-  public synchronized void close() {
-    isClosed = true;
-    timer.interrupt();
+  public void close() {
+    printer.close();
   }
 }

@@ -49,16 +49,32 @@ public final class RunSummaryFormatter {
   }
 
   public static String of(CompletedRun run, Ink ink) {
+    return verdict(run, ink) + details(run, ink);
+  }
+
+  /**
+   * Returns the first part of the summary: the header and the violations. For a run with a
+   * violation it does not need the run without faults.
+   */
+  public static String verdict(CompletedRun run, Ink ink) {
     RunSummaryFormatter summary = new RunSummaryFormatter(ink, run);
     new RunSummaryHeader(run, summary.problems, ink).write(summary.rows);
-    summary.write();
+    summary.writeViolations();
+    return summary.rows.toString();
+  }
+
+  /** Returns what follows the {@link #verdict}. */
+  public static String details(CompletedRun run, Ink ink) {
+    RunSummaryFormatter summary = new RunSummaryFormatter(ink, run);
+    summary.writeDetails();
     return summary.rows.toString();
   }
 
   /** Returns the summary without its header, whose wall time would make pages of a seed differ. */
   public static TerminalSummary forPage(CompletedRun run) {
     RunSummaryFormatter summary = new RunSummaryFormatter(new Ink(false, true), run);
-    summary.write();
+    summary.writeViolations();
+    summary.writeDetails();
     return new TerminalSummary(
         summary.rows.toString().stripTrailing().stripIndent().stripLeading(), summary.highlights);
   }
@@ -69,7 +85,7 @@ public final class RunSummaryFormatter {
     highlights.add(new TerminalSummary.Highlight(name, words));
   }
 
-  private void write() {
+  private void writeViolations() {
     if (!(run.scenario().expect() instanceof Expectation.Pass)) {
       rows.row("expected", run.scenario().expect().inWords());
     }
@@ -77,6 +93,9 @@ public final class RunSummaryFormatter {
     if (result.verdict() != Verdict.UNDECIDED) {
       ProgramOutputFormatter.diagnosis(rows, 4, result.diagnosis());
     }
+  }
+
+  private void writeDetails() {
     rows.gap();
     UncheckedProblemPrinter.write(rows, problems);
     familyRows(Position.AFTER_PROBLEMS);

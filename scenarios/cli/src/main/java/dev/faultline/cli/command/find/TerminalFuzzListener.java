@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /** Shows the progress and the warnings of a campaign in the terminal, and passes on Ctrl-C. */
 abstract class TerminalFuzzListener implements FuzzListener {
-  private static final Duration STATUS_INTERVAL = Duration.ofSeconds(30);
+  private static final Duration STATUS_DELAY = Duration.ofSeconds(30);
 
   final CliEnvironment environment;
   private Optional<CampaignProgressBar> bar = Optional.empty();
@@ -29,10 +29,8 @@ abstract class TerminalFuzzListener implements FuzzListener {
     printsStatus = scenario.system().hasExternalProcesses() && !environment.interactive();
   }
 
-  /** Like a bar, the lines bypass the environment's stream: they depend on the machine's speed. */
   private static PeriodicStatusPrinter startPrinting(Supplier<String> status) {
-    return new PeriodicStatusPrinter(
-        line -> System.err.println("faultline: " + line), STATUS_INTERVAL, status);
+    return new PeriodicStatusPrinter(CliEnvironment::printProgress, STATUS_DELAY, status);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.HangException;
+import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.PartialLogWriter;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.record.RunFolder;
@@ -148,18 +149,33 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private LoggedRun execute(Execution execution, Optional<PartialLogWriter> logs) {
-    if (logs.isEmpty()) {
+    if (!execution.scenario().system().hasExternalProcesses()) {
       return new LoggedRun(
           environment.runWatched("running", execution, hangTimeout.duration()), Optional.empty());
     }
     try {
-      return environment.runPrograms(execution, hangTimeout.duration(), logs);
+      return environment.runPrograms(execution, hangTimeout.duration(), logs, this::printVerdict);
     } catch (RuntimeException e) {
       logs.map(PartialLogWriter::folder)
           .filter(Files::exists)
           .ifPresent(folder -> environment.remark("the logs so far are in " + folder));
       throw e;
     }
+  }
+
+  private void printVerdict(CompletedRun run) {
+    if (printsVerdictEarly(run)) {
+      environment.print(RunSummaryFormatter.verdict(run, environment.ink()));
+    } else {
+      CliEnvironment.announce(run);
+    }
+  }
+
+  /** The first line of any other verdict also says how the run compares with one without faults. */
+  private boolean printsVerdictEarly(CompletedRun run) {
+    return !json
+        && run.scenario().system().hasExternalProcesses()
+        && run.result().verdict() == Verdict.VIOLATION;
   }
 
   private void checkOptions() {
@@ -186,6 +202,8 @@ public final class RunCommand implements Callable<Integer> {
       environment.print(ResultJson.of(run, environment.version(), replay));
       ClientSessionCountFormatter.warning(run.result()).ifPresent(environment::warn);
       ClientLoadWarnings.warning(run.result()).ifPresent(environment::warn);
+    } else if (printsVerdictEarly(run)) {
+      environment.print(RunSummaryFormatter.details(run, environment.ink()));
     } else {
       environment.print(RunSummaryFormatter.of(run, environment.ink()));
     }
