@@ -208,40 +208,47 @@ public final class FileSystem {
     if (!changes) {
       passIfReal(path);
     }
-    boolean isNew = false;
-    if ((flags & O_CREAT) != 0 && ((flags & O_EXCL) != 0 || !exists(path))) {
-      kernel.callSites().before(Call.CREATE);
-      // Another thread may have created it meanwhile.
-      isNew = (flags & O_EXCL) != 0 || !exists(path);
+    Optional<Inode> created = Optional.empty();
+    if ((flags & O_CREAT) != 0) {
+      created =
+          (flags & O_EXCL) != 0
+              ? Optional.of(create(path, Inode.REGULAR | mode))
+              : createIfAbsent(path, Inode.REGULAR | mode);
     }
-    if (isNew) {
-      add(path, Inode.REGULAR | mode);
-    }
-    Inode inode = get(path);
-    if (isNew) {
-      kernel.callSites().after(Call.CREATE);
-    }
+    Inode inode = created.isPresent() ? created.get() : get(path);
     if (changes && inode.isDirectory()) {
       throw Errno.EISDIR.exception();
     }
     OpenFile file = new OpenFile(kernel, this, inode, flags);
-    if ((flags & O_TRUNC) != 0 && file.size() > 0) {
+    if ((flags & O_TRUNC) != 0 && created.isEmpty() && file.size() > 0) {
       file.truncate(0);
     }
     return kernel.descriptors().add(file);
   }
 
-  void create(String path, int mode) throws IOException {
+  Inode create(String path, int mode) throws IOException {
     kernel.callSites().before(Call.CREATE);
-    add(path, mode);
-    kernel.callSites().after(Call.CREATE);
+    return add(path, mode);
   }
 
-  private void add(String path, int mode) throws IOException {
+  /** Returns the new inode, or nothing if the path exists. */
+  Optional<Inode> createIfAbsent(String path, int mode) throws IOException {
+    if (exists(path)) {
+      return Optional.empty();
+    }
+    kernel.callSites().before(Call.CREATE);
+    // Another thread may have created it during a stall.
+    return exists(path) ? Optional.empty() : Optional.of(add(path, mode));
+  }
+
+  private Inode add(String path, int mode) throws IOException {
     Entry entry = vacant(path);
     change(
         new FileChange.Create(
             entry.parent(), entry.name(), tree.nextNumber(), mode & ~UMASK, now()));
+    Inode inode = get(path);
+    kernel.callSites().after(Call.CREATE);
+    return inode;
   }
 
   void link(String existing, String path) throws IOException {

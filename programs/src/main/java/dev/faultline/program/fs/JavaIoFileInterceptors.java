@@ -87,11 +87,7 @@ public final class JavaIoFileInterceptors {
 
   @InterceptsJdkMethod(FS + "createFileExclusively0")
   boolean createFile(Object fs, String path) throws IOException {
-    if (files.exists(path)) {
-      return false;
-    }
-    files.create(path, Inode.REGULAR | 0666);
-    return true;
+    return files.createIfAbsent(path, Inode.REGULAR | 0666).isPresent();
   }
 
   @InterceptsJdkMethod(FS + "createDirectory0")

@@ -120,6 +120,24 @@ class CallTriggersTest {
     assertThat((System.nanoTime() - begin) / 1_000_000).isEqualTo(3_000);
   }
 
+  @GuestTest("faults=[{on: {call: create}, for: 2s, stall: {target: reporter}}]")
+  void aThreadThatIsOvertakenInCreateNewFileFindsTheFile() throws Exception {
+    Thread first = inBackground(() -> assertThat(new File("lock").createNewFile()).isFalse());
+    Thread.sleep(1_000);
+    assertThat(new File("lock").createNewFile()).isTrue();
+    first.join();
+  }
+
+  @GuestTest("faults=[{on: {call: create, when: after}, for: 2s, stall: {target: reporter}}]")
+  void openingDoesNotTruncateTheFileThatItHasCreated() throws Exception {
+    Thread creator = inBackground(() -> new FileOutputStream("log").close());
+    Thread.sleep(1_000);
+    assertThat(new File("log")).exists();
+    log();
+    creator.join();
+    assertThat(new File("log")).hasSize(1);
+  }
+
   @GuestTest(
       "faults=[{on: {call: create, stack: [CallTriggersTest.log]}, for: 1s, disk: {target: reporter, full: true}},"
           + " {on: {call: switch-point, stack: [CallTriggersTest.increment]}, for: 6s, stall: {target: reporter}}]")
