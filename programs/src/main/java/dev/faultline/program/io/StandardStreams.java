@@ -25,14 +25,17 @@ public final class StandardStreams {
 
   private static final int MAX_LINE_BYTES = 16_384;
   private static final String CAUSE = "Caused by: ";
-  private static final Pattern EXCEPTION =
-      Pattern.compile("(?:" + CAUSE + ")?([a-z][\\w.]*\\.[\\w$]*(?:Exception|Error)\\b.*)");
+  private static final String CLASS = "[a-z][\\w.]*\\.[\\w$]*(?:Exception|Error)\\b";
+  private static final Pattern EXCEPTION = Pattern.compile("(?:" + CAUSE + ")?(" + CLASS + ".*)");
+  private static final Pattern EXCEPTION_IN_TEXT = Pattern.compile("(?<![\\w.])" + CLASS);
 
   private final SimulatedKernel kernel;
   private @Nullable String lastException;
   private long lastExceptionNanos;
 
-  /** The first lines of the last exception and of its causes. */
+  /**
+   * The first lines of the last exception and of its causes, or a later line that names another.
+   */
   private String lastChain = "";
 
   /** Whether only frames and causes have been printed since the last exception. */
@@ -74,8 +77,11 @@ public final class StandardStreams {
         lastExceptionNanos = kernel.timers().nanoTime();
         lastChain = (isInStackTrace && text.startsWith(CAUSE) ? lastChain : "") + text + "\n";
         isInStackTrace = true;
-      } else {
-        isInStackTrace &= text.startsWith("\t") || text.startsWith(" ") || text.startsWith(CAUSE);
+      } else if (!text.startsWith("\t") && !text.startsWith(" ") && !text.startsWith(CAUSE)) {
+        isInStackTrace = false;
+        if (mentionsException(text)) {
+          lastChain = text;
+        }
       }
       kernel.emit(new ProcessOutputAction.Log(text));
     }
@@ -84,6 +90,11 @@ public final class StandardStreams {
   public StandardStreams(SimulatedKernel kernel) {
     this.kernel = kernel;
     kernel.descriptors().addStandardStreams(new PipeEnd(kernel), new Sink(), new Sink());
+  }
+
+  private static boolean mentionsException(String line) {
+    return (line.contains("Exception") || line.contains("Error"))
+        && EXCEPTION_IN_TEXT.matcher(line).find();
   }
 
   /** Returns the last exception that the process printed, which often says why it exited. */

@@ -58,6 +58,7 @@ public final class FailureAttribution {
   }
 
   private final SimulatedKernel kernel;
+  private boolean hasSeenDiskError;
 
   FailureAttribution(SimulatedKernel kernel) {
     this.kernel = kernel;
@@ -65,15 +66,26 @@ public final class FailureAttribution {
 
   /** Ends the run as unsupported if the simulator has caused the exception with this stack. */
   public void failIfUnsupported(String reason, String stack) {
-    failIfUnsupported(stack, reason, stack);
+    failIfExplained(stack, reason, stack);
   }
 
   /**
-   * Ends the run as unsupported if the simulator has caused this failure of the process.
+   * Ends the run as unsupported if the simulator has caused an exit. A disk error is the likelier
+   * cause, and a program that needs a missing feature also fails in the runs without one.
    *
-   * @param exceptions the text of the exception that led to it, and of its causes
+   * @param exceptions the text of the exception that was logged before it, and of its causes
    */
-  public void failIfUnsupported(String exceptions, String reason, String stack) {
+  public void failIfExitIsUnsupported(String exceptions, String reason, String stack) {
+    if (!hasSeenDiskError) {
+      failIfExplained(exceptions, reason, stack);
+    }
+  }
+
+  void noteDiskError() {
+    hasSeenDiskError = true;
+  }
+
+  private void failIfExplained(String exceptions, String reason, String stack) {
     if (kernel.semantics().isAtLeast(Semantics.V6)) {
       explain(exceptions)
           .ifPresent(why -> kernel.fail(FailureKind.UNSUPPORTED, reason + "; " + why, stack));

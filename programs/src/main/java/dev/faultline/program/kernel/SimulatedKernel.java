@@ -93,6 +93,8 @@ public final class SimulatedKernel {
             GuestStackTraceFormatter.current());
       } else if (output instanceof ProcessOutputAction.Log log) {
         attribution.logged(log.line());
+      } else if (output instanceof ProcessOutputAction.DiskError) {
+        attribution.noteDiskError();
       }
     }
   }

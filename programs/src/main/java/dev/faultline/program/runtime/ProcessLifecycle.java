@@ -181,7 +181,7 @@ public final class ProcessLifecycle {
     if (status != 0 && !isExitExpected) {
       streams
           .exceptionChainWithin(MAX_NANOS_TO_EXIT)
-          .ifPresent(chain -> kernel.attribution().failIfUnsupported(chain, reason, stack));
+          .ifPresent(chain -> kernel.attribution().failIfExitIsUnsupported(chain, reason, stack));
     }
   }
 

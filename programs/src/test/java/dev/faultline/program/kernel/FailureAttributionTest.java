@@ -8,6 +8,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.program.OperationFailedException;
 import dev.faultline.program.ProgramRun;
 import java.io.EOFException;
+import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.NotSerializableException;
 import org.junit.jupiter.api.Tag;
@@ -46,6 +47,16 @@ class FailureAttributionTest {
           System.err.print("FATAL ");
           new IllegalStateException("corrupt log", new EOFException()).printStackTrace();
           exit(1);
+        }
+        case "loggedBeforeALine" -> {
+          unlinked.printStackTrace();
+          System.err.println("FATAL " + new IllegalStateException("corrupt log"));
+          exit(1);
+        }
+        case "loggedBeforeADiskError" -> {
+          unlinked.printStackTrace();
+          Thread.sleep(200);
+          exit(new File("data").mkdir() ? 0 : 1);
         }
         case "module" -> Class.forName("com.sun.tools.attach.VirtualMachine");
         case "class" -> Class.forName("com.example.Missing");
@@ -99,6 +110,7 @@ class FailureAttributionTest {
   @CsvSource({
     "later, exit",
     "loggedBeforeAnother, exit",
+    "loggedBeforeALine, exit",
     "success, exit",
     "class, exception",
     "frame, exception",
@@ -120,5 +132,14 @@ class FailureAttributionTest {
         .singleElement()
         .asString()
         .contains(OURS, "log of n1", "defect of Faultline");
+  }
+
+  @Test
+  void anExitAfterADiskErrorIsNoViolationWhateverWasLoggedBefore() {
+    ProgramRun.once(
+            Fails.class,
+            "system.config.args=[loggedBeforeADiskError]",
+            "faults=[{at: 100ms, for: 1h, disk: {target: n1, full: true}}]")
+        .withoutViolation();
   }
 }
