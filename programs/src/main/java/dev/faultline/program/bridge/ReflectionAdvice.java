@@ -86,9 +86,18 @@ public final class ReflectionAdvice {
   public static Class<?> forName(
       String name, boolean initialize, ClassLoader loader, Class<?> caller)
       throws ClassNotFoundException {
-    Class<?> type = JdkInternals.forName(name, initialize, loader, caller);
-    if (GeneratedClassAdvice.isUndefined(type)) {
-      throw new ClassNotFoundException(name);
+    Class<?> type;
+    try {
+      type = JdkInternals.forName(name, initialize, loader, caller);
+      if (GeneratedClassAdvice.isUndefined(type)) {
+        throw new ClassNotFoundException(name);
+      }
+    } catch (ClassNotFoundException e) {
+      // The stack must not show whether an earlier process has generated the class.
+      if (InstrumentationHooks.isInGuest() && loader == ClassLoader.getSystemClassLoader()) {
+        e.fillInStackTrace();
+      }
+      throw e;
     }
     if (initialize) {
       initialize(null, type);

@@ -12,6 +12,7 @@ import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
 import java.io.OutputStream;
 import java.io.Serializable;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.InaccessibleObjectException;
 import java.nio.Buffer;
 import java.util.ArrayList;
@@ -21,6 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
 
 @Tag("system")
 class InvisibleRewritingTest {
@@ -132,6 +135,16 @@ class InvisibleRewritingTest {
     assertThat(missing.getStackTrace())
         .noneMatch(frame -> "app".equals(frame.getClassLoaderName()));
     assertThat(missing.getStackTrace()[0].getModuleName()).isEqualTo("java.base");
+  }
+
+  /** In the second run, the loader still has the class of the first. */
+  @GuestTest
+  void aClassThatIsNotYetGeneratedIsMissingWithTheSameStackInEachRun() throws Exception {
+    String name = InvisibleRewritingTest.class.getName() + "Generated";
+    catchThrowable(() -> Class.forName(name)).printStackTrace();
+    ClassWriter writer = new ClassWriter(0);
+    writer.visit(Opcodes.V21, 0, name.replace('.', '/'), null, "java/lang/Object", null);
+    MethodHandles.lookup().defineClass(writer.toByteArray());
   }
 
   @GuestTest
