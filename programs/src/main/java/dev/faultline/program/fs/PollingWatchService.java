@@ -13,6 +13,7 @@ import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.nio.file.Watchable;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,12 +38,15 @@ final class PollingWatchService implements WatchService {
     }
   }
 
+  /** What identifies the content of an entry. That of a directory does not count. */
+  private record Version(Object fileKey, long size, FileTime modified) {}
+
   private final Map<Path, Key> keys = new LinkedHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
 
   private final class Key implements WatchKey {
     private final Path directory;
-    private SortedMap<Path, List<Object>> entries;
+    private SortedMap<Path, Version> entries;
     private List<WatchEvent.Kind<?>> kinds = List.of();
     private List<WatchEvent<?>> events = new ArrayList<>();
     private boolean isSignalled;
@@ -57,7 +61,7 @@ final class PollingWatchService implements WatchService {
       if (isSignalled) {
         return false;
       }
-      SortedMap<Path, List<Object>> before = entries;
+      SortedMap<Path, Version> before = entries;
       try {
         entries = list(directory);
       } catch (IOException deleted) {
@@ -67,13 +71,22 @@ final class PollingWatchService implements WatchService {
       before.keySet().stream()
           .filter(name -> !entries.containsKey(name))
           .forEach(name -> add(ENTRY_DELETE, name));
-      entries.forEach((name, version) -> {
-        if (!version.equals(before.get(name))) {
-          add(before.containsKey(name) ? ENTRY_MODIFY : ENTRY_CREATE, name);
-        }
-      });
+      entries.forEach((name, version) -> compare(name, before.get(name), version));
       isSignalled = !events.isEmpty() || !isValid();
       return isSignalled;
+    }
+
+    /**
+     * A listing does not tell whether a new file was moved here or written, so both are reported.
+     */
+    private void compare(Path name, @Nullable Version before, Version now) {
+      boolean isNew = before == null || !before.fileKey().equals(now.fileKey());
+      if (isNew) {
+        add(ENTRY_CREATE, name);
+      }
+      if (isNew ? now.size() > 0 : !now.equals(before)) {
+        add(ENTRY_MODIFY, name);
+      }
     }
 
     private void add(WatchEvent.Kind<Path> kind, Path name) {
@@ -111,17 +124,16 @@ final class PollingWatchService implements WatchService {
     }
   }
 
-  /** Returns what identifies the content of each entry, by its name. */
-  private static SortedMap<Path, List<Object>> list(Path directory) throws IOException {
-    SortedMap<Path, List<Object>> entries = new TreeMap<>();
+  private static SortedMap<Path, Version> list(Path directory) throws IOException {
+    SortedMap<Path, Version> entries = new TreeMap<>();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {
         BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
         entries.put(
             file.getFileName(),
             found.isDirectory()
-                ? List.of(found.fileKey())
-                : List.of(found.fileKey(), found.size(), found.lastModifiedTime()));
+                ? new Version(found.fileKey(), 0, FileTime.fromMillis(0))
+                : new Version(found.fileKey(), found.size(), found.lastModifiedTime()));
       }
     }
     return entries;

@@ -70,12 +70,16 @@ public final class UnsimulatedCalls {
     throw new ProcessKilledError();
   }
 
-  /** Returns the JDK's methods above the guest's frame, but not those of a reflective call. */
+  /**
+   * Returns the JDK's methods above the guest's frame, but not those of a reflective call. Without
+   * any, as when a method handle calls native code, returns the guest's method.
+   */
   private static List<String> jdkCalls() {
+    List<StackTraceElement> frames = GuestStackTraceFormatter.upToGuest();
     List<String> calls =
         methods(
-                GuestStackTraceFormatter.upToGuest().stream()
-                    .filter(frame -> frame.getModuleName() != null))
+                frames.stream()
+                    .filter(frame -> frame.getModuleName() != null || frames.size() == 1))
             .toList();
     return Stream.concat(
             calls.stream().limit(1),

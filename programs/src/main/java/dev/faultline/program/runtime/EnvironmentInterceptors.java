@@ -8,6 +8,7 @@ import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.wire.ProcessSpec;
 import java.io.File;
 import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
 import java.util.Hashtable;
 import java.util.Locale;
 import java.util.Map;
@@ -76,6 +77,11 @@ public final class EnvironmentInterceptors {
     return spec.environment();
   }
 
+  @InterceptsJdkMethod("java.lang.ProcessEnvironment.environment")
+  Map<String, String> environmentOfChild() {
+    return new HashMap<>(spec.environment());
+  }
+
   @InterceptsJdkMethod("java.lang.System.getenv")
   @Nullable String variable(String name) {
     return spec.environment().get(name);
@@ -92,6 +98,7 @@ public final class EnvironmentInterceptors {
 
   @PerProcessStatic({
     "java.lang.Thread.defaultUncaughtExceptionHandler",
+    "java.net.DatagramSocket.factory",
     "java.net.ServerSocket.factory",
     "java.net.Socket.factory",
     "java.net.URL.factory",
@@ -99,7 +106,8 @@ public final class EnvironmentInterceptors {
     "java.nio.file.spi.FileSystemProvider.loadingProviders",
     "java.util.Collections.r",
     "java.util.TimeZone.defaultTimeZone",
-    "javax.security.auth.login.Configuration.configuration"
+    "javax.security.auth.login.Configuration.configuration",
+    "sun.management.ManagementFactoryHelper.memoryMBean"
   })
   @Nullable Object unset() {
     return null;

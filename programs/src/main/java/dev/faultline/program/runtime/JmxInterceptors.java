@@ -6,6 +6,7 @@ import dev.faultline.program.kernel.DescriptorTable;
 import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.kernel.PerProcessStatic;
 import dev.faultline.program.kernel.RealMachineAccess;
+import dev.faultline.program.kernel.RunOriginalMethodException;
 import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.wire.NoticeKind;
 import dev.faultline.values.Semantics;
@@ -17,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
+import javax.management.NotificationEmitter;
+import javax.management.StandardEmitterMBean;
 import javax.management.StandardMBean;
 
 /** JMX. The platform's beans describe an idle machine that never collects garbage. */
@@ -26,6 +29,7 @@ public final class JmxInterceptors {
   private static final String VM = "sun.management.VMManagementImpl.";
   private static final String OS = "com.sun.management.internal.OperatingSystemImpl.";
   private static final String FACTORY = "java.lang.management.ManagementFactory.";
+  private static final String HELPER = "sun.management.ManagementFactoryHelper.";
   private static final int PROCESSORS = 2;
 
   private final SimulatedKernel kernel;
@@ -49,7 +53,11 @@ public final class JmxInterceptors {
               ManagementFactory.getOperatingSystemMXBean(),
               ManagementFactory.getRuntimeMXBean(),
               ManagementFactory.getThreadMXBean())) {
-        server.registerMBean(new StandardMBean(bean, null, true), bean.getObjectName());
+        server.registerMBean(
+            bean instanceof NotificationEmitter emitter
+                ? new StandardEmitterMBean(bean, null, true, emitter)
+                : new StandardMBean(bean, null, true),
+            bean.getObjectName());
       }
     }
     return server;
@@ -75,9 +83,22 @@ public final class JmxInterceptors {
     FACTORY + "getGarbageCollectorMXBeans",
     FACTORY + "getMemoryPoolMXBeans",
     FACTORY + "getMemoryManagerMXBeans",
-    "sun.management.ManagementFactoryHelper.getBufferPoolMXBeans"
+    HELPER + "getBufferPoolMXBeans"
   })
   List<Object> none() {
+    return List.of();
+  }
+
+  /** Serves {@code getPlatformMXBeans}, which is unsupported before semantics 6. */
+  @InterceptsJdkMethod({
+    HELPER + "getGarbageCollectorMXBeans",
+    HELPER + "getMemoryPoolMXBeans",
+    HELPER + "getMemoryManagerMXBeans"
+  })
+  List<Object> noPlatformBeans() {
+    if (!kernel.semantics().isAtLeast(Semantics.V6)) {
+      throw new RunOriginalMethodException();
+    }
     return List.of();
   }
 
@@ -94,15 +115,6 @@ public final class JmxInterceptors {
   })
   long memory() {
     return 4 * kernel.spec().memory().heapBytes();
-  }
-
-  @InterceptsJdkMethod({
-    VM + "getLiveThreadCount",
-    VM + "getPeakThreadCount",
-    VM + "getTotalThreadCount"
-  })
-  long threads() {
-    return kernel.scheduler().threads().count();
   }
 
   @InterceptsJdkMethod(OS + "getOpenFileDescriptorCount0")
@@ -123,7 +135,6 @@ public final class JmxInterceptors {
     OS + "getFreeSwapSpaceSize",
     "sun.management.BaseOperatingSystemImpl.getSystemLoadAverage",
     "jdk.internal.platform.CgroupMetrics.isUseContainerSupport",
-    VM + "getDaemonThreadCount",
     VM + "getTotalClassCount",
     VM + "getUnloadedClassCount",
     VM + "getTotalCompileTime",

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ThreadMxBeanInterceptors {
 
   private static final String THREADS = "sun.management.ThreadImpl.";
+  private static final String VM = "sun.management.VMManagementImpl.";
   private static final MethodType NEW_INFO =
       MethodType.methodType(
           void.class,
@@ -42,6 +43,20 @@ public final class ThreadMxBeanInterceptors {
   @InterceptsJdkMethod(THREADS + "getThreads")
   Thread[] threads() {
     return showsThreads() ? ThreadAdvice.allThreads() : new Thread[0];
+  }
+
+  @InterceptsJdkMethod({
+    VM + "getLiveThreadCount",
+    VM + "getPeakThreadCount",
+    VM + "getTotalThreadCount"
+  })
+  long count() {
+    return showsThreads() ? threads().length : kernel.scheduler().threads().count();
+  }
+
+  @InterceptsJdkMethod(VM + "getDaemonThreadCount")
+  long countDaemons() {
+    return Stream.of(threads()).filter(Thread::isDaemon).count();
   }
 
   private boolean showsThreads() {

@@ -17,6 +17,7 @@ class EnvironmentTest {
   @GuestTest({"system.config.env={ROLE: '{{host}}'}", "system.config.properties={size: '3'}"})
   void propertiesAndVariablesComeFromTheScenario() {
     assertThat(System.getenv()).isEqualTo(Map.of("ROLE", "n1"));
+    assertThat(new ProcessBuilder().environment()).isEqualTo(System.getenv());
     assertThat(Integer.getInteger("size")).isEqualTo(3);
   }
 

@@ -13,13 +13,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.security.auth.module.UnixSystem;
+import dev.faultline.check.Violation;
 import dev.faultline.program.GuestTest;
 import dev.faultline.program.InGuest;
 import dev.faultline.program.ProgramRun;
 import dev.faultline.program.Signals;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryManagerMXBean;
+import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Array;
@@ -29,6 +33,7 @@ import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.util.Arrays;
@@ -176,25 +181,41 @@ class HarmlessCallsTest {
     Object linker = foreign("Linker", "nativeLinker", 0).invoke(null);
     Object lookup = foreign("Linker", "defaultLookup", 0).invoke(linker);
     Method find = foreign("SymbolLookup", "find", 1);
-    Class<?> layouts = Class.forName("java.lang.foreign.ValueLayout");
-    Object sizes = Array.newInstance(Class.forName("java.lang.foreign.MemoryLayout"), 1);
-    Array.set(sizes, 0, layouts.getField("JAVA_LONG").get(null));
-    MethodHandle malloc =
-        (MethodHandle)
-            foreign("Linker", "downcallHandle", 3)
-                .invoke(
-                    linker,
-                    ((Optional<?>) find.invoke(lookup, "malloc")).orElseThrow(),
-                    foreign("FunctionDescriptor", "of", 2)
-                        .invoke(null, layouts.getField("ADDRESS").get(null), sizes),
-                    Array.newInstance(Class.forName("java.lang.foreign.Linker$Option"), 0));
-
+    MethodHandle malloc = downcall(((Optional<?>) find.invoke(lookup, "malloc")).orElseThrow());
     Object memory = foreign("MemorySegment", "reinterpret", 1).invoke(malloc.invoke(3L), 3L);
     foreign("MemorySegment", "fill", 1).invoke(memory, (byte) 'a');
 
     assertThat(foreign("MemorySegment", "asByteBuffer", 0).invoke(memory))
         .isEqualTo(InGuest.bytes("aaa"));
     assertThat((Optional<?>) find.invoke(lookup, "getpid")).isEmpty();
+  }
+
+  static final class CallsAnAddress {
+    public static void main(String[] arguments) throws Throwable {
+      downcall(foreign("MemorySegment", "ofAddress", 1).invoke(null, 4_096L)).invoke(0L);
+    }
+  }
+
+  @Test
+  void aCallOfAnotherNativeFunctionIsUnsupported() {
+    Violation violation = ProgramRun.once(CallsAnAddress.class).violation();
+    assertThat(violation.check()).isEqualTo("program/unsupported");
+    assertThat(violation.message()).contains("CallsAnAddress.main", "native code is not simulated");
+  }
+
+  /** Links a function that has the signature of malloc. */
+  private static MethodHandle downcall(Object function) throws Exception {
+    Class<?> layouts = Class.forName("java.lang.foreign.ValueLayout");
+    Object sizes = Array.newInstance(Class.forName("java.lang.foreign.MemoryLayout"), 1);
+    Array.set(sizes, 0, layouts.getField("JAVA_LONG").get(null));
+    return (MethodHandle)
+        foreign("Linker", "downcallHandle", 3)
+            .invoke(
+                foreign("Linker", "nativeLinker", 0).invoke(null),
+                function,
+                foreign("FunctionDescriptor", "of", 2)
+                    .invoke(null, layouts.getField("ADDRESS").get(null), sizes),
+                Array.newInstance(Class.forName("java.lang.foreign.Linker$Option"), 0));
   }
 
   /** That package is a preview in Java 21. */
@@ -222,6 +243,21 @@ class HarmlessCallsTest {
         .containsExactly("main", "sleeper");
     assertThat(threads.getThreadInfo(99)).isNull();
     assertThat(threads.getThreadCpuTime(sleeper.threadId())).isEqualTo(-1);
+  }
+
+  @GuestTest
+  void theThreadBeanCountsOnlyPlatformThreads() {
+    inBackground(Thread.ofPlatform().daemon(), InGuest::hang);
+    inBackground(Thread.ofVirtual(), InGuest::hang);
+    assertThat(ManagementFactory.getThreadMXBean().getThreadCount()).isEqualTo(2);
+    assertThat(ManagementFactory.getThreadMXBean().getDaemonThreadCount()).isEqualTo(1);
+  }
+
+  @GuestTest
+  void thereAreNoBeansForMemoryPoolsAndGarbageCollectors() {
+    assertThat(ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class)).isEmpty();
+    assertThat(ManagementFactory.getPlatformMXBeans(MemoryManagerMXBean.class)).isEmpty();
+    assertThat(ManagementFactory.getPlatformMXBeans(MemoryPoolMXBean.class)).isEmpty();
   }
 
   @GuestTest
@@ -275,5 +311,19 @@ class HarmlessCallsTest {
       assertThat(key.reset()).isTrue();
     }
     assertThatThrownBy(watcher::take).isInstanceOf(ClosedWatchServiceException.class);
+  }
+
+  @GuestTest
+  void aWatchServiceReportsTheWriteToANewFileAndAReplacementAsLinuxDoes() throws Exception {
+    Path file = Path.of("/tmp/settings");
+    try (WatchService modified = FileSystems.getDefault().newWatchService();
+        WatchService created = FileSystems.getDefault().newWatchService()) {
+      Path.of("/tmp").register(modified, ENTRY_MODIFY);
+      Files.writeString(file, "a");
+      assertThat(modified.poll()).isNotNull();
+      Path.of("/tmp").register(created, ENTRY_CREATE);
+      Files.move(Files.writeString(Path.of("/new"), "b"), file, StandardCopyOption.ATOMIC_MOVE);
+      assertThat(created.poll()).isNotNull();
+    }
   }
 }

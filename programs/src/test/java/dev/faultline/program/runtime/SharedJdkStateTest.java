@@ -9,6 +9,8 @@ import java.beans.Introspector;
 import java.io.ObjectInputFilter;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.lang.management.ManagementFactory;
+import java.net.DatagramSocket;
 import java.net.HttpURLConnection;
 import java.net.URLConnection;
 import java.rmi.registry.LocateRegistry;
@@ -17,6 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.prefs.Preferences;
+import javax.management.ListenerNotFoundException;
+import javax.management.NotificationEmitter;
+import javax.management.NotificationListener;
+import javax.management.ObjectName;
 import javax.naming.NamingException;
 import javax.naming.spi.NamingManager;
 import org.junit.jupiter.api.Tag;
@@ -67,6 +73,24 @@ class SharedJdkStateTest {
   void eachProcessMaySetASerialFilter() {
     ObjectInputFilter.Config.setSerialFilter(
         ObjectInputFilter.Config.createFilter("maxdepth=1000"));
+  }
+
+  @GuestTest
+  @SuppressWarnings("deprecation")
+  void eachProcessMaySetAFactoryOfDatagramSockets() throws Exception {
+    DatagramSocket.setDatagramSocketImplFactory(() -> null);
+  }
+
+  @GuestTest
+  void theMemoryBeanKeepsNoListenerOfAnEarlierProcess() throws Exception {
+    NotificationListener listener = (notification, handback) -> {};
+    NotificationEmitter memory = (NotificationEmitter) ManagementFactory.getMemoryMXBean();
+    assertThatThrownBy(() -> memory.removeNotificationListener(listener))
+        .isInstanceOf(ListenerNotFoundException.class);
+    memory.addNotificationListener(listener, null, null);
+    ManagementFactory.getPlatformMBeanServer()
+        .addNotificationListener(
+            new ObjectName(ManagementFactory.MEMORY_MXBEAN_NAME), listener, null, null);
   }
 
   @GuestTest
