@@ -52,7 +52,7 @@ public interface CurrentGuestProcess {
    */
   void atSwitchPoint(String frame, boolean isAfter);
 
-  /** Called for a basic block that {@link InstrumentationHooks#covered} may lack. */
+  /** Called for a basic block that {@link InstrumentationHooks#recentBlocks} may lack. */
   void cover(int block);
 
   /** Called in the loop in which {@link InstrumentationHooks#iterationsLeft} runs out. */

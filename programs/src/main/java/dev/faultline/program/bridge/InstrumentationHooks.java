@@ -12,8 +12,11 @@ public final class InstrumentationHooks {
   public static int iterationsLeft;
   public static boolean watchesSwitchPoints;
 
-  /** A hash table of the basic blocks that the process has run; its length is a power of two. */
-  public static int[] covered = new int[1];
+  /** A power of two. */
+  public static final int RECENT_BLOCKS = 1 << 16;
+
+  /** Basic blocks that the process has run, each at the index of its lowest bits. */
+  public static int[] recentBlocks = new int[RECENT_BLOCKS];
 
   @SuppressWarnings("NullAway.Init") // Only read while a process is running.
   static CurrentGuestProcess guest;
@@ -157,8 +160,7 @@ public final class InstrumentationHooks {
   }
 
   public static void cover(int block) {
-    int[] table = covered;
-    if (table[block & (table.length - 1)] != block) {
+    if (recentBlocks[block & (RECENT_BLOCKS - 1)] != block) {
       guest.cover(block);
     }
   }

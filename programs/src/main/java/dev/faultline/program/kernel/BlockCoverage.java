@@ -2,52 +2,36 @@ package dev.faultline.program.kernel;
 
 import dev.faultline.program.bridge.InstrumentationHooks;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
-/**
- * The basic blocks that a process has run. Their ids are in a hash table with linear probing, in
- * whose first slot {@link InstrumentationHooks#cover} finds nearly all of them without a call.
- */
+/** The basic blocks that a process has run. */
 public final class BlockCoverage {
-  private static final int SLOTS_PER_BLOCK = 8;
+  /**
+   * A direct-mapped cache, in which {@link InstrumentationHooks#cover} finds nearly all blocks
+   * without a call. The ids of a method are consecutive, so they share the processor's cache lines.
+   */
+  private final int[] recent = new int[InstrumentationHooks.RECENT_BLOCKS];
 
-  private int[] table = new int[1 << 10];
-  private int size;
+  private final Set<Integer> all = new HashSet<>();
   private List<Integer> unreported = new ArrayList<>();
 
-  /** Makes rewritten code use this table. */
+  /** Makes rewritten code use this process's cache. */
   public void install() {
-    InstrumentationHooks.covered = table;
+    InstrumentationHooks.recentBlocks = recent;
   }
 
   /** Adds an id, which is never 0. */
   public void add(int block) {
-    if (!insert(block)) {
-      return;
+    recent[block & (recent.length - 1)] = block;
+    if (all.add(block)) {
+      unreported.add(block);
     }
-    unreported.add(block);
-    if (++size > table.length / SLOTS_PER_BLOCK) {
-      int[] known = table;
-      table = new int[4 * known.length];
-      for (int each : known) {
-        insert(each);
-      }
-      install();
-    }
-  }
-
-  private boolean insert(int block) {
-    int slot = block & (table.length - 1);
-    while (table[slot] != block && table[slot] != 0) {
-      slot = (slot + 1) & (table.length - 1);
-    }
-    boolean isNew = table[slot] != block;
-    table[slot] = block;
-    return isNew;
   }
 
   int size() {
-    return size;
+    return all.size();
   }
 
   /** Returns the blocks that are new since the last call. */

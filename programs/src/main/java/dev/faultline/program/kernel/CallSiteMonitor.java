@@ -27,6 +27,11 @@ public final class CallSiteMonitor {
   private final SortedMap<Integer, GuestThread> held = new TreeMap<>();
 
   private CallWatch watch = CallWatch.NONE;
+  private boolean isSampling;
+
+  /** The innermost frames of the awaited switch points; an empty one stands for any. */
+  private String[] awaitedFrames = {};
+
   private List<CallSite> reached = List.of();
   private int halts;
 
@@ -40,26 +45,24 @@ public final class CallSiteMonitor {
 
   /** Sets what to follow until the next response. */
   public void watch(CallWatch next) {
-    watch = next;
-    InstrumentationHooks.watchesSwitchPoints = isSampling() || isAwaited(Call.SWITCH_POINT);
+    if (!next.equals(watch)) {
+      watch = next;
+      isSampling = next.isProfiling() && !kernel.spec().isClient();
+      awaitedFrames = innermostFrames(next.awaited());
+    }
+    InstrumentationHooks.watchesSwitchPoints = isSampling || awaitedFrames.length > 0;
     coverage.install();
   }
 
-  private boolean isSampling() {
-    return watch.isProfiling() && !kernel.spec().isClient();
-  }
-
-  private boolean isAwaited(Call call) {
-    for (int i = 0; i < watch.awaited().size(); i++) {
-      if (watch.awaited().get(i).call() == call) {
-        return true;
-      }
-    }
-    return false;
+  private static String[] innermostFrames(List<CallSite> sites) {
+    return sites.stream()
+        .filter(site -> site.call() == Call.SWITCH_POINT)
+        .map(site -> site.stack().isEmpty() ? "" : site.stack().getFirst())
+        .toArray(String[]::new);
   }
 
   public void before(Call call) {
-    long weight = isSampling() && isInGuestThread() ? sampler.weigh(call) : 0;
+    long weight = isSampling && isInGuestThread() ? sampler.weigh(call) : 0;
     if (weight > 0) {
       sample(call, Point.BEFORE, weight);
     }
@@ -72,15 +75,20 @@ public final class CallSiteMonitor {
 
   /** Called at a switch point in the user's own code, which is in this frame. */
   public void atSwitchPoint(String frame, Point when) {
-    if (isSampling() && sampler.addSwitchPoint(frame, when) && isInGuestThread()) {
+    if (isSampling && sampler.addSwitchPoint(frame, when) && isInGuestThread()) {
       sample(Call.SWITCH_POINT, when, 1);
     }
-    stopIfAwaited(Call.SWITCH_POINT, when, frame);
+    for (String awaited : awaitedFrames) {
+      if (frame.startsWith(awaited)) {
+        stopIfAwaited(Call.SWITCH_POINT, when, frame);
+        return;
+      }
+    }
   }
 
   private void sample(Call call, Point when, long weight) {
     List<String> stack =
-        RealMachineAccess.call(() -> GuestFrames.current().site(kernel.spec().ownPackages()));
+        RealMachineAccess.call(() -> GuestFrames.site(kernel.spec().ownPackages()));
     sampler.add(new CallSite(call, when, stack), weight);
   }
 
@@ -115,7 +123,7 @@ public final class CallSiteMonitor {
     sites.removeIf(site -> !mayMatch(site, call, when, frame));
     int matchedFrames = frame.isEmpty() ? 0 : 1;
     if (sites.stream().anyMatch(site -> site.stack().size() > matchedFrames)) {
-      List<String> stack = GuestFrames.current().names();
+      List<String> stack = GuestFrames.names();
       sites.removeIf(site -> site.stack().size() > matchedFrames && !site.isWithin(stack));
     }
     return sites;

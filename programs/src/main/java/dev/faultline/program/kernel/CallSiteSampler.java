@@ -16,7 +16,7 @@ import java.util.Map;
  * except for the next few after new code, a new site or a change of a directory.
  */
 final class CallSiteSampler {
-  private static final int WALKS_AFTER_NEWS = 4;
+  private static final int WALKS_AFTER_DISCOVERY = 4;
 
   /** The calls of a kind that are sampled each time their number grows by a factor of e. */
   private static final int WALKS_PER_GROWTH = 5;
@@ -26,9 +26,9 @@ final class CallSiteSampler {
 
   private final BlockCoverage coverage;
   private final Map<Call, Kind> kinds = new EnumMap<>(Call.class);
-  private final Map<CallSite, long[]> calls = new HashMap<>();
-  private final Map<String, long[]> beforeSwitch = new HashMap<>();
-  private final Map<String, long[]> afterSwitch = new HashMap<>();
+  private final Map<CallSite, Counter> calls = new HashMap<>();
+  private final Map<String, Counter> beforeSwitch = new HashMap<>();
+  private final Map<String, Counter> afterSwitch = new HashMap<>();
   private List<CallSite> unreported = new ArrayList<>();
   private int knownBlocks;
   private int eagerWalks;
@@ -41,6 +41,23 @@ final class CallSiteSampler {
     private long skipped;
   }
 
+  private static final class Counter {
+    private long count;
+
+    /** Adds to the count, and returns how many powers of two it has passed. */
+    int add(long weight) {
+      int before = Long.numberOfLeadingZeros(count);
+      count += weight;
+      return before - Long.numberOfLeadingZeros(count);
+    }
+
+    /** Adds 1, and returns whether the count is now a power of two. */
+    boolean increment() {
+      count++;
+      return (count & (count - 1)) == 0;
+    }
+  }
+
   CallSiteSampler(BlockCoverage coverage) {
     this.coverage = coverage;
   }
@@ -51,7 +68,7 @@ final class CallSiteSampler {
     kind.calls++;
     noticeNewCode();
     if (call == Call.CREATE || call == Call.RENAME || call == Call.DELETE) {
-      eagerWalks = WALKS_AFTER_NEWS;
+      eagerWalks = WALKS_AFTER_DISCOVERY;
     }
     if (eagerWalks > 0) {
       eagerWalks--;
@@ -67,9 +84,9 @@ final class CallSiteSampler {
 
   void add(CallSite site, long weight) {
     if (!calls.containsKey(site)) {
-      eagerWalks = WALKS_AFTER_NEWS;
+      eagerWalks = WALKS_AFTER_DISCOVERY;
     }
-    for (int i = doublings(count(calls, site), weight); i > 0; i--) {
+    for (int i = counter(calls, site).add(weight); i > 0; i--) {
       unreported.add(site);
     }
   }
@@ -79,32 +96,27 @@ final class CallSiteSampler {
    * one that follows new code, such as the lock of a shared helper, probably has a new caller.
    */
   boolean addSwitchPoint(String frame, CallSite.Point when) {
-    long[] count = count(when == CallSite.Point.BEFORE ? beforeSwitch : afterSwitch, frame);
-    if (doublings(count, 1) > 0) {
+    Counter passes = counter(when == CallSite.Point.BEFORE ? beforeSwitch : afterSwitch, frame);
+    if (passes.increment()) {
       unreported.add(new CallSite(Call.SWITCH_POINT, when, List.of(frame)));
     }
     noticeNewCode();
     sinceNewCode++;
-    return sinceNewCode <= WALKS_AFTER_NEWS && count[0] > BUSY;
+    return sinceNewCode <= WALKS_AFTER_DISCOVERY && passes.count > BUSY;
   }
 
   private void noticeNewCode() {
     if (knownBlocks != coverage.size()) {
       knownBlocks = coverage.size();
-      eagerWalks = WALKS_AFTER_NEWS;
+      eagerWalks = WALKS_AFTER_DISCOVERY;
       sinceNewCode = 0;
     }
   }
 
-  private static <K> long[] count(Map<K, long[]> counts, K site) {
-    return counts.computeIfAbsent(site, first -> new long[1]);
-  }
-
-  /** Adds to a count, and returns how many powers of two it has passed. */
-  private static int doublings(long[] count, long weight) {
-    int before = Long.numberOfLeadingZeros(count[0]);
-    count[0] += weight;
-    return before - Long.numberOfLeadingZeros(count[0]);
+  /** The first compiler makes {@code computeIfAbsent} much slower than {@code get}. */
+  private static <K> Counter counter(Map<K, Counter> counters, K key) {
+    Counter known = counters.get(key);
+    return known != null ? known : counters.computeIfAbsent(key, first -> new Counter());
   }
 
   List<CallSite> takeNew() {

@@ -3,6 +3,7 @@ package dev.faultline.program.loader;
 import dev.faultline.program.kernel.WorkerNotice;
 import dev.faultline.program.rewrite.ClassHierarchy;
 import dev.faultline.program.rewrite.GuestRewriter;
+import dev.faultline.program.rewrite.Probes;
 import dev.faultline.program.rewrite.RewrittenClassCache;
 import dev.faultline.program.wire.OwnPackages;
 import java.io.File;
@@ -57,6 +58,7 @@ public final class ClassPath {
       new RewrittenClassCache(
           new File(System.getenv(RewrittenClassCache.FOLDER_VARIABLE)), hierarchy);
   private final OwnPackages own;
+  private final Probes ownProbes;
   private final Set<String> readableRoots = new HashSet<>();
 
   private final Map<String, Optional<ClassFile>> classes = new HashMap<>();
@@ -64,8 +66,9 @@ public final class ClassPath {
   private final Map<String, Optional<Manifest>> manifests = new HashMap<>();
   private final Map<String, Deque<GuestClassLoader>> idle = new HashMap<>();
 
-  public ClassPath(List<String> entries, OwnPackages own) {
+  public ClassPath(List<String> entries, OwnPackages own, Probes ownProbes) {
     this.own = own;
+    this.ownProbes = ownProbes;
     this.resources =
         new URLClassLoader(entries.stream().map(ClassPath::url).toArray(URL[]::new), null);
     readableRoots.add(System.getProperty("java.home"));
@@ -152,7 +155,8 @@ public final class ClassPath {
   }
 
   byte[] rewrite(byte[] original, GuestRewriter.Origin origin, boolean isOwn) {
-    return cache.get(original, origin, isOwn, () -> rewriter.rewrite(original, origin, isOwn));
+    Probes probes = isOwn ? ownProbes : Probes.NONE;
+    return cache.get(original, origin, probes, () -> rewriter.rewrite(original, origin, probes));
   }
 
   private Optional<URL> locate(String internalName) {
@@ -198,7 +202,7 @@ public final class ClassPath {
     }
   }
 
-  private static URL url(String path) {
+  public static URL url(String path) {
     try {
       return Path.of(path).toUri().toURL();
     } catch (IOException e) {

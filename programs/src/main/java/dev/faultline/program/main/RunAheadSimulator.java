@@ -1,14 +1,13 @@
 package dev.faultline.program.main;
 
+import dev.faultline.program.loader.ClassPath;
 import dev.faultline.program.system.RunPlan;
 import dev.faultline.program.wire.WireDecoder;
 import dev.faultline.program.wire.WorkerCommand;
 import dev.faultline.program.worker.ProcessTable;
 import java.io.IOException;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,15 +41,6 @@ final class RunAheadSimulator {
     ClassLoader own = RunAheadSimulator.class.getClassLoader();
     return libraries.isEmpty()
         ? own
-        : new URLClassLoader(
-            libraries.stream().map(RunAheadSimulator::url).toArray(URL[]::new), own);
-  }
-
-  private static URL url(String file) {
-    try {
-      return Path.of(file).toUri().toURL();
-    } catch (MalformedURLException e) {
-      throw new IllegalArgumentException(e);
-    }
+        : new URLClassLoader(libraries.stream().map(ClassPath::url).toArray(URL[]::new), own);
   }
 }

@@ -24,7 +24,8 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 /**
  * A basic block of the user's own code, the unit of coverage.
  *
- * @param id a hash of its place, and never 0. It does not depend on which other classes are loaded
+ * @param id a hash of its method plus its index there, and never 0. It does not depend on which
+ *     other classes are loaded
  * @param frame its place, as in a {@link CallSite}
  * @param isEntry whether it begins its method
  * @param caught the simple names of the exceptions, if it begins a {@code catch} block
@@ -48,7 +49,7 @@ public record BasicBlock(
         || instructions(method.instructions.getFirst()).count() > MAX_INSTRUCTIONS) {
       return blocks;
     }
-    long place = Hash.of(type.name + "." + method.name + method.desc);
+    int firstId = (int) Hash.mix(Hash.of(type.name + "." + method.name + method.desc));
     Set<LabelNode> targets = jumpTargets(method);
     List<String> caught = List.of();
     boolean begins = true;
@@ -61,7 +62,7 @@ public record BasicBlock(
         begins |= targets.contains(label) || !caught.isEmpty();
       } else {
         if (begins) {
-          int id = (int) Hash.mix(Hash.combine(place, blocks.size()));
+          int id = firstId + blocks.size();
           String frame = CallSite.frame(type.name.replace('/', '.'), method.name, line);
           blocks.add(new BasicBlock(id == 0 ? 1 : id, frame, blocks.isEmpty(), caught, each));
         }

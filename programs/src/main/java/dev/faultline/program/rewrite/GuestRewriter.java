@@ -53,21 +53,17 @@ public final class GuestRewriter {
     this.switchPoints = new PreemptionPointRewriter(hierarchy);
   }
 
-  /**
-   * Rewrites a class.
-   *
-   * @param isOwn whether it is the user's own code, which reports its blocks and switch points
-   */
-  public byte[] rewrite(byte[] bytes, Origin origin, boolean isOwn) {
+  /** Rewrites a class, with fewer probes if it would be too large. */
+  public byte[] rewrite(byte[] bytes, Origin origin, Probes probes) {
     Set<String> huge = new HashSet<>();
     while (true) {
       try {
-        return rewrite(bytes, origin, isOwn, huge);
+        return rewrite(bytes, origin, probes, huge);
       } catch (ClassTooLargeException e) {
-        if (!isOwn) {
+        if (probes == Probes.NONE) {
           throw e;
         }
-        return rewrite(bytes, origin, false);
+        return rewrite(bytes, origin, probes.fewer());
       } catch (MethodTooLargeException e) {
         if (!huge.add(e.getMethodName().replace(INITIALIZER, "<clinit>") + e.getDescriptor())) {
           throw new LinkageError("a method is too large to be simulated", e);
@@ -77,14 +73,14 @@ public final class GuestRewriter {
   }
 
   /** The huge methods get no switch points, which would take them beyond the JVM's 64 KB. */
-  private byte[] rewrite(byte[] bytes, Origin origin, boolean isOwn, Set<String> huge) {
+  private byte[] rewrite(byte[] bytes, Origin origin, Probes probes, Set<String> huge) {
     ClassNode type = BytecodeHelpers.read(bytes);
     OriginalModifiersRecorder.record(type);
     // Older formats have no static methods in interfaces, and no class constants.
     type.version = (type.version & 0xFFFF) < Opcodes.V1_8 ? Opcodes.V1_8 : type.version;
     for (MethodNode method : type.methods) {
       if (method.instructions.size() > 0) {
-        rewrite(type, method, origin, isOwn, !huge.contains(method.name + method.desc));
+        rewrite(type, method, origin, probes, !huge.contains(method.name + method.desc));
       }
     }
     initialization.makeResettable(type, origin);
@@ -95,18 +91,20 @@ public final class GuestRewriter {
   }
 
   private void rewrite(
-      ClassNode type, MethodNode method, Origin origin, boolean isOwn, boolean isPreemptible) {
+      ClassNode type, MethodNode method, Origin origin, Probes probes, boolean isPreemptible) {
     Optional<Integer> firstLine =
         Stream.of(method.instructions.toArray())
             .filter(LineNumberNode.class::isInstance)
             .map(each -> ((LineNumberNode) each).line)
             .findFirst();
 
-    List<BasicBlock> blocks = isOwn ? BasicBlock.of(type, method) : List.of();
-    for (BasicBlock block : blocks) {
-      method.instructions.insertBefore(
-          block.first(),
-          BytecodeHelpers.list(new LdcInsnNode(block.id()), BytecodeHelpers.hook("cover")));
+    List<BasicBlock> blocks = probes == Probes.NONE ? List.of() : BasicBlock.of(type, method);
+    if (probes == Probes.SWITCH_POINTS_AND_BLOCKS) {
+      for (BasicBlock block : blocks) {
+        method.instructions.insertBefore(
+            block.first(),
+            BytecodeHelpers.list(new LdcInsnNode(block.id()), BytecodeHelpers.hook("cover")));
+      }
     }
     MonitorRewriter.rewrite(method);
     if (isPreemptible) {

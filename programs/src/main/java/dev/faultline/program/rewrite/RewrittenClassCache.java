@@ -58,8 +58,9 @@ public final class RewrittenClassCache {
   }
 
   /** Returns the stored result of {@link GuestRewriter#rewrite}, or computes and stores it. */
-  public byte[] get(byte[] original, Origin origin, boolean isOwn, Supplier<byte[]> rewriter) {
-    long key = Hash.combine(checksum(original, original.length), Hash.of(origin.name() + isOwn));
+  public byte[] get(byte[] original, Origin origin, Probes probes, Supplier<byte[]> rewriter) {
+    long key =
+        Hash.combine(checksum(original, original.length), Hash.of(origin.name() + probes.name()));
     String name = HexFormat.of().toHexDigits(key);
     File bucket = new File(folder, name.substring(0, 2));
     File file = new File(bucket, name);

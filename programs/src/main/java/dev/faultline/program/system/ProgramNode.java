@@ -198,9 +198,9 @@ final class ProgramNode
 
   private void apply(ProcessOutputAction output) {
     switch (output) {
-      case ProcessOutputAction.Send send -> context.send(NodeId.of(send.peer()), send.segment());
+      case ProcessOutputAction.Send send -> network.send(send.peer(), send.segment());
       case ProcessOutputAction.Respond response -> network.respond(response);
-      case ProcessOutputAction.SendUdp send -> context.send(NodeId.of(send.peer()), send.packet());
+      case ProcessOutputAction.SendUdp send -> network.send(send.peer(), send.packet());
       case ProcessOutputAction.Multicast multicast -> network.multicast(multicast);
       case ProcessOutputAction.GroupMembership membership -> network.update(membership);
       case ProcessOutputAction.Change change -> files.write(change.change());

@@ -1,6 +1,7 @@
 package dev.faultline.program.wire;
 
 import dev.faultline.trace.StructuralHash;
+import dev.faultline.values.Hash;
 
 /**
  * An event for one process.
@@ -25,8 +26,19 @@ public record WorkerRequest(
     return process >>> Integer.SIZE;
   }
 
-  /** Returns a hash of the whole request, which is the same in every JVM. */
+  /**
+   * Returns a hash of the whole request, which is the same in every JVM. Reflection is too slow for
+   * what every event has.
+   */
   public long digest() {
-    return StructuralHash.of(this);
+    long hash = Hash.combine(Hash.combine(process, nanoTime), Hash.combine(epochNanos, seed));
+    hash = Hash.combine(hash, (isDiskFull ? 1 : 0) + (watch.isProfiling() ? 2 : 0));
+    hash = Hash.combine(hash, watch.awaited().isEmpty() ? 0 : StructuralHash.of(watch));
+    return input
+            instanceof
+            ProcessInputEvent.Receive(String peer, TcpSegment.Data(int socket, String payload))
+        ? Hash.combine(
+            Hash.combine(hash, peer.hashCode()), Hash.combine(socket, payload.hashCode()))
+        : Hash.combine(hash, StructuralHash.of(input));
   }
 }

@@ -187,7 +187,7 @@ final class GuestProcessBridge implements CurrentGuestProcess {
 
   @Override
   public void retain(Object reference, Object referent) {
-    // Linking a lambda for Host.call would create a weak reference in turn.
+    // Linking a lambda for RealMachineAccess.call would create a weak reference in turn.
     InstrumentationHooks.enterHost();
     try {
       retained.add(reference, referent);

@@ -2,8 +2,10 @@ package dev.faultline.program.worker;
 
 import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.loader.ClassPath;
+import dev.faultline.program.rewrite.Probes;
 import dev.faultline.program.wire.OwnPackages;
 import dev.faultline.program.wire.ProcessInputEvent;
+import dev.faultline.program.wire.ProcessSpec;
 import dev.faultline.program.wire.WorkerRequest;
 import dev.faultline.program.wire.WorkerResponse;
 import java.util.HashMap;
@@ -23,7 +25,7 @@ public final class ProcessTable {
 
   private final Runnable heartbeat;
 
-  private record Code(List<String> classPath, OwnPackages own) {}
+  private record Code(List<String> classPath, OwnPackages own, Probes probes) {}
 
   /**
    * Creates an empty table.
@@ -43,17 +45,22 @@ public final class ProcessTable {
       processes.put(
           request.process(),
           new ReplayableProcess(
-              request,
-              start,
-              classPaths.computeIfAbsent(
-                  new Code(start.spec().classPath(), start.spec().ownPackages()),
-                  code -> new ClassPath(code.classPath(), code.own())),
-              heartbeat));
+              request, start, classPath(start.spec(), request.watch().isProfiling()), heartbeat));
     }
     if (request.input() instanceof ProcessInputEvent.Destroy) {
       return destroy(List.of(request.process()));
     }
     return Objects.requireNonNull(processes.get(request.process())).handle(request);
+  }
+
+  /** Coverage probes cost time, but less than loading and compiling a campaign's classes again. */
+  private ClassPath classPath(ProcessSpec spec, boolean isProfiling) {
+    Code covered = new Code(spec.classPath(), spec.ownPackages(), Probes.SWITCH_POINTS_AND_BLOCKS);
+    return classPaths.computeIfAbsent(
+        isProfiling || classPaths.containsKey(covered)
+            ? covered
+            : new Code(spec.classPath(), spec.ownPackages(), Probes.SWITCH_POINTS),
+        code -> new ClassPath(code.classPath(), code.own(), code.probes()));
   }
 
   /** Destroys the processes that a run has left. */

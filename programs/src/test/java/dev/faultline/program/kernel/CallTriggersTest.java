@@ -200,7 +200,7 @@ class CallTriggersTest {
     }
   }
 
-  private static Scenario busy(String faults) {
+  private static Scenario busy(String faults, String... overrides) {
     return new ScenarioLoader(Protocols.installed())
         .parse(
             "{duration: 3s, system: {protocol: program, nodes: 1, config: {preemption: 30%, main: "
@@ -209,7 +209,7 @@ class CallTriggersTest {
                 + faults
                 + "]}",
             "test.yaml",
-            List.of());
+            List.of(overrides));
   }
 
   private static RunResult run(Scenario scenario) {
@@ -272,6 +272,19 @@ class CallTriggersTest {
           .extracting(FaultSpan::label)
           .containsExactly("kill n1 before a write in " + site.stack().getFirst());
     }
+  }
+
+  @Test
+  void aWorkerThatHasRunWithoutCoverageStillMeasuresIt() {
+    // No other test has these packages, so no worker has probes in them yet.
+    Scenario scenario =
+        busy("", "system.config.ownPackages=[unused, " + Busy.class.getPackageName() + "]");
+    new SimulationFactory(scenario, Protocols.installed(), SimulationStartListener.NONE)
+        .start(Options.DEFAULT)
+        .run();
+
+    assertThat(new SeedRunner(Protocols.installed()).run(scenario).census().code().blocks())
+        .hasSizeGreaterThan(10);
   }
 
   @Test

@@ -40,38 +40,38 @@ class RewrittenClassCacheTest {
 
   @Test
   void anotherWorkerGetsTheClassWhateverElseItHasLoaded() {
-    load(false);
+    load(Probes.NONE);
     classPath.put("Other", withValue("Other", OBJECT, ACC_VOLATILE));
     ClassHierarchy hierarchy = hierarchy();
     hierarchy.id("Other");
-    load(hierarchy, false);
+    load(hierarchy, Probes.NONE);
     assertThat(rewrites).isEqualTo(1);
   }
 
   @Test
   void aChangeOfWhatTheClassUsesIsAMiss() {
-    byte[] plain = load(false);
+    byte[] plain = load(Probes.NONE);
     classPath.put("Base", withValue("Base", OBJECT, ACC_VOLATILE));
-    assertThat(load(false)).isNotEqualTo(plain);
+    assertThat(load(Probes.NONE)).isNotEqualTo(plain);
     classPath.put("Derived", withValue("Derived", "Base", 0));
-    load(false);
+    load(Probes.NONE);
     classPath.remove("Derived");
-    load(false);
-    load(true);
+    load(Probes.NONE);
+    load(Probes.SWITCH_POINTS);
     assertThat(rewrites).isEqualTo(5);
   }
 
   @Test
   void aDamagedFileIsReplaced() throws IOException {
-    load(false);
+    load(Probes.NONE);
     Path file = files().getFirst();
     byte[] entry = Files.readAllBytes(file);
     byte[] flipped = entry.clone();
     flipped[entry.length - 20] ^= 1;
     for (byte[] damaged : List.of(flipped, Arrays.copyOf(entry, entry.length / 2), new byte[0])) {
       Files.write(file, damaged);
-      load(false);
-      load(false);
+      load(Probes.NONE);
+      load(Probes.NONE);
     }
     assertThat(rewrites).isEqualTo(4);
   }
@@ -79,8 +79,8 @@ class RewrittenClassCacheTest {
   @Test
   void aFolderThatCannotBeWrittenOnlyCostsTime() throws IOException {
     folder = Files.createFile(folder.resolve("file"));
-    load(false);
-    load(false);
+    load(Probes.NONE);
+    load(Probes.NONE);
     assertThat(rewrites).isEqualTo(2);
   }
 
@@ -89,29 +89,29 @@ class RewrittenClassCacheTest {
     RewrittenClassCache cache = new RewrittenClassCache(folder.toFile(), hierarchy(), 0);
     for (int i = 0; i < 500; i++) {
       byte[] bytes = Integer.toString(i).getBytes(StandardCharsets.UTF_8);
-      cache.get(bytes, Origin.TRANSIENT, false, () -> bytes);
+      cache.get(bytes, Origin.TRANSIENT, Probes.NONE, () -> bytes);
     }
     assertThat(files()).hasSizeLessThan(480);
   }
 
-  private byte[] load(boolean isOwn) {
-    return load(hierarchy(), isOwn);
+  private byte[] load(Probes probes) {
+    return load(hierarchy(), probes);
   }
 
   /** Loads {@code Reader} through the cache, which must give what the rewriter gives. */
-  private byte[] load(ClassHierarchy hierarchy, boolean isOwn) {
+  private byte[] load(ClassHierarchy hierarchy, Probes probes) {
     GuestRewriter rewriter = new GuestRewriter(hierarchy);
     byte[] cached =
         new RewrittenClassCache(folder.toFile(), hierarchy)
             .get(
                 reader(),
                 Origin.CLASS_PATH,
-                isOwn,
+                probes,
                 () -> {
                   rewrites++;
-                  return rewriter.rewrite(reader(), Origin.CLASS_PATH, isOwn);
+                  return rewriter.rewrite(reader(), Origin.CLASS_PATH, probes);
                 });
-    assertThat(cached).isEqualTo(rewriter.rewrite(reader(), Origin.CLASS_PATH, isOwn));
+    assertThat(cached).isEqualTo(rewriter.rewrite(reader(), Origin.CLASS_PATH, probes));
     return cached;
   }
 
