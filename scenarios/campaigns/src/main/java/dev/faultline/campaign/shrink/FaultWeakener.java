@@ -41,18 +41,32 @@ final class FaultWeakener {
                 .map(effect -> ScenarioEditor.withEffect(action, effect)));
   }
 
-  /** Returns copies in which one fault waits for the first call at its site, at any time. */
+  /**
+   * Returns copies in which one fault waits for the first call at its site, in the whole run or
+   * since an earlier fault. A fault in between that only delayed the call can then be removed.
+   */
   static List<Scenario> atFirstCall(Scenario scenario) {
+    List<Duration> starts =
+        Stream.concat(
+                Stream.of(Duration.ZERO),
+                ScenarioEditor.actions(scenario).stream().map(ScenarioEditor::time))
+            .distinct()
+            .sorted()
+            .toList();
     return ScenarioEditor.withOneFault(
         scenario,
         action ->
             CallTrigger.of(action.anchor()).stream()
-                .map(call -> new CallTrigger(call.site(), Duration.ZERO).name())
-                .map(name -> {
-                  Anchor.OnFact on = (Anchor.OnFact) action.anchor();
-                  return ScenarioEditor.withAnchor(
-                      action, new Anchor.OnFact(name, on.node(), 1, on.offset()));
-                }));
+                .flatMap(call ->
+                    starts.stream()
+                        .filter(from -> from.isZero() || from.compareTo(call.from()) < 0)
+                        .map(from -> atFirst(action, new CallTrigger(call.site(), from)))));
+  }
+
+  private static FaultAction atFirst(FaultAction action, CallTrigger trigger) {
+    Anchor.OnFact on = (Anchor.OnFact) action.anchor();
+    return ScenarioEditor.withAnchor(
+        action, new Anchor.OnFact(trigger.name(), on.node(), 1, on.offset()));
   }
 
   /** Returns copies in which all faults that drop the same kind of message have become one. */
