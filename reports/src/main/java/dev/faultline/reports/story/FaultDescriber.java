@@ -33,13 +33,17 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
       case PARTITION -> partition(NodeListFormatter.joined(fault.nodes())) + end();
       case CRASH -> names + verb(" crashes", " crash") + site() + lostWrites() + restart();
       case KILL -> names + verb(" is killed", " are killed") + site() + restart();
-      case STOP -> names + verb(" is asked to stop", " are asked to stop") + exit() + restart();
+      case STOP ->
+          names + verb(" is asked to stop", " are asked to stop") + site() + exit() + restart();
       case WIPE ->
-          names + verb(" crashes and loses its disk", " crash and lose their disks") + restart();
+          names
+              + verb(" crashes and loses its disk", " crash and lose their disks")
+              + site()
+              + restart();
       case PAUSE -> names + verb(" pauses", " pause") + length + site();
       case STALL -> "A thread of " + names + " stalls" + length + site();
       case TRAITOR -> names + verb(" becomes a traitor", " become traitors") + lies();
-      case UPGRADE -> names + verb(" is upgraded", " are upgraded");
+      case UPGRADE -> names + verb(" is upgraded", " are upgraded") + site();
       case ADD, REMOVE, REPLACE, MEMBERS, TRANSFER, ROLLOUT, DRAIN ->
           "Admin command: " + fault.label();
       case NETWORK -> "A fault: " + fault.label() + impairments() + end();
@@ -111,11 +115,12 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
     String others = extent.connected().isEmpty() ? "all others" : "all other servers";
     return switch (account.effect(fault).orElse(null)) {
       case Effect.Partition(Cut.Isolate cut) ->
-          "The network cuts " + names + " off from " + others + extent.note();
+          "The network cuts " + names + " off from " + others + extent.note() + site();
       case Effect.Partition(Cut.Split cut) ->
-          "The network cuts " + names + " off from the others" + extent.note();
-      case Effect.Partition(Cut.OneWay cut) -> "The network cuts " + FaultLabels.links(cut);
-      case Effect.Partition(Cut.Links cut) -> "The network cuts " + FaultLabels.links(cut);
+          "The network cuts " + names + " off from the others" + extent.note() + site();
+      case Effect.Partition(Cut.OneWay cut) ->
+          "The network cuts " + FaultLabels.links(cut) + site();
+      case Effect.Partition(Cut.Links cut) -> "The network cuts " + FaultLabels.links(cut) + site();
       case null, default -> "The network splits: " + fault.label();
     };
   }

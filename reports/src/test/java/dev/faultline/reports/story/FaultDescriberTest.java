@@ -2,12 +2,16 @@ package dev.faultline.reports.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.fault.FaultLabelDetails;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.SampleRun;
+import dev.faultline.trace.CallSite;
+import dev.faultline.trace.CodeProfile;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordExtensions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -56,6 +60,22 @@ class FaultDescriberTest {
     assertThat(at.apply("wipe", 2_000L)).startsWith("n1 loses its disk while it is down, and");
     assertThat(at.apply("upgrade", 2_000L)).contains("upgraded");
     assertThat(at.apply("crash", 5_000L)).isEqualTo("n1 crashes");
+  }
+
+  @Test
+  void aFaultAtACallSaysWhere() {
+    NodeId node = NodeId.of("n1");
+    CallSite site = new CallSite(CallSite.Call.SYNC, CallSite.Point.BEFORE, List.of("Log.add:7"));
+    FaultLabelDetails details =
+        new FaultLabelDetails(
+            List.of(), List.of(), "", Optional.of(new CodeProfile.Visit(site, node, 0)));
+    List<NodeId> nodes = RecordExtensions.NONE.with(details).storedIn(List.of(node));
+
+    for (String kind : List.of("crash", "kill", "stop", "wipe", "pause", "stall", "upgrade")) {
+      FaultSpan fault = new FaultSpan("f", kind, kind + " n1", nodes, 0, 1_000, "");
+      assertThat(new FaultDescriber(account, fault, Long.MAX_VALUE).text())
+          .endsWith(" just before a sync in Log.add:7");
+    }
   }
 
   private static String crash(long nanos) {
