@@ -66,6 +66,8 @@ class PostgresRecoveryTest {
     assertThat(rows(second, "select nextval('shop.s')")).containsExactly("2");
     assertThat(rows(second, "insert into shop.p (name) values ('d') returning id"))
         .containsExactly("4");
+    assertThat(rows(second, "select nextval('shop.p_id_seq')")).containsExactly("5");
+    second.execute("alter table shop.c drop constraint c_p_fkey");
   }
 
   @Test

@@ -31,6 +31,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.postgresql.util.PGobject;
+import org.postgresql.util.PSQLException;
 
 /**
  * Compares a server's answers through PostgreSQL's driver with {@code transcript.txt}. Its argument
@@ -198,6 +199,19 @@ public final class SqlTranscript {
       expect("batch", Arrays.toString(insert.executeBatch()), "[1, 1, 1]");
       expect("generated keys", rows(insert.getGeneratedKeys()), "[1, 10; 2, 20; 3, 30]");
 
+      expect("unique key", violated(connection, "insert into d (n) values (10)"), "d_n_key");
+      expect("primary key", violated(connection, "insert into t (id) values ('x')"), "t_pkey");
+      expect("check", violated(connection, "update t set n = -1"), "t_n_check");
+      expect(
+          "foreign key", violated(connection, "update child set parent = ''"), "child_parent_fkey");
+      ResultSet sums =
+          connection.createStatement().executeQuery("select count(*), sum(d.n)::int from d");
+      sums.next();
+      expect("labels", List.of(sums.getInt("count"), sums.getInt("sum")), List.of(3, 60));
+      PreparedStatement day = connection.prepareStatement("select extract(day from ?)");
+      day.setObject(1, OffsetDateTime.parse("2031-02-03T00:00+13:00"));
+      expect("offset", rows(day.executeQuery()), "[2]");
+
       connection.setAutoCommit(false);
       PreparedStatement select =
           connection.prepareStatement(
@@ -223,6 +237,16 @@ public final class SqlTranscript {
           Connection.TRANSACTION_READ_COMMITTED);
       expect("keywords", metadata.getSQLKeywords().contains("limit"), true);
       expect("validation", other.isValid(5), true);
+    }
+  }
+
+  /** Returns the constraint that the error names, both in its field and in its text. */
+  private static String violated(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      return "none in " + statement.executeUpdate(sql) + " rows";
+    } catch (PSQLException e) {
+      String name = e.getServerErrorMessage().getConstraint();
+      return e.getMessage().contains(" constraint \"" + name + '"') ? name : e.getMessage();
     }
   }
 

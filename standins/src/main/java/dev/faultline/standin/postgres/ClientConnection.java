@@ -155,14 +155,22 @@ final class ClientConnection {
             throw new SqlError(SqlError.NOT_SUPPORTED, "the stand-in has no message " + type);
       }
     } catch (SqlError e) {
-      session.fail();
-      sendError("ERROR", e);
-      isSkipping = true;
+      fail(e);
+    } catch (RuntimeException e) {
+      // A closed connection would look like a fault, and hide the statement.
+      e.printStackTrace();
+      fail(new SqlError(SqlError.INTERNAL_ERROR, e.toString()));
     }
     if (type == 'Q' || type == 'S') {
       isSkipping = false;
       sendReady();
     }
+  }
+
+  private void fail(SqlError error) {
+    session.fail();
+    sendError("ERROR", error);
+    isSkipping = true;
   }
 
   private void query(String script) throws SqlError {
@@ -334,6 +342,7 @@ final class ClientConnection {
     Message fields = new Message().int8('S').string(severity).int8('V').string(severity);
     fields.int8('C').string(error.state()).int8('M').string(text);
     error.hint().ifPresent(hint -> fields.int8('H').string(hint));
+    error.constraint().ifPresent(name -> fields.int8('n').string(name));
     fields.int8(0).writeTo(out, 'E');
     System.out.println(severity + " " + error.describe(currentText));
   }

@@ -1,5 +1,6 @@
 package dev.faultline.standin.postgres;
 
+import java.util.List;
 import java.util.Map;
 
 /** A statement, in the form in which a {@link Session} executes it. */
@@ -25,16 +26,18 @@ sealed interface Command {
 
   record Show(String setting) implements Command {}
 
-  /** A statement that changes the schema, in H2's dialect. */
-  record Definition(String sql, String tag) implements Command {}
+  /** A change of the schema, as statements in H2's dialect. */
+  record Definition(List<String> statements, String tag) implements Command {}
 
   /**
    * A query or a change of rows, in H2's dialect.
    *
    * @param tag what the client is told before the number of rows
    * @param waits whether it waits for locks, as it does without {@code NOWAIT}
+   * @param labels see {@link ColumnLabels#of}
    */
-  record Manipulation(String sql, String tag, boolean waits) implements Command {
+  record Manipulation(String sql, String tag, boolean waits, List<String> labels)
+      implements Command {
     boolean isWrite() {
       return !tag.equals("SELECT");
     }

@@ -13,25 +13,28 @@ final class CommandParser {
       Pattern.compile("isolation level (serializable|repeatable read|read \\w+)");
   private static final Pattern ACCESS = Pattern.compile("read (only|write)");
   private static final Pattern SETTING_QUERY =
-      Pattern.compile("select setting from pg_catalog \\. pg_settings where name = '(\\w+)'");
+      Pattern.compile(
+          "select (?:setting from pg_catalog \\. pg_settings where name =|current_setting \\()"
+              + " '(\\w+)'(?:(?: , true)? \\))?");
 
   /** These would run without an error, and do something else than in PostgreSQL. */
   private static final Pattern UNSUPPORTED =
       Pattern.compile(
-          "create (global |local )?temp(orary)? table "
+          "create (global |local )?temp(orary)? table |create materialized view "
               + "|(commit|end|rollback|abort) (work |transaction )?(and chain|prepared)");
 
   private CommandParser() {}
 
   /** Parses a statement whose parameters have these type OIDs, or 0 if unspecified. */
-  static Command parse(Tokens statement, List<Integer> parameterOids) throws SqlError {
+  static Command parse(Tokens original, List<Integer> parameterOids) throws SqlError {
+    Tokens statement = SqlTranslator.inlineWith(original);
     String verb = statement.get(0);
     // Quotes do not change a name in lower case.
     String last = statement.get(statement.size() - 1).replace("\"", "");
     if (UNSUPPORTED.matcher(statement.toString()).lookingAt()) {
       throw new SqlError(
           SqlError.NOT_SUPPORTED,
-          "the stand-in has no temporary tables, and no chained or prepared transactions");
+          "the stand-in has no temporary tables, materialized views, or chained or prepared transactions");
     }
     return switch (verb) {
       case "begin", "start" -> new Command.Begin(transactionModes(statement, ""));
@@ -43,9 +46,9 @@ final class CommandParser {
       case "set" -> set(statement.from(1));
       case "show" ->
           new Command.Show(statement.hasAt(1, "transaction") ? Settings.ISOLATION : last);
-      case "create", "alter", "drop", "truncate", "comment" ->
+      case "create", "alter", "drop", "truncate", "comment", "grant", "analyze", "vacuum" ->
           new Command.Definition(
-              SqlTranslator.definition(statement),
+              DefinitionTranslator.translate(statement),
               statement
                   .between(0, Math.min(2, statement.size()))
                   .toString()
@@ -60,14 +63,14 @@ final class CommandParser {
     };
   }
 
-  /** The driver reads settings and keywords from the catalog when Hibernate starts. */
+  /** The driver and Hibernate read settings and keywords with these queries. */
   private static Command query(Tokens statement, List<Integer> parameterOids) throws SqlError {
     Matcher setting = SETTING_QUERY.matcher(statement.toString());
     if (setting.matches()) {
       return new Command.Show(setting.group(1));
     }
     return statement.list().contains("pg_get_keywords")
-        ? new Command.Manipulation("select 'limit'", "SELECT", true)
+        ? new Command.Manipulation("select 'limit'", "SELECT", true, List.of())
         : manipulation(statement, parameterOids, "SELECT");
   }
 
@@ -76,7 +79,8 @@ final class CommandParser {
     return new Command.Manipulation(
         SqlTranslator.manipulation(statement, parameterOids),
         tag,
-        !statement.list().contains("nowait"));
+        !statement.list().contains("nowait"),
+        ColumnLabels.of(statement));
   }
 
   private static Command set(Tokens rest) {

@@ -33,7 +33,7 @@ record DataType(ScalarType scalar, boolean isArray) {
     String plain = name.replaceAll("\\([^)]*\\)| ARRAY.*", "");
     ScalarType scalar =
         switch (plain) {
-          case "DECFLOAT", "DECIMAL" -> ScalarType.NUMERIC;
+          case "DECFLOAT", "DECIMAL", "NUMERIC" -> ScalarType.NUMERIC;
           case "TIME" -> ScalarType.TIME;
           default ->
               Stream.of(ScalarType.values())
@@ -83,7 +83,7 @@ record DataType(ScalarType scalar, boolean isArray) {
     return isBinary ? scalar.toBinary(value) : scalar.toText(value).getBytes(UTF_8);
   }
 
-  private List<@Nullable Object> arrayFromText(String text) {
+  List<@Nullable Object> arrayFromText(String text) {
     List<@Nullable Object> elements = new ArrayList<>();
     for (Matcher element = ARRAY_ELEMENT.matcher(text); element.find(); ) {
       String quoted = element.group(1);

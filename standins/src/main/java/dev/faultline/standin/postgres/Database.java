@@ -33,6 +33,9 @@ final class Database {
   private static final long DEADLOCK_TIMEOUT_MILLIS = 1000;
   private static final int NOT_COUNTING = -1;
 
+  /** The start of a record that changes the schema. */
+  private static final String DEFINITION = "set schema ";
+
   /** A call of H2. */
   interface Call<T> {
     T run() throws SQLException;
@@ -66,10 +69,14 @@ final class Database {
     initialRecords = new ArrayList<>(records);
     // This session stays open, and so keeps the database in memory.
     H2Session owner = connect();
+    SqlFunctions.install(owner);
     owner.execute("set referential_integrity false");
     for (String record : records) {
       owner.execute(record);
       owner.jdbc().commit();
+      if (record.startsWith(DEFINITION)) {
+        DefaultNames.assign(owner);
+      }
     }
     owner.execute("set referential_integrity true");
     owner.internal().getDatabase().setEventListener(attemptCounter());
@@ -178,8 +185,9 @@ final class Database {
           await(session, possibleHolders(session, e), start, patience);
         }
       }
+      DefaultNames.assign(session);
       recorder.forgetSequences();
-      append("set schema \"" + session.internal().getCurrentSchemaName() + "\";\n" + sql);
+      append(DEFINITION + "\"" + session.internal().getCurrentSchemaName() + "\";\n" + sql);
     }
     sync();
   }

@@ -81,14 +81,14 @@ final class H2Session {
     }
   }
 
-  Description describe(String sql) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+  Description describe(Command.Manipulation command) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(command.sql())) {
       ParameterMetaData metadata = statement.getParameterMetaData();
       List<DataType> parameters = new ArrayList<>();
       for (int i = 1; i <= metadata.getParameterCount(); i++) {
         parameters.add(DataType.ofH2(metadata.getParameterTypeName(i)));
       }
-      return new Description(parameters, columns(statement.getMetaData()));
+      return new Description(parameters, columns(command, statement.getMetaData()));
     }
   }
 
@@ -102,7 +102,7 @@ final class H2Session {
         return Result.of(command.tag() + " " + statement.getLargeUpdateCount());
       }
       ResultSet found = statement.getResultSet();
-      List<Result.Column> columns = columns(found.getMetaData());
+      List<Result.Column> columns = columns(command, found.getMetaData());
       List<List<@Nullable Object>> rows = new ArrayList<>();
       while (found.next()) {
         List<@Nullable Object> row = new ArrayList<>();
@@ -115,13 +115,13 @@ final class H2Session {
     }
   }
 
-  private static List<Result.Column> columns(@Nullable ResultSetMetaData metadata)
-      throws SQLException {
+  private static List<Result.Column> columns(
+      Command.Manipulation command, @Nullable ResultSetMetaData metadata) throws SQLException {
     List<Result.Column> columns = new ArrayList<>();
     for (int i = 1; metadata != null && i <= metadata.getColumnCount(); i++) {
       DataType type = DataType.ofH2(metadata.getColumnTypeName(i));
       columns.add(new Result.Column(metadata.getColumnLabel(i), type));
     }
-    return columns;
+    return ColumnLabels.apply(command.labels(), columns);
   }
 }

@@ -8,7 +8,6 @@ import java.util.StringJoiner;
 import org.h2.schema.Schema;
 import org.h2.schema.Sequence;
 import org.h2.table.Column;
-import org.h2.table.Table;
 import org.h2.util.HasSQL;
 
 /**
@@ -18,7 +17,7 @@ import org.h2.util.HasSQL;
 final class RedoRecorder {
   private static final int FLAGS = HasSQL.DEFAULT_SQL_FLAGS;
 
-  /** The next value of each sequence in the log, by the start of the statement that sets it. */
+  /** The next value of each sequence in the log, by its name. */
   private final Map<String, Long> loggedSequences = new HashMap<>();
 
   /** Returns the script for the open transaction, which is empty if nothing has changed. */
@@ -34,7 +33,7 @@ final class RedoRecorder {
     }
     rows.stream().filter(row -> !row.after().isEmpty()).forEach(row -> script.append(insert(row)));
     for (Schema schema : session.internal().getDatabase().getAllSchemasNoMeta()) {
-      appendSequences(schema, script);
+      schema.getAllSequences().forEach(sequence -> appendRestart(sequence, script));
     }
     return script.toString();
   }
@@ -57,27 +56,11 @@ final class RedoRecorder {
     return "insert into " + target + " overriding system value values (" + values + ");\n";
   }
 
-  private void appendSequences(Schema schema, StringBuilder script) {
-    for (Sequence sequence : schema.getAllSequences()) {
-      if (!sequence.getBelongsToTable()) {
-        appendRestart("alter sequence " + sequence.getSQL(FLAGS), sequence, script);
-      }
-    }
-    // The sequence of an identity column has a random name.
-    for (Table table : schema.getAllTablesAndViews(null)) {
-      for (Column column : table.getColumns()) {
-        if (column.getSequence() != null && !table.isTemporary()) {
-          String alter = "alter table " + table.getSQL(FLAGS) + " alter " + column.getSQL(FLAGS);
-          appendRestart(alter, column.getSequence(), script);
-        }
-      }
-    }
-  }
-
-  private void appendRestart(String alter, Sequence sequence, StringBuilder script) {
-    Long logged = loggedSequences.put(alter, sequence.getBaseValue());
+  private void appendRestart(Sequence sequence, StringBuilder script) {
+    String name = sequence.getSQL(FLAGS);
+    Long logged = loggedSequences.put(name, sequence.getBaseValue());
     if (logged == null || logged != sequence.getBaseValue()) {
-      script.append(alter + " restart with " + sequence.getBaseValue() + ";\n");
+      script.append("alter sequence " + name + " restart with " + sequence.getBaseValue() + ";\n");
     }
   }
 }

@@ -29,7 +29,8 @@ enum ScalarType {
   TIME(1083, 1183, "TIME(6)", LocalTime.class),
   TIMESTAMP(1114, 1115, "TIMESTAMP", LocalDateTime.class),
   TIMESTAMPTZ(1184, 1185, "TIMESTAMP WITH TIME ZONE", OffsetDateTime.class),
-  NUMERIC(1700, 1231, "NUMERIC", BigDecimal.class),
+  /** Without a precision, H2 would compute 100,000 digits of a quotient. */
+  NUMERIC(1700, 1231, "DECFLOAT(100)", BigDecimal.class),
   UUID(2950, 2951, "UUID", java.util.UUID.class),
   /** Of a parameter whose type neither the client nor H2 knows. */
   UNKNOWN(705, -1, "CHARACTER VARYING", String.class);
@@ -89,6 +90,8 @@ enum ScalarType {
       case Boolean isTrue -> isTrue ? "t" : "f";
       case byte[] bytes -> "\\x" + HexFormat.of().formatHex(bytes);
       case BigDecimal number -> number.toPlainString();
+      case Double number -> number.toString().replaceFirst("\\.0$", "");
+      case Float number -> number.toString().replaceFirst("\\.0$", "");
       case LocalTime time -> DateTimeFormatter.ISO_LOCAL_TIME.format(time);
       case LocalDateTime time -> time.toLocalDate() + " " + toText(time.toLocalTime());
       case OffsetDateTime time -> toText(inUtc(time)) + "+00";

@@ -50,7 +50,7 @@ final class Session implements AutoCloseable {
     return switch (command) {
       case Command.Manipulation statement -> {
         selectSchema();
-        yield database.call(() -> h2.describe(statement.sql()));
+        yield database.call(() -> h2.describe(statement));
       }
       case Command.Show show -> new H2Session.Description(List.of(), show(show).columns());
       default -> new H2Session.Description(List.of(), List.of());
@@ -98,7 +98,9 @@ final class Session implements AutoCloseable {
         requireWritable();
         selectSchema();
         database.commit(h2);
-        database.define(h2, definition.sql(), this::remainingMillis);
+        for (String sql : definition.statements()) {
+          database.define(h2, sql, this::remainingMillis);
+        }
         yield Result.of(definition.tag());
       }
       case Command.Manipulation statement -> manipulate(statement, parameters);

@@ -46,6 +46,10 @@ final class Settings {
     if (name.endsWith(ISOLATION) || name.endsWith(READ_ONLY)) {
       actual = actual.toLowerCase(Locale.ROOT);
     }
+    if (name.endsWith("_timeout") && actual.matches("[1-9]\\d*")) {
+      // Hibernate reads the value back, and expects a unit.
+      actual += "ms";
+    }
     if (hasEffect && !isValid(name, actual)) {
       throw new SqlError("22023", "invalid value for parameter \"" + name + "\": " + value);
     }

@@ -1,9 +1,13 @@
 package dev.faultline.standin.postgres;
 
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.h2.api.ErrorCode;
 import org.h2.jdbc.JdbcException;
+import org.jspecify.annotations.Nullable;
 
 /** An error with one of PostgreSQL's SQLSTATEs. */
 final class SqlError extends Exception {
@@ -12,11 +16,26 @@ final class SqlError extends Exception {
   static final String INVALID_SAVEPOINT = "3B001";
   static final String INTERNAL_ERROR = "XX000";
 
+  /** H2's messages begin their first quotation with the constraint's name. */
+  private static final Pattern CONSTRAINT = Pattern.compile("\"(?:[^\\s.:]+\\.)?([^\\s:]+)");
+
+  private static final Map<String, String> VIOLATIONS =
+      Map.of(
+          "23503", "a change violates foreign key constraint",
+          "23505", "duplicate key value violates unique constraint",
+          "23514", "new row violates check constraint");
+
   private final String state;
+  private final @Nullable String constraint;
 
   SqlError(String state, String message) {
+    this(state, message, null);
+  }
+
+  private SqlError(String state, String message, @Nullable String constraint) {
     super(message, null, false, false);
     this.state = state;
+    this.constraint = constraint;
   }
 
   /** Converts an error of H2. */
@@ -50,6 +69,12 @@ final class SqlError extends Exception {
           default -> e.getSQLState().matches("2[23].*") ? e.getSQLState() : INTERNAL_ERROR;
         };
     String message = e instanceof JdbcException own ? own.getOriginalMessage() : e.getMessage();
+    Matcher name = CONSTRAINT.matcher(String.valueOf(message));
+    if (VIOLATIONS.containsKey(state) && name.find()) {
+      // Hibernate and many services look for the name in these words.
+      String text = VIOLATIONS.get(state) + " \"" + name.group(1) + "\": " + message;
+      return new SqlError(state, text, name.group(1));
+    }
     return state.equals("40001")
         ? new SqlError(state, "could not serialize access due to concurrent update")
         : new SqlError(state, String.valueOf(message));
@@ -57,6 +82,11 @@ final class SqlError extends Exception {
 
   String state() {
     return state;
+  }
+
+  /** Returns the name of the constraint that was violated. */
+  Optional<String> constraint() {
+    return Optional.ofNullable(constraint);
   }
 
   /**

@@ -4,15 +4,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Rewrites what is common in PostgreSQL's dialect and missing in H2's compatibility mode. */
+/** Rewrites the clauses of queries and changes of rows that H2's compatibility mode lacks. */
 final class SqlTranslator {
-  private static final Pattern INTERVAL =
-      Pattern.compile("'\\s*(-?[\\d.]+)\\s*(millisecond|second|minute|hour|day|month|year)s?\\s*'");
-  private static final Pattern PARAMETER = Pattern.compile("\\$\\d{1,5}");
   private static final List<List<String>> LOCK_STRENGTHS =
       List.of(
           List.of("update"),
@@ -20,25 +16,62 @@ final class SqlTranslator {
           List.of("share"),
           List.of("key", "share"));
 
+  private static final Pattern AFTER_TABLE =
+      Pattern.compile(
+          "[,)]?|where|on|using|join|inner|left|right|cross|group|order|limit|for|union|returning");
+
   private SqlTranslator() {}
 
-  static String definition(Tokens statement) throws SqlError {
-    Tokens tokens = expressions(statement, List.of());
-    // A partial index that is not unique affects only speed.
-    boolean isPlainIndex = tokens.hasAt(0, "create", "index");
-    return tokens.between(0, isPlainIndex ? tokens.find(0, "where") : tokens.size()).toString();
-  }
-
   static String manipulation(Tokens statement, List<Integer> parameterOids) throws SqlError {
-    Tokens tokens = expressions(lockingClauses(statement), parameterOids);
+    Tokens tokens = ExpressionTranslator.translate(lockingClauses(statement), parameterOids);
     int returning = tokens.find(0, "returning");
     Tokens change = tokens.between(0, returning);
-    String sql = change.hasAt(0, "insert") ? insert(change) : change.toString();
+    String sql =
+        switch (change.get(0)) {
+          case "insert" -> insert(change);
+          case "delete" -> delete(change);
+          default -> change.toString();
+        };
     if (!tokens.hasAt(returning, "returning")) {
       return change.size() == tokens.size() ? sql : tokens.toString();
     }
     String rows = (change.hasAt(0, "delete") ? "old" : "final") + " table (" + sql + ")";
     return "select " + tokens.from(returning + 1) + " from " + rows + " " + targetAlias(change);
+  }
+
+  /**
+   * H2 allows {@code WITH} only before a query. Before a change of rows, this puts each of its
+   * queries where it is used. Other statements stay as they are.
+   */
+  static Tokens inlineWith(Tokens statement) {
+    Tokens rest = statement;
+    while (rest.get(0).matches("with|,") && rest.hasAt(2, "as")) {
+      int start = rest.find(0, "(");
+      int end = Math.min(rest.closing(start) + 1, rest.size());
+      if (!rest.hasAt(start + 1, "select")) {
+        return statement;
+      }
+      rest = inline(rest.get(1), rest.between(start, end), rest.from(end));
+    }
+    return rest.get(0).matches("insert|update|delete") ? rest : statement;
+  }
+
+  private static Tokens inline(String name, Tokens query, Tokens statement) {
+    Tokens result = statement;
+    for (int i = statement.size() - 1; i > 0; i--) {
+      if (statement.hasAt(i, name) && statement.get(i - 1).matches("from|join|using")) {
+        boolean hasAlias = !AFTER_TABLE.matcher(statement.get(i + 1)).matches();
+        result = result.replace(i, hasAlias ? i + 1 : i, query.list());
+      }
+    }
+    return result;
+  }
+
+  private static String delete(Tokens delete) {
+    int using = delete.find(0, "using");
+    return using == delete.size()
+        ? delete.toString()
+        : delete.between(0, using) + " where exists (select 1 from " + delete.from(using + 1) + ")";
   }
 
   /**
@@ -111,78 +144,5 @@ final class SqlTranslator {
       }
     }
     return edited;
-  }
-
-  private static Tokens expressions(Tokens statement, List<Integer> parameterOids) throws SqlError {
-    List<String> out = new ArrayList<>();
-    for (int i = 0; i < statement.size(); i++) {
-      String token = statement.get(i);
-      if (PARAMETER.matcher(token).matches()) {
-        out.add(parameter(Integer.parseInt(token.substring(1)), parameterOids));
-      } else if (isArrayLiteral(statement, i)) {
-        throw new SqlError(
-            SqlError.NOT_SUPPORTED, "in the stand-in, " + token + " must be written as ARRAY[...]");
-      } else if (statement.hasAt(i, "now", "(", ")")) {
-        out.add("current_timestamp");
-        i += 2;
-      } else if (isSequenceName(statement, i)) {
-        out.add(token.toLowerCase(Locale.ROOT));
-      } else if (token.equals("interval") && INTERVAL.matcher(statement.get(i + 1)).matches()) {
-        out.add(interval(statement.get(++i)));
-      } else if (statement.hasAt(i + 1, "::", "interval") && INTERVAL.matcher(token).matches()) {
-        out.add(interval(token));
-        i += 2;
-      } else if (statement.hasAt(i, "timestamptz", "(")) {
-        out.add("timestamp(" + statement.get(i + 2) + ") with time zone");
-        i += 3;
-      } else if (token.equals("timestamptz")) {
-        out.add("timestamp with time zone");
-      } else if (statement.hasAt(i, "[", "]") && !statement.hasAt(i - 1, "array")) {
-        out.add("array");
-        i++;
-      } else if (token.equals("jsonb") || (token.equals("json") && isType(statement, i))) {
-        // H2 would convert a text to a JSON string instead of parsing it.
-        out.add("varchar");
-      } else {
-        out.add(token);
-      }
-    }
-    return new Tokens(out);
-  }
-
-  /** H2 would take the whole text for the array's only element. */
-  private static boolean isArrayLiteral(Tokens statement, int index) {
-    boolean isCompared =
-        statement.hasAt(index - 2, "any", "(") || statement.hasAt(index - 2, "all", "(");
-    boolean isCast = statement.hasAt(index + 1, "::") && statement.hasAt(index + 3, "[", "]");
-    return statement.get(index).startsWith("'{") && (isCompared || isCast);
-  }
-
-  /** A name in a literal is folded to lower case too, unless it has double quotes. */
-  private static boolean isSequenceName(Tokens statement, int index) {
-    return (statement.hasAt(index - 2, "nextval") || statement.hasAt(index - 2, "currval"))
-        && !statement.get(index).contains("\"");
-  }
-
-  private static boolean isType(Tokens statement, int index) {
-    String before = statement.get(index - 1);
-    boolean isDefinition = statement.get(0).matches("create|alter");
-    return before.equals("::")
-        || statement.hasAt(index - 1, "as", statement.get(index), ")")
-        || (isDefinition && !before.matches("[(,]|add|column"));
-  }
-
-  /** H2 determines the types of results before it has the values of parameters. */
-  private static String parameter(int number, List<Integer> oids) {
-    return DataType.ofOid(number >= 1 && number <= oids.size() ? oids.get(number - 1) : 0)
-        .filter(type -> type.scalar() != ScalarType.UNKNOWN)
-        .map(type -> "cast(?" + number + " as " + type.h2Name() + ")")
-        .orElse("?" + number);
-  }
-
-  private static String interval(String literal) {
-    Matcher parts = INTERVAL.matcher(literal);
-    return parts.replaceFirst(
-        literal.contains("millisecond") ? "(interval '0.001' second * $1)" : "interval '$1' $2");
   }
 }

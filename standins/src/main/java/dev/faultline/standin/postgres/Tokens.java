@@ -14,7 +14,7 @@ record Tokens(List<String> list) {
               + "|[xX]?'(?:[^']++|'')*+'|\"(?:[^\"]++|\"\")*+\"|\\$\\$.*?\\$\\$"
               + "|(?<word>[\\p{L}_][\\p{L}\\d_$]*+)"
               + "|\\$\\d++|(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][+-]?\\d++)?"
-              + "|::|[<>!]=|<>|\\|\\||!?~\\*?|->>?|.",
+              + "|::|[<>!]=|<>|\\|\\||!?~\\*?|->>?|=>|.",
           Pattern.DOTALL);
 
   /** Returns the statements of a script, without comments and empty statements. */
@@ -72,7 +72,7 @@ record Tokens(List<String> list) {
       if (depth == 0 && (hasAt(i, words) || hasAt(i, ")"))) {
         return i;
       }
-      depth += hasAt(i, "(") ? 1 : hasAt(i, ")") ? -1 : 0;
+      depth += nesting(i);
     }
     return size();
   }
@@ -80,6 +80,40 @@ record Tokens(List<String> list) {
   /** Returns the index of the parenthesis that closes the one at an index. */
   int closing(int opening) {
     return find(opening + 1, ")");
+  }
+
+  /** Returns the index of the last parenthesis before an index that is still open there, or -1. */
+  int opening(int index) {
+    int start = index - 1;
+    for (int depth = 0; start >= 0 && (depth > 0 || !hasAt(start, "(")); start--) {
+      depth -= nesting(start);
+    }
+    return start;
+  }
+
+  /** Returns the parts between the commas that stand outside of parentheses. */
+  List<Tokens> items() {
+    List<Tokens> items = new ArrayList<>();
+    for (int start = 0; start < size(); start = find(start, ",") + 1) {
+      items.add(between(start, find(start, ",")));
+    }
+    return items;
+  }
+
+  /** Returns a copy that has other tokens in place of a range. */
+  Tokens replace(int from, int to, List<String> others) {
+    List<String> copy = new ArrayList<>(between(0, from).list());
+    copy.addAll(others);
+    copy.addAll(from(to).list());
+    return new Tokens(copy);
+  }
+
+  private int nesting(int index) {
+    return switch (get(index)) {
+      case "(", "[" -> 1;
+      case ")", "]" -> -1;
+      default -> 0;
+    };
   }
 
   @Override
