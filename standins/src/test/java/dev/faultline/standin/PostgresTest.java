@@ -58,7 +58,21 @@ class PostgresTest {
 
     assertThat(Scenarios.run(scenario).violations().getFirst().message())
         .contains("/a.sql: 42P01: Table \"pg_locks\" not found")
-        .contains("in: select * from pg_locks HINT: PostgreSQL may accept this");
+        .contains("in: select * from pg_locks HINT: The real server may accept this");
+  }
+
+  @Test
+  void aFailureCitesTheStatementsThatTheStandInRefused() {
+    Scenario scenario = StandInRuns.of(Postgres.class, finalCheck(NeedsAdvisoryLocks.class));
+
+    RunResult result = Scenarios.run(scenario);
+
+    assertThat(result.violations()).hasSize(1);
+    assertThat(result.diagnosis().lines())
+        .satisfiesExactly(
+            heading -> assertThat(heading).startsWith("the stand-in on n1 refused a request at "),
+            statement -> assertThat(statement).isEqualTo("  select pg_advisory_lock(1)"),
+            error -> assertThat(error).startsWith("  42883: Function"));
   }
 
   private static Scenario underFaults(int seed) {
@@ -87,6 +101,22 @@ class PostgresTest {
     public void check(List<HistoryEntry<Object, Object>> history) throws Exception {
       List<String> differences = SqlTranscript.compare(URL, false);
       assert differences.isEmpty() : differences;
+    }
+  }
+
+  public record NeedsAdvisoryLocks(List<String> servers) implements FinalCheck<Object, Object> {
+    @Override
+    public void check(List<HistoryEntry<Object, Object>> history) throws SQLException {
+      try (Connection connection = DriverManager.getConnection(URL)) {
+        for (String value : List.of("1 / 0", "pg_advisory_lock(1)", "pg_advisory_lock(2)")) {
+          try {
+            query(connection, "select " + value);
+          } catch (SQLException e) {
+            System.out.println("ERROR " + e);
+          }
+        }
+      }
+      throw new AssertionError("the job never ran");
     }
   }
 

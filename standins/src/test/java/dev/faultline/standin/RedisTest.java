@@ -1,9 +1,11 @@
 package dev.faultline.standin;
 
 import static dev.faultline.standin.StandInRuns.finalCheck;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.program.FinalCheck;
 import dev.faultline.program.HistoryEntry;
+import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.SetArgs;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Transaction;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.SetParams;
 
 @Tag("system")
@@ -21,13 +24,19 @@ class RedisTest {
 
   @Test
   void servesJedisWithExpiryInSimulatedTime() {
-    Scenarios.runPassing(StandInRuns.of(Redis.class, finalCheck(WithJedis.class)));
+    RunResult result =
+        Scenarios.runPassing(StandInRuns.of(Redis.class, finalCheck(WithJedis.class)));
+
+    assertThat(result.diagnosis()).containsOnlyOnce("refused a request").contains("BITCOUNT");
   }
 
   @Test
   @Tag("nightly")
   void servesLettuce() {
-    Scenarios.runPassing(StandInRuns.of(Redis.class, finalCheck(WithLettuce.class)));
+    RunResult result =
+        Scenarios.runPassing(StandInRuns.of(Redis.class, finalCheck(WithLettuce.class)));
+
+    assertThat(result.diagnosis()).isEmpty();
   }
 
   public record WithJedis(List<String> servers) implements FinalCheck<Object, Object> {
@@ -52,6 +61,12 @@ class RedisTest {
         Transaction stale = a.multi();
         stale.incr("n");
         assert stale.exec() == null;
+
+        try {
+          throw new AssertionError("counted " + a.bitcount("n"));
+        } catch (JedisDataException e) {
+          assert e.getMessage().contains("Unsupported operation") : e;
+        }
 
         abandonAPop();
         var popped = CompletableFuture.supplyAsync(() -> a.blpop(5, "queue"));

@@ -29,6 +29,7 @@ final class ProgramDiagnostics implements RunDiagnostics {
 
   private final Map<NodeId, Subject> nodes = new TreeMap<>();
   private final LoggedExceptions exceptions = new LoggedExceptions();
+  private final StandInRefusals refusals = new StandInRefusals();
   private String failedStart = "";
 
   static ProgramDiagnostics of(Context<?> context) {
@@ -45,7 +46,9 @@ final class ProgramDiagnostics implements RunDiagnostics {
   }
 
   void logged(Context<?> context, String line) {
-    exceptions.add(context.self(), RunScopedState.virtualNanos(context), line);
+    long time = RunScopedState.virtualNanos(context);
+    exceptions.add(context.self(), time, line);
+    refusals.add(context.self(), time, line);
   }
 
   /** Notes that a node has failed, with the last lines of the init step that it ran, if any. */
@@ -59,9 +62,10 @@ final class ProgramDiagnostics implements RunDiagnostics {
     }
   }
 
+  /** This is asked of each run that has not stalled, so every summary cites the refusals. */
   @Override
   public String failedStart() {
-    return failedStart;
+    return refusals.describe() + failedStart;
   }
 
   @Override
@@ -85,8 +89,9 @@ final class ProgramDiagnostics implements RunDiagnostics {
 
   @Override
   public String unusualExceptions(Optional<RunDiagnostics> healthy) {
-    return exceptions.describe(
-        healthy.map(run -> ((ProgramDiagnostics) run).exceptions.kinds()).orElse(Set.of()));
+    return refusals.describe()
+        + exceptions.describe(
+            healthy.map(run -> ((ProgramDiagnostics) run).exceptions.kinds()).orElse(Set.of()));
   }
 
   /** Long stacks come first, because a thread that waits for work is near its entry point. */

@@ -1,5 +1,6 @@
 package dev.faultline.standin.postgres;
 
+import dev.faultline.standin.support.Refusal;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -341,7 +342,9 @@ final class ClientConnection {
     String text = String.valueOf(error.getMessage());
     Message fields = new Message().int8('S').string(severity).int8('V').string(severity);
     fields.int8('C').string(error.state()).int8('M').string(text);
-    error.hint().ifPresent(hint -> fields.int8('H').string(hint));
+    if (error.mayBeRefusal()) {
+      fields.int8('H').string(Refusal.HINT);
+    }
     error.constraint().ifPresent(name -> fields.int8('n').string(name));
     fields.int8(0).writeTo(out, 'E');
     System.out.println(severity + " " + error.describe(currentText));

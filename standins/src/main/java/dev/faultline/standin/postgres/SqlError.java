@@ -1,5 +1,6 @@
 package dev.faultline.standin.postgres;
 
+import dev.faultline.standin.support.Refusal;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
@@ -90,19 +91,18 @@ final class SqlError extends Exception {
   }
 
   /**
-   * Returns a hint if PostgreSQL itself might have accepted the statement. It has more tables,
+   * Returns whether PostgreSQL itself might have accepted the statement. It has more tables,
    * columns and formats of literals than H2, so that applies to those errors too.
    */
-  Optional<String> hint() {
-    return state.matches("0A000|22007|22P02|3B001|42...|XX000")
-        ? Optional.of(
-            "PostgreSQL may accept this: Faultline's stand-in supports only a part of its dialect.")
-        : Optional.empty();
+  boolean mayBeRefusal() {
+    return state.matches("0A000|22007|22P02|3B001|42...|XX000");
   }
 
   /** Describes the error and the statement that caused it, in one line. */
   String describe(String statement) {
-    String hint = hint().map(text -> " HINT: " + text).orElse("");
-    return (state + ": " + getMessage() + " in: " + statement + hint).replaceAll("\\s+", " ");
+    String error = state + ": " + getMessage();
+    return mayBeRefusal()
+        ? Refusal.describe(error, statement)
+        : (error + " in: " + statement).replaceAll("\\s+", " ");
   }
 }
