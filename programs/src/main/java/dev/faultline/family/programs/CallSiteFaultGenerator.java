@@ -30,15 +30,20 @@ record CallSiteFaultGenerator(Duration delivery, Duration gap) {
   private static final int MAX_STALLS = 25;
 
   /** Where a fault waits: at a site, on one server or on any. */
-  record Place(Site site, Optional<NodeId> server) {}
+  record Location(Site site, Optional<NodeId> server) {}
 
   /**
    * Draws up to {@code times} crashes or kills. A power loss also loses the data in transit, so for
    * an acknowledgement to arrive, the process is halted for a moment before.
    */
   Fault restarts(
-      String id, Place place, Effect effect, int times, FaultPeriod period, SeededRandom random) {
-    boolean isSend = place.site().call().call() == Call.SEND;
+      String id,
+      Location location,
+      Effect effect,
+      int times,
+      FaultPeriod period,
+      SeededRandom random) {
+    boolean isSend = location.site().call().call() == Call.SEND;
     Point when = random.at("after").chance(isSend ? 0.65 : 0.5) ? Point.AFTER : Point.BEFORE;
     boolean delivers =
         effect instanceof Effect.Crash && random.at("delivers").chance(isSend ? 0.9 : 0.6);
@@ -47,11 +52,11 @@ record CallSiteFaultGenerator(Duration delivery, Duration gap) {
         random.at("brief").chance(0.65)
             ? period.shareOf(millis(random.at("for").logUniform(5, 500)), 0.3 / times)
             : random.at("for").logUniform(0.1, 0.5) / times;
-    double from = start(place, random) * (1 - down * times);
+    double from = start(location, random) * (1 - down * times);
     return rule(
         id,
-        trigger(place, when, delivers ? delivery : Duration.ZERO),
-        chance(place, random),
+        trigger(location, when, delivers ? delivery : Duration.ZERO),
+        chance(location, random),
         period.part(from, 1 - from - down),
         period.share(down),
         period.share((1 - from) / times - down),
@@ -61,18 +66,18 @@ record CallSiteFaultGenerator(Duration delivery, Duration gap) {
   /** Draws one fault that lasts for a share of the period. */
   Fault once(
       String id,
-      Place place,
+      Location location,
       Effect effect,
       double length,
       FaultPeriod period,
       SeededRandom random) {
     boolean isDiskError = effect instanceof Effect.FailSyncs || effect instanceof Effect.FullDisk;
     Point when = !isDiskError && random.at("after").chance(0.4) ? Point.AFTER : Point.BEFORE;
-    double from = start(place, random) * (1 - length);
+    double from = start(location, random) * (1 - length);
     return rule(
         id,
-        trigger(place, when, Duration.ZERO),
-        chance(place, random),
+        trigger(location, when, Duration.ZERO),
+        chance(location, random),
         period.part(from, 1 - from - length),
         period.share(length),
         period.length(),
@@ -80,9 +85,11 @@ record CallSiteFaultGenerator(Duration delivery, Duration gap) {
   }
 
   /** Returns a fault at the first call within a period, so that its time is roughly known. */
-  Fault atFirstCall(String id, Place place, Effect effect, FaultPeriod begins, Duration lasts) {
+  Fault atFirstCall(
+      String id, Location location, Effect effect, FaultPeriod begins, Duration lasts) {
     Duration after = effect instanceof Effect.Crash ? delivery : Duration.ZERO;
-    return rule(id, trigger(place, Point.BEFORE, after), 1, begins, lasts, begins.length(), effect);
+    return rule(
+        id, trigger(location, Point.BEFORE, after), 1, begins, lasts, begins.length(), effect);
   }
 
   /** Draws stalls that other requests can overtake, and some that outlast timeouts. */
@@ -97,7 +104,7 @@ record CallSiteFaultGenerator(Duration delivery, Duration gap) {
     return rule(
         id,
         trigger(
-            new Place(site, Optional.empty()),
+            new Location(site, Optional.empty()),
             random.at("after").chance(0.5) ? Point.AFTER : Point.BEFORE,
             Duration.ZERO),
         site.isFrequent() ? 0.5 : 0.8,
@@ -108,28 +115,30 @@ record CallSiteFaultGenerator(Duration delivery, Duration gap) {
   }
 
   /** A rule waits for a rare call from early on, or it might never come. */
-  private static double start(Place place, SeededRandom random) {
-    if (place.site().isFrequent()) {
+  private static double start(Location location, SeededRandom random) {
+    if (location.site().isFrequent()) {
       return 0.8 * random.at("from").uniform();
     }
-    return place.site().isRecovery() || random.at("atOnce").chance(0.6)
+    return location.site().isRecovery() || random.at("atOnce").chance(0.6)
         ? 0
         : 0.5 * random.at("from").uniform();
   }
 
   /** Lets some calls pass, so that a loop is not always hit in its first iteration. */
-  private static double chance(Place place, SeededRandom random) {
+  private static double chance(Location location, SeededRandom random) {
     return random
         .at("chance")
-        .pick(place.site().isFrequent() ? List.of(0.2, 0.5) : List.of(0.5, 1.0, 1.0));
+        .pick(location.site().isFrequent() ? List.of(0.2, 0.5) : List.of(0.5, 1.0, 1.0));
   }
 
   /** Only some switch points have a point after them, so the profile's own point is kept. */
-  private static FaultRule.Trigger trigger(Place place, Point when, Duration after) {
+  private static FaultRule.Trigger trigger(Location location, Point when, Duration after) {
     CallSite call =
-        place.site().isSwitchPoint() ? place.site().call() : place.site().call().with(when);
+        location.site().isSwitchPoint()
+            ? location.site().call()
+            : location.site().call().with(when);
     return new FaultRule.FactReported(
-        new CallTrigger(call, Duration.ZERO).name(), place.server(), DurationRange.of(after));
+        new CallTrigger(call, Duration.ZERO).name(), location.server(), DurationRange.of(after));
   }
 
   private static Fault rule(

@@ -107,19 +107,18 @@ record ProgramScenarioGenerator(
     SeededRandom own = random.at("followUp");
     Optional<Site> site =
         sites.next(reached.rareSites()).filter(any -> own.at("atSite").chance(0.6));
-    return site.flatMap(Site::reach)
+    return site.flatMap(Site::hits)
         .or(() -> reached.rareFeature(own.at("feature")))
-        .filter(reach -> reach.scenario().faults().size() <= MAX_FAULTS)
-        .map(reach ->
-            reach
-                .scenario()
+        .filter(hits -> hits.scenario().faults().size() <= MAX_FAULTS)
+        .map(hits ->
+            hits.scenario()
                 .edited(draft -> {
                   ProgramEpisodeGenerator episodes = episodes(draft, sites);
                   draft.seed = seed;
                   draft.faults =
                       site.isPresent()
-                          ? episodes.aimAt(site.get(), own)
-                          : episodes.follow(reach.time(), own);
+                          ? episodes.drawAt(site.get(), own)
+                          : episodes.drawAfter(hits.time(), own);
                 }));
   }
 
@@ -301,7 +300,8 @@ record ProgramScenarioGenerator(
         new CallSiteFaultGenerator(
             Duration.ofMillis(deliveryMillis), Duration.ofMillis((long) (1_000 / perSecond) + 1));
     EpisodeScheduler times = times(draft, general.parameters().scene());
-    return new ProgramEpisodeGenerator(general, atSites, sites, times, kinds, draft.faults);
+    return new ProgramEpisodeGenerator(
+        new FaultPlan(general, atSites, sites, times, kinds, new ArrayList<>(draft.faults)));
   }
 
   private EpisodeScheduler times(ScenarioDraft draft, Scene scene) {

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param sites the call sites, by their description
  * @param features the basic blocks, facts and coverage goals, by their ids or names
  */
-record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Reach> features) {
+record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Hits> features) {
   static final ReachedCode NONE = new ReachedCode(0, new TreeMap<>(), Map.of());
 
   /** A call within this time after the start of its process counts as recovery. */
@@ -39,10 +39,10 @@ record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Reach> f
   private static final int VISITS_IF_FREQUENT = 7;
 
   /** The number of runs that have reached something, and the last of them. */
-  record Reach(int runs, Scenario scenario, Duration time) {
+  record Hits(int runs, Scenario scenario, Duration time) {
 
-    private Reach followedBy(Reach later) {
-      return new Reach(runs + later.runs, later.scenario, later.time);
+    private Hits mergedWith(Hits later) {
+      return new Hits(runs + later.runs, later.scenario, later.time);
     }
   }
 
@@ -54,7 +54,7 @@ record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Reach> f
    * @param recovery positive if in most of them mainly servers that had just started reached it
    */
   record Site(
-      CallSite call, List<NodeId> servers, int frequency, int recovery, Optional<Reach> reach) {
+      CallSite call, List<NodeId> servers, int frequency, int recovery, Optional<Hits> hits) {
 
     /**
      * Returns the site that stands for all calls of a kind, for a seed that has learned nothing.
@@ -80,11 +80,11 @@ record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Reach> f
      * Returns whether one run first reached this site just after the other, as if in one procedure.
      */
     boolean follows(Site other) {
-      if (reach.isEmpty() || other.reach.isEmpty()) {
+      if (hits.isEmpty() || other.hits.isEmpty()) {
         return false;
       }
-      long lag = reach.get().time().minus(other.reach.get().time()).toNanos();
-      return reach.get().scenario().seed() == other.reach.get().scenario().seed()
+      long lag = hits.get().time().minus(other.hits.get().time()).toNanos();
+      return hits.get().scenario().seed() == other.hits.get().scenario().seed()
           && lag >= 0
           && lag < PROCEDURE_NANOS;
     }
@@ -93,13 +93,13 @@ record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Reach> f
       return call.call() == CallSite.Call.SWITCH_POINT;
     }
 
-    private Site followedBy(Site later) {
+    private Site mergedWith(Site later) {
       return new Site(
           call,
           Stream.concat(servers.stream(), later.servers.stream()).distinct().sorted().toList(),
           frequency + later.frequency,
           recovery + later.recovery,
-          reach.flatMap(earlier -> later.reach.map(earlier::followedBy)));
+          hits.flatMap(earlier -> later.hits.map(earlier::mergedWith)));
     }
   }
 
@@ -114,22 +114,22 @@ record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Reach> f
         .collect(Collectors.groupingBy(Visit::site, LinkedHashMap::new, Collectors.toList()))
         .forEach((call, visits) ->
             site(run, visits, from)
-                .ifPresent(site -> moreSites.merge(call.inWords(), site, Site::followedBy)));
-    Map<Object, Reach> moreFeatures = new LinkedHashMap<>(features);
+                .ifPresent(site -> moreSites.merge(call.inWords(), site, Site::mergedWith)));
+    Map<Object, Hits> moreFeatures = new LinkedHashMap<>(features);
     run.census()
         .code()
         .blocks()
-        .forEach((block, time) -> moreFeatures.merge(block, reach(run, time), Reach::followedBy));
+        .forEach((block, time) -> moreFeatures.merge(block, hits(run, time), Hits::mergedWith));
     Stream.concat(
             run.census().facts().keySet().stream(),
             run.census().signs().stream().filter(Census.Sign::happened).map(Census.Sign::name))
         .distinct()
-        .forEach(name -> moreFeatures.merge(name, reach(run, 0), Reach::followedBy));
+        .forEach(name -> moreFeatures.merge(name, hits(run, 0), Hits::mergedWith));
     return new ReachedCode(runs + 1, moreSites, moreFeatures);
   }
 
-  private static Reach reach(SeedRun run, long nanos) {
-    return new Reach(1, run.scenario(), Duration.ofNanos(nanos));
+  private static Hits hits(SeedRun run, long nanos) {
+    return new Hits(1, run.scenario(), Duration.ofNanos(nanos));
   }
 
   /** Returns what one run shows of a site; empty if only the first start has reached it. */
@@ -152,7 +152,7 @@ record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Reach> f
                 visits.stream().map(Visit::node).distinct().sorted().toList(),
                 vote(isFrequent),
                 vote(4 * inRecovery >= 3L * byIncarnation.size()),
-                Optional.of(reach(run, first.time()))));
+                Optional.of(hits(run, first.time()))));
   }
 
   private static int vote(boolean isFor) {
@@ -174,30 +174,32 @@ record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Reach> f
     }
   }
 
-  /** Returns whether most runs do not get there, so that it needs faults like those of a reach. */
-  boolean isRare(Reach reach) {
-    return 2 * reach.runs() <= runs;
+  /**
+   * Returns whether most runs do not get there, so that it needs faults like those of its last hit.
+   */
+  boolean isRare(Hits hits) {
+    return 2 * hits.runs() <= runs;
   }
 
   List<Site> rareSites() {
     return sites.values().stream()
-        .filter(site -> site.reach().filter(this::isRare).isPresent())
+        .filter(site -> site.hits().filter(this::isRare).isPresent())
         .toList();
   }
 
   /** Picks a moment at which a run reached rare code, and prefers the rarest. */
-  Optional<Reach> rareFeature(SeededRandom random) {
+  Optional<Hits> rareFeature(SeededRandom random) {
     // The blocks of one branch begin together, and count once.
-    SortedMap<Reach, Integer> moments =
+    SortedMap<Hits, Integer> moments =
         new TreeMap<>(
-            Comparator.comparingLong((Reach reach) -> reach.scenario().seed())
-                .thenComparingLong(reach -> reach.time().toMillis() / 100));
+            Comparator.comparingLong((Hits hits) -> hits.scenario().seed())
+                .thenComparingLong(hits -> hits.time().toMillis() / 100));
     features.values().stream()
         .filter(this::isRare)
-        .forEach(reach -> moments.merge(reach, reach.runs(), Math::min));
-    List<Map.Entry<Reach, Integer>> all = new ArrayList<>(moments.entrySet());
+        .forEach(hits -> moments.merge(hits, hits.runs(), Math::min));
+    List<Map.Entry<Hits, Integer>> all = new ArrayList<>(moments.entrySet());
     double left = random.uniform() * all.stream().mapToDouble(each -> 1.0 / each.getValue()).sum();
-    for (Map.Entry<Reach, Integer> each : all) {
+    for (Map.Entry<Hits, Integer> each : all) {
       left -= 1.0 / each.getValue();
       if (left < 0) {
         return Optional.of(each.getKey());

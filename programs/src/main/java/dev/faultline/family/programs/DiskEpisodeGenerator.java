@@ -1,0 +1,84 @@
+package dev.faultline.family.programs;
+
+import dev.faultline.family.programs.CallSiteFaultGenerator.Location;
+import dev.faultline.family.programs.EpisodeScheduler.CrashTiming;
+import dev.faultline.family.programs.ReachedCode.Site;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.Target;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.trace.CallSite.Call;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Draws disk errors, and the crashes that show whether they were ignored. */
+record DiskEpisodeGenerator(FaultPlan plan) {
+
+  void diskErrorInEpisode(FaultPeriod period, SeededRandom random) {
+    List<NodeId> servers = plan.downtime().limits().stoppableServers();
+    if (plan.allows(FaultKind.CRASH) && !servers.isEmpty() && random.at("timed").chance(0.4)) {
+      diskErrorUntilNextWrite(random.at("server").pick(servers), period, random);
+    } else {
+      plan.sites()
+          .next(site -> plan.canFail(site) && !site.isRecovery())
+          .ifPresent(site ->
+              diskError(
+                  site,
+                  site.isFrequent() || plan.isLimited() ? period : plan.times().whole(),
+                  random));
+    }
+  }
+
+  void diskError(Site site, FaultPeriod slot, SeededRandom random) {
+    CrashTiming timing = plan.times().crashTiming(slot, random);
+    FaultPeriod period = timing.period();
+    Optional<NodeId> server = plan.server(site, random);
+    Effect error =
+        site.call().call() == Call.SYNC
+            ? new Effect.FailSyncs(new Target.Reporter())
+            : new Effect.FullDisk(new Target.Reporter());
+    // The crash must come before the data is written again, but after a rare call has come.
+    double wait = site.isFrequent() ? random.at("wait").logUniform(0.02, 0.3) : 0.7;
+    double from = random.at("from").uniform() * (0.8 - wait);
+    FaultPeriod errors = period.part(from, wait);
+    double length =
+        errors.shareOf(Duration.ofMillis((long) random.at("for").logUniform(10, 1_000)), 0.5);
+    if (plan.add(
+            plan.atSites()
+                .once(plan.id("disk"), new Location(site, server), error, length, errors, random),
+            random)
+        && random.at("restarts").chance(0.8)) {
+      Target target =
+          server.<Target>map(one -> new Target.Named(List.of(one))).orElseGet(Target.All::new);
+      Duration down = timing.downtime(0.05);
+      plan.restartEffect(target, random)
+          .map(effect -> period.once(plan.id(effect.kind()), from + wait + 0.05, down, effect))
+          .ifPresent(fault -> plan.add(fault, random.at("restart")));
+    }
+  }
+
+  /** Fails whatever a server writes for a moment, and crashes it before it writes again. */
+  private void diskErrorUntilNextWrite(NodeId server, FaultPeriod slot, SeededRandom random) {
+    CrashTiming timing = plan.times().crashTiming(slot, random);
+    FaultPeriod period = timing.period();
+    Target target = new Target.Named(List.of(server));
+    Effect error =
+        random.at("full").chance(0.3) ? new Effect.FullDisk(target) : new Effect.FailSyncs(target);
+    double length = period.shareOf(random.at("for").multipleOf(plan.atSites().gap(), 2, 10), 0.2);
+    double from = random.at("at").uniform() * 0.5;
+    if (plan.add(period.once(plan.id("disk"), from, length, error), random)) {
+      Location write = new Location(Site.any(Call.WRITE, true), Optional.of(server));
+      plan.add(
+          plan.atSites()
+              .atFirstCall(
+                  plan.id("crash"),
+                  write,
+                  new Effect.Crash(target, false),
+                  period.part(from + length, 0.25),
+                  timing.downtime(0.02)),
+          random);
+    }
+  }
+}
