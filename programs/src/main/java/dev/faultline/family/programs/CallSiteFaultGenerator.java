@@ -86,10 +86,9 @@ record CallSiteFaultGenerator(Duration delivery, Duration gap) {
 
   /** Returns a fault at the first call within a period, so that its time is roughly known. */
   Fault atFirstCall(
-      String id, Location location, Effect effect, FaultPeriod begins, Duration lasts) {
+      String id, Location location, Point when, Effect effect, FaultPeriod begins, Duration lasts) {
     Duration after = effect instanceof Effect.Crash ? delivery : Duration.ZERO;
-    return rule(
-        id, trigger(location, Point.BEFORE, after), 1, begins, lasts, begins.length(), effect);
+    return rule(id, trigger(location, when, after), 1, begins, lasts, begins.length(), effect);
   }
 
   /** Draws stalls that other requests can overtake, and some that outlast timeouts. */

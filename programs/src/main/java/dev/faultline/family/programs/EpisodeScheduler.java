@@ -44,6 +44,13 @@ record EpisodeScheduler(
     return free().orElse(whole).part((double) index / count, (isLimited ? 0.6 : 1) / count);
   }
 
+  /** Returns the period for a fault that follows the others; under a limit, the last slot. */
+  FaultPeriod last(int slots) {
+    // Stalls take no slot, but have to come first too.
+    int count = Math.max(2, slots);
+    return isLimited ? slot(count - 1, count) : whole.part(0.75, 0.25);
+  }
+
   /** Returns whether the stated faults leave time in which episodes can take nodes out. */
   boolean allowsOutages() {
     return free().isPresent();

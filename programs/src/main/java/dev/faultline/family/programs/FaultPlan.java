@@ -11,6 +11,7 @@ import dev.faultline.scenario.fault.Scene;
 import dev.faultline.trace.CallSite.Call;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -49,6 +50,11 @@ record FaultPlan(
 
   boolean allowsRestarts() {
     return allows(FaultKind.CRASH) || allows(FaultKind.KILL);
+  }
+
+  /** Returns the servers that are part of the system, unlike those of protected roles. */
+  List<NodeId> replicas() {
+    return downtime().limits().tolerated().servers();
   }
 
   String id(String kind) {
@@ -92,8 +98,16 @@ record FaultPlan(
   }
 
   boolean canFail(Site site) {
-    return isCrashPoint(site)
+    return allows(FaultKind.DISK)
+        && isCrashPoint(site)
         && List.of(Call.WRITE, Call.CREATE, Call.SYNC).contains(site.call().call());
+  }
+
+  /** Returns the error that makes the calls at a site fail. */
+  static Effect diskErrorAt(Site site) {
+    return site.call().call() == Call.SYNC
+        ? new Effect.FailSyncs(new Target.Reporter())
+        : new Effect.FullDisk(new Target.Reporter());
   }
 
   Optional<Effect> restartEffect(Target target, SeededRandom random) {
@@ -128,9 +142,12 @@ record FaultPlan(
     return effects.get(random.at("absence").between(0, effects.size() - 1));
   }
 
-  /** Keeps one client with one server, and sends the others to its successor. */
+  /** Keeps one client with a minority, and sends the others to its successor. */
   private Cut minorityWithClient(SeededRandom random) {
-    List<NodeId> few = new ArrayList<>(List.of(random.at("server").pick(scene().servers())));
+    List<NodeId> few =
+        new ArrayList<>(
+            shuffled(scene().servers(), random)
+                .subList(0, random.at("size").between(1, (replicas().size() - 1) / 2)));
     scene().clients().stream().limit(1).forEach(few::add);
     Predicate<NodeId> isOther = node -> !few.contains(node);
     return new Cut.Groups(
@@ -139,5 +156,11 @@ record FaultPlan(
             Stream.concat(scene().servers().stream(), scene().clients().stream())
                 .filter(isOther)
                 .toList()));
+  }
+
+  static List<NodeId> shuffled(List<NodeId> nodes, SeededRandom random) {
+    return nodes.stream()
+        .sorted(Comparator.comparingDouble(node -> random.at("order").at(node.name()).uniform()))
+        .toList();
   }
 }

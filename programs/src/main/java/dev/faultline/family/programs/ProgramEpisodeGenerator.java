@@ -20,7 +20,7 @@ final class ProgramEpisodeGenerator {
 
   private enum Kind {
     /** Any fault, at a time, a sync or a fact. */
-    GENERAL(0.65),
+    GENERAL(0.55),
     /** A crash or kill at a call site. */
     RESTART(0.55),
     /** A restart, and a second one at a call site of the recovery. */
@@ -30,7 +30,15 @@ final class ProgramEpisodeGenerator {
     /** A crash while one thread stalls, and the others have gone on as if it had finished. */
     CRASH_IN_STALL(0.2),
     /** A server is away for long enough to be replaced, and comes back. */
-    OUTAGE(0.4),
+    OUTAGE(0.35),
+    /** Several outages in a row, mostly of whichever server is the leader. */
+    LEADER_CHANGES(0.25),
+    /** Two quorums in a row, and a crash of the only server that is in both. */
+    QUORUM_CHANGE(0.3),
+    /** A kill before a sync, and a crash before the next one. */
+    CRASH_AFTER_KILL(0.08),
+    /** The retry of one client is delayed, mostly until after a restart. */
+    LATE_RETRY(0.15),
     RESETS(0.15);
 
     /** The share of the seeds that have it. */
@@ -39,12 +47,18 @@ final class ProgramEpisodeGenerator {
     Kind(double share) {
       this.share = share;
     }
+
+    boolean needsLongPeriod() {
+      return this == OUTAGE || this == LEADER_CHANGES || this == QUORUM_CHANGE;
+    }
   }
 
   private final FaultPlan plan;
   private final RestartEpisodeGenerator restarts;
   private final DiskEpisodeGenerator disks;
   private final OutageEpisodeGenerator outages;
+  private final QuorumEpisodeGenerator quorums;
+  private final RetryEpisodeGenerator retries;
   private final StallEpisodeGenerator stalls;
 
   ProgramEpisodeGenerator(FaultPlan plan) {
@@ -52,6 +66,8 @@ final class ProgramEpisodeGenerator {
     this.restarts = new RestartEpisodeGenerator(plan);
     this.disks = new DiskEpisodeGenerator(plan);
     this.outages = new OutageEpisodeGenerator(plan);
+    this.quorums = new QuorumEpisodeGenerator(plan);
+    this.retries = new RetryEpisodeGenerator(plan);
     this.stalls = new StallEpisodeGenerator(plan);
   }
 
@@ -63,19 +79,26 @@ final class ProgramEpisodeGenerator {
     if (hasStalls) {
       stalls.stalls(random.at("stall"));
     }
-    if (enabled.isEmpty() || (hasStalls && random.at("onlyStalls").chance(0.2))) {
-      return plan.faults();
-    }
-    int count = random.at("count").between(2, plan.isLimited() ? 3 : 5);
-    // Outages need long periods.
-    boolean isCrowded = count > 3 && enabled.contains(Kind.OUTAGE);
-    boolean overlap = !plan.isLimited() && (isCrowded || random.at("overlap").chance(0.5));
+    boolean hasOnlyStalls =
+        enabled.isEmpty() || (hasStalls && random.at("onlyStalls").chance(0.25));
+    boolean hasFinalRestart =
+        plan.allowsRestarts() && random.at("hasFinalRestart").chance(hasStalls ? 0.5 : 0.3);
+    int count =
+        hasOnlyStalls
+            ? 0
+            : random.at("count").between(1, plan.isLimited() ? (hasFinalRestart ? 2 : 3) : 4);
+    int slots = plan.isLimited() && hasFinalRestart ? count + 1 : count;
+    boolean isCrowded = count > 2 && enabled.stream().anyMatch(Kind::needsLongPeriod);
+    boolean overlap = !plan.isLimited() && random.at("overlap").chance(isCrowded ? 0.75 : 0.4);
     for (int i = 0; i < count; i++) {
       SeededRandom own = random.at("episode", i);
       episode(
           own.at("kind").pick(enabled),
-          overlap ? plan.times().whole() : plan.times().slot(i, count),
+          overlap ? plan.times().whole() : plan.times().slot(i, slots),
           own);
+    }
+    if (hasFinalRestart) {
+      restarts.finalRestart(plan.times().last(slots), random.at("finalRestart"));
     }
     return plan.faults();
   }
@@ -85,10 +108,15 @@ final class ProgramEpisodeGenerator {
     Optional<Effect> restart = plan.restartEffect(new Target.Reporter(), random);
     if (!plan.isCrashPoint(site) || restart.isEmpty() || plan.isLimited()) {
       stalls.rareStall(site, random);
-    } else if (plan.canFail(site) && plan.allows(FaultKind.DISK) && random.at("disk").chance(0.2)) {
+    } else if (plan.canFail(site) && random.at("disk").chance(0.2)) {
       disks.diskError(site, plan.times().whole(), random);
+    } else if (outages.canChangeLeaders() && random.at("isOutage").chance(0.2)) {
+      outages.outage(Optional.of(site), plan.times().whole(), random);
     } else {
       restarts.restart(site, plan.times().whole(), random);
+    }
+    if (restart.isPresent() && !plan.isLimited() && random.at("hasFinalRestart").chance(0.3)) {
+      restarts.finalRestart(plan.times().last(1), random.at("finalRestart"));
     }
     return plan.faults();
   }
@@ -129,6 +157,9 @@ final class ProgramEpisodeGenerator {
       case CRASH_IN_STALL -> plan.allows(FaultKind.STALL) && plan.allows(FaultKind.CRASH);
       case DISK_ERROR -> plan.allows(FaultKind.DISK);
       case OUTAGE -> plan.allows(FaultKind.PAUSE) || plan.allows(FaultKind.PARTITION);
+      case LEADER_CHANGES, QUORUM_CHANGE -> outages.canChangeLeaders();
+      case CRASH_AFTER_KILL -> plan.allows(FaultKind.KILL) && isPossible(Kind.CRASH_IN_STALL);
+      case LATE_RETRY -> plan.allows(FaultKind.CLOG) && !plan.scene().clients().isEmpty();
       case RESETS -> plan.allows(FaultKind.RESET);
     };
   }
@@ -151,7 +182,11 @@ final class ProgramEpisodeGenerator {
         case DISK_ERROR -> disks.diskErrorInEpisode(period, own);
         case CRASH_IN_STALL -> stalls.crashInStall(period, own);
         case OUTAGE -> outages.outage(period, own);
-        case RESETS -> plan.add(plan.general().resets(plan.id("reset"), period, own), own);
+        case LEADER_CHANGES -> outages.leaderChanges(period, own);
+        case QUORUM_CHANGE -> quorums.quorumChange(period, own);
+        case CRASH_AFTER_KILL -> disks.crashAfterKill(period, own);
+        case LATE_RETRY -> retries.lateRetry(period, own);
+        case RESETS -> retries.resets(period, own);
       }
     }
   }

@@ -30,10 +30,8 @@ import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Healing;
-import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Share;
-import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,8 +40,8 @@ import java.util.Optional;
 
 /**
  * Generates the scenario of one seed for the user's programs. Only the user knows how they are
- * started, which operations they support and what they guarantee, so the servers, the mix and the
- * checks stay. Most runs are short and lightly loaded, because each takes seconds.
+ * started, which operations they support and what they guarantee, so the servers, the operations
+ * and the checks stay. Most runs are short and lightly loaded, because each takes seconds.
  */
 record ProgramScenarioGenerator(
     Protocols protocols,
@@ -59,9 +57,6 @@ record ProgramScenarioGenerator(
 
   /** A long run outlasts timeouts of tens of seconds. It has no more operations than another. */
   private static final int LONG_RUN_FACTOR = 3;
-
-  /** A heavy load fills logs and buffers, and so reaches their rolls and snapshots. */
-  private static final int HEAVY_LOAD_FACTOR = 5;
 
   /**
    * The share of the seeds that add to the scenario of an earlier one, if that reached rare code.
@@ -80,21 +75,11 @@ record ProgramScenarioGenerator(
   /** Real programs have timeouts of seconds. */
   private static final DefaultFuzzRanges FAULTS = new DefaultFuzzRanges(1e9);
 
-  private static final double MAX_RATE = 40;
-
-  // Each open operation of each client needs a process.
-  private static final int MAX_CLIENTS = 3;
-  private static final int MAX_OPEN = 2;
-
   /** A preemption delay below this is too short to matter at the usual latencies and rates. */
   private static final Duration SHORT_DELAY = Duration.ofMillis(1);
 
   /** The time for a message or a sync, such that a whole request can overtake a delayed thread. */
   private static final Distribution FAST = new Distribution.Exponential(Duration.ofNanos(10_000));
-
-  /** Makes operations overlap. The period is round, so that they also meet periodic tasks. */
-  private static final Arrivals BURSTS =
-      new Arrivals.Bursts(Duration.ofNanos(50_000), Duration.ofMillis(500).minusNanos(50_000));
 
   Scenario scenario(long seed) {
     boolean follows = !pinned.includes(Kept.FAULTS) && random.at("follows").chance(FOLLOW_UP_SHARE);
@@ -106,7 +91,7 @@ record ProgramScenarioGenerator(
     SiteEnumerator sites = new SiteEnumerator(reached, seed);
     SeededRandom own = random.at("followUp");
     Optional<Site> site =
-        sites.next(reached.rareSites()).filter(any -> own.at("atSite").chance(0.6));
+        sites.next(reached.rareSites(own.at("sites"))).filter(any -> own.at("atSite").chance(0.7));
     return site.flatMap(Site::hits)
         .or(() -> reached.rareFeature(own.at("feature")))
         .filter(hits -> hits.scenario().faults().size() <= MAX_FAULTS)
@@ -199,23 +184,10 @@ record ProgramScenarioGenerator(
 
   private WorkloadSettings workload(
       WorkloadSettings written, FuzzSection fuzz, ScenarioDraft draft) {
-    double maxRate = Math.min(MAX_RATE, written.rate().map(Rate::perSecond).orElse(MAX_RATE));
-    Rate rate = new Rate(ValueRangeSampler.rounded(maxRate * load(draft)));
-    // With few keys, a lost or stale value is likely to be read.
-    int keys =
-        Math.min(written.keys().count(), random.at("keys").pick(List.of(1, 4, Integer.MAX_VALUE)));
     WorkloadSettings light =
-        new WorkloadSettings(
-            written.service(),
-            Math.min(written.clients(), MAX_CLIENTS),
-            Optional.of(rate),
-            new WorkloadSettings.Keys(keys, written.keys().distribution()),
-            written.mix(),
-            written.timeout(),
-            new Capacity(Math.min(written.open().most(), MAX_OPEN)),
-            seeksRaces(draft.system.config()) ? Optional.of(BURSTS) : Optional.empty(),
-            Optional.empty(),
-            written.work());
+        new ProgramWorkloadGenerator(
+                written, isLong() ? LONG_RUN_FACTOR : 1, seeksRaces(draft.system.config()), random)
+            .draw();
     WorkloadSettings drawn =
         new WorkloadGenerator(fuzz, FAULTS)
             .draw(
@@ -224,18 +196,6 @@ record ProgramScenarioGenerator(
     return pinned.clients() || !pinned.base().network().links().isEmpty()
         ? mixed.withClients(written.clients())
         : mixed;
-  }
-
-  /** Returns the rate as a multiple of the usual maximum. */
-  private double load(ScenarioDraft draft) {
-    boolean seeksRaces = seeksRaces(draft.system.config());
-    if (isLong()) {
-      return 1.0 / LONG_RUN_FACTOR;
-    }
-    if (!seeksRaces && random.at("isHeavy").chance(0.08)) {
-      return HEAVY_LOAD_FACTOR;
-    }
-    return seeksRaces ? 1 : random.at("rate").logUniform(0.4, 1);
   }
 
   private void fillEnvironment(ScenarioDraft draft, FuzzSection fuzz) {
@@ -295,7 +255,11 @@ record ProgramScenarioGenerator(
             settings.facts().containsKey(ProgramConfig.LEADER));
     long deliveryMillis = 2 * draft.network.latency().sample(HIGH_QUANTILE) / 1_000_000 + 1;
     double perSecond =
-        draft.workload.flatMap(WorkloadSettings::rate).map(Rate::perSecond).orElse(MAX_RATE);
+        draft
+            .workload
+            .flatMap(WorkloadSettings::rate)
+            .map(Rate::perSecond)
+            .orElse(ProgramWorkloadGenerator.MAX_RATE);
     CallSiteFaultGenerator atSites =
         new CallSiteFaultGenerator(
             Duration.ofMillis(deliveryMillis), Duration.ofMillis((long) (1_000 / perSecond) + 1));

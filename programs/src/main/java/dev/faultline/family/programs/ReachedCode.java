@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -181,10 +182,24 @@ record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Hits> fe
     return 2 * hits.runs() <= runs;
   }
 
-  List<Site> rareSites() {
-    return sites.values().stream()
-        .filter(site -> site.hits().filter(this::isRare).isPresent())
-        .toList();
+  /**
+   * Returns rare sites for one seed. Switch points are far more numerous than calls, and sites that
+   * many runs reach get faults anyway, so neither may crowd out the others.
+   */
+  List<Site> rareSites(SeededRandom random) {
+    boolean wantsSwitchPoints = random.at("switchPoints").chance(0.35);
+    int mostRuns = random.at("rarest").chance(0.6) ? Math.max(1, runs / 8) : runs;
+    List<Site> rare =
+        sites.values().stream()
+            .filter(site -> site.hits().filter(this::isRare).isPresent())
+            .toList();
+    List<Site> ofKind = preferring(rare, site -> site.isSwitchPoint() == wantsSwitchPoints);
+    return preferring(ofKind, site -> site.hits().orElseThrow().runs() <= mostRuns);
+  }
+
+  private static List<Site> preferring(List<Site> sites, Predicate<Site> isPreferred) {
+    List<Site> preferred = sites.stream().filter(isPreferred).toList();
+    return preferred.isEmpty() ? sites : preferred;
   }
 
   /** Picks a moment at which a run reached rare code, and prefers the rarest. */

@@ -15,20 +15,26 @@ import java.util.Optional;
 record RestartEpisodeGenerator(FaultPlan plan) {
 
   /** A site that is not frequent gets the whole run, and may need another fault to lead there. */
-  void restartInEpisode(Site site, FaultPeriod period, SeededRandom random) {
-    if (site.isFrequent() || plan.isLimited()) {
-      restart(site, period, random);
+  void restartInEpisode(Site site, FaultPeriod slot, SeededRandom random) {
+    FaultPeriod period = site.isFrequent() || plan.isLimited() ? slot : plan.times().whole();
+    restart(site, period, random);
+    if (site.isFrequent() || !random.at("hasOutage").chance(0.6)) {
       return;
     }
-    restart(site, plan.times().whole(), random);
-    if (random.at("provokes").chance(0.6)) {
-      SeededRandom own = random.at("provocation");
-      double length = 0.15 + 0.4 * own.at("for").uniform();
+    SeededRandom own = random.at("outage");
+    OutageEpisodeGenerator outages = new OutageEpisodeGenerator(plan);
+    double length = 0.15 + 0.4 * own.at("for").uniform();
+    if (plan.isLimited()) {
+      // Only the same server may be down. It reaches the code that lets it catch up.
+      Target server = new Target.Named(List.of(plan.server(site, random).orElseThrow()));
+      Effect effect = plan.restartEffect(server, own).orElseThrow();
+      plan.add(period.once(plan.id(effect.kind()), 0, length, effect), own);
+    } else if (outages.canChangeLeaders() && own.at("repeats").chance(0.4)) {
+      outages.leaderChanges(period, own);
+    } else {
       Effect effect = plan.outageEffect(plan.outageTarget(own), own);
-      plan.add(
-          period.once(
-              plan.id(effect.kind()), own.at("at").uniform() * (0.9 - length), length, effect),
-          own);
+      double from = own.at("at").uniform() * (0.9 - length);
+      plan.add(period.once(plan.id(effect.kind()), from, length, effect), own);
     }
   }
 
@@ -72,9 +78,33 @@ record RestartEpisodeGenerator(FaultPlan plan) {
   }
 
   private void inRecovery(Location location, FaultPeriod period, SeededRandom random) {
-    Effect effect = plan.restartEffect(new Target.Reporter(), random).orElseThrow();
+    if (plan.canFail(location.site()) && random.at("disk").chance(0.2)) {
+      Effect error = FaultPlan.diskErrorAt(location.site());
+      double length = random.at("for").logUniform(0.002, 0.1);
+      plan.add(
+          plan.atSites().once(plan.id("disk"), location, error, length, period, random), random);
+    } else {
+      Effect effect = plan.restartEffect(new Target.Reporter(), random).orElseThrow();
+      plan.add(
+          plan.atSites().restarts(plan.id(effect.kind()), location, effect, 2, period, random),
+          random);
+    }
+  }
+
+  /**
+   * Makes clients read what earlier faults have left on the disks, or on a follower. Until then,
+   * the memory of the leader hides it.
+   */
+  void finalRestart(FaultPeriod period, SeededRandom random) {
+    boolean failsOver =
+        plan.isLimited() || (plan.replicas().size() > 1 && random.at("failsOver").chance(0.5));
+    Target target = failsOver ? plan.outageTarget(random) : new Target.All();
+    Effect effect = plan.restartEffect(target, random).orElseThrow();
+    String id = plan.id(effect.kind());
     plan.add(
-        plan.atSites().restarts(plan.id(effect.kind()), location, effect, 2, period, random),
+        failsOver
+            ? period.once(id, 0, 1, effect)
+            : period.once(id, 0.6, random.at("for").logUniform(0.005, 0.1), effect),
         random);
   }
 }

@@ -8,6 +8,7 @@ import dev.faultline.fault.Target;
 import dev.faultline.fault.ThreadStall;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.trace.CallSite.Point;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -81,15 +82,23 @@ record StallEpisodeGenerator(FaultPlan plan) {
         new Effect.Crash(hitsAll ? new Target.All() : new Target.Named(List.of(server)), false);
     Duration down = timing.downtime(random.at("down").logUniform(0.005, 0.1));
     if (plan.add(period.once(plan.id("crash"), from + length, down, crash), random)) {
-      plan.faults()
-          .add(
-              plan.atSites()
-                  .atFirstCall(
-                      plan.id("stall"),
-                      new Location(found.get(), Optional.of(server)),
-                      new ThreadStall(new Target.Reporter()).asEffect(),
-                      period.part(from, length),
-                      period.share(length + 0.001)));
+      Point when = random.at("after").chance(0.3) ? Point.AFTER : Point.BEFORE;
+      stallThrough(new Location(found.get(), Optional.of(server)), when, period.part(from, length));
     }
+  }
+
+  /** Stalls the first thread that reaches a location in a period, until after that period. */
+  void stallThrough(Location location, Point when, FaultPeriod period) {
+    Effect stall = new ThreadStall(new Target.Reporter()).asEffect();
+    plan.faults()
+        .add(
+            plan.atSites()
+                .atFirstCall(
+                    plan.id("stall"),
+                    location,
+                    when,
+                    stall,
+                    period,
+                    period.length().plusMillis(10)));
   }
 }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.LeaderTargetFinder;
 import dev.faultline.fault.Target;
+import dev.faultline.fault.ThreadStall;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.Check;
@@ -25,6 +27,7 @@ import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -98,7 +101,10 @@ class ProgramDrawsTest {
       strings = {
         "seed=1",
         "fuzz={duration: 100ms, faults: any, nodes: 3}",
-        "system.config.roles={a: {nodes: [n1]}}"
+        "system.config.roles={a: {nodes: [n1]}}",
+        "system.nodes=5",
+        "system.config.facts={leader: x}",
+        "workload.mix={get: 33.3%, put: 33.3%, append: 33.4%}"
       })
   void everySeedIsAValidFile(String override) {
     assertThat(drawn(override))
@@ -122,9 +128,10 @@ class ProgramDrawsTest {
   @Test
   void someSeedsLetRequestsOvertakeADelayedThread() {
     assertThat(drawn())
-        .filteredOn(scenario -> scenario.workload().orElseThrow().arrivals().isPresent())
+        .filteredOn(scenario -> scenario.network().latency().equals(scenario.disk().sync()))
         .hasSizeBetween(3, 24)
         .allSatisfy(scenario -> {
+          assertThat(scenario.workload().orElseThrow().arrivals()).isPresent();
           Duration delay = ((ProgramConfig) scenario.system().config()).preemptionDelay();
           assertThat(List.of(scenario.network().latency(), scenario.disk().sync()))
               .containsOnly(new Distribution.Exponential(delay.dividedBy(10)));
@@ -137,10 +144,99 @@ class ProgramDrawsTest {
     assertThat(drawn("network.latency=7ms", "disk={sync: 7ms, damage: 0%}"))
         .allSatisfy(scenario -> {
           assertThat(scenario.disk().damage()).isEqualTo(Share.NONE);
-          assertThat(scenario.workload().orElseThrow().arrivals()).isEmpty();
+
           assertThat(List.of(scenario.network().latency(), scenario.disk().sync()))
               .containsOnly(new Distribution.Constant(Duration.ofMillis(7)));
         });
+  }
+
+  @Test
+  void operationsOverlapInSomeSeedsEvenIfTheLatencyIsStated() {
+    assertThat(drawn("network.latency=7ms"))
+        .filteredOn(scenario -> scenario.workload().orElseThrow().arrivals().isPresent())
+        .hasSizeBetween(10, 35);
+  }
+
+  @Test
+  void someSeedsAppendInsteadOfOverwritingOrFavourOneOperation() {
+    assertThat(drawn("workload.mix={get: 50%, put: 30%, append: 20%}"))
+        .map(scenario -> scenario.workload().orElseThrow().mix())
+        .contains(
+            Map.of("get", new Share(0.5), "put", new Share(0.3), "append", new Share(0.2)),
+            Map.of("get", new Share(0.5), "append", new Share(0.5)))
+        .anyMatch(mix -> new Share(0.8).equals(mix.get("get")))
+        .noneMatch(mix -> mix.containsKey("cas"));
+  }
+
+  @Test
+  void someSeedsRestartAllServersAfterTheirOtherFaults() {
+    assertThat(drawn("fuzz={faults: [kill, stall], duration: 25s}"))
+        .filteredOn(scenario ->
+            scenario.faults().getLast() instanceof Fault.Once(FaultAction last)
+                && last.effect().equals(new Effect.Kill(new Target.All()))
+                && start(last).toSeconds() >= 20)
+        .hasSizeGreaterThan(4);
+  }
+
+  private static Duration start(FaultAction action) {
+    return ((Anchor.At) action.anchor()).time();
+  }
+
+  @Test
+  void someSeedsCrashTheOnlyServerThatTwoQuorumsHaveInCommon() {
+    assertThat(drawn("system.nodes=5", "fuzz.faults=[partition, crash]"))
+        .anyMatch(scenario -> {
+          List<Fault> faults = scenario.faults();
+          return faults.size() > 2
+              && faults.get(0) instanceof Fault.Once(FaultAction first)
+              && faults.get(1) instanceof Fault.Once(FaultAction second)
+              && faults.get(2) instanceof Fault.Repeated(FaultRule crash)
+              && start(second)
+                      .minus(start(first))
+                      .minus(first.lasts().orElseThrow())
+                      .abs()
+                      .toMillis()
+                  <= 1
+              && Stream.of(first.effect().named(), second.effect().named(), crash.effect().named())
+                      .flatMap(List::stream)
+                      .distinct()
+                      .count()
+                  == 5;
+        });
+  }
+
+  @Test
+  void newLeadersAreCutOffUnlessDowntimeIsLimited() {
+    Predicate<Fault> cutsOffNewLeader =
+        fault ->
+            fault.effect().equals(new Effect.Partition(new Cut.Isolate(new Target.Reporter())))
+                && fault instanceof Fault.Repeated(FaultRule rule)
+                && ((FaultRule.Each) rule.schedule()).trigger() instanceof FaultRule.FactReported on
+                && on.fact().equals("BecameLeader");
+    String leaders = "system.config.facts={leader: x}";
+
+    assertThat(drawn(leaders)).flatMap(Scenario::faults).anyMatch(cutsOffNewLeader);
+    assertThat(drawn(leaders, "system.config.maxDown=1"))
+        .flatMap(Scenario::faults)
+        .noneMatch(cutsOffNewLeader);
+  }
+
+  @Test
+  void theResponsesToOneClientAreHeldBack() {
+    assertThat(effects(drawn()))
+        .anyMatch(effect ->
+            effect instanceof Effect.Clog clog
+                && clog.from().size() == 2
+                && clog.to().equals(List.of(NodeId.of("c1"))));
+  }
+
+  @Test
+  void aCrashFollowsAKillWhileTheNextWriteStalls() {
+    assertThat(effects(drawn("fuzz.faults=[kill, crash, stall]")))
+        .containsSequence(
+            new Effect.Kill(new Target.Reporter()),
+            new Effect.Crash(new Target.Named(List.of(NodeId.of("n1"))), false),
+            new ThreadStall(new Target.Reporter()).asEffect());
   }
 
   @Test
