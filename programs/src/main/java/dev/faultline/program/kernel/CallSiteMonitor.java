@@ -32,7 +32,7 @@ public final class CallSiteMonitor {
   /** The innermost frames of the awaited switch points; an empty one stands for any. */
   private String[] awaitedFrames = {};
 
-  private List<CallSite> reached = List.of();
+  private ProcessOutputAction.Reached reached = new ProcessOutputAction.Reached(List.of(), true);
   private int halts;
 
   CallSiteMonitor(SimulatedKernel kernel) {
@@ -131,7 +131,8 @@ public final class CallSiteMonitor {
 
   private void stopAt(List<CallSite> sites) {
     if (!sites.isEmpty()) {
-      reached = sites;
+      boolean mayStall = !kernel.scheduler().mustKeepRunning(GuestThread.current());
+      reached = new ProcessOutputAction.Reached(sites, mayStall);
       kernel.scheduler().interruptEvent();
       kernel.requireAlive();
     }
@@ -139,15 +140,13 @@ public final class CallSiteMonitor {
 
   /** Returns the question to the node, if a thread has interrupted the event. */
   public Optional<ProcessOutputAction> question() {
-    return kernel.scheduler().isInterrupted()
-        ? Optional.of(new ProcessOutputAction.Reached(reached))
-        : Optional.empty();
+    return kernel.scheduler().isInterrupted() ? Optional.of(reached) : Optional.empty();
   }
 
   /** Goes on with an interrupted event. */
   public void answer(ProcessInputEvent.Continue answer) {
     if (answer.halts()) {
-      held.put(++halts, kernel.scheduler().halt());
+      held.put(++halts, kernel.scheduler().halt(reached.mayStall()));
     } else {
       kernel.scheduler().continueEvent();
     }

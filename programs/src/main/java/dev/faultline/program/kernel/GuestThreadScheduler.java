@@ -50,6 +50,9 @@ public final class GuestThreadScheduler {
   /** The thread that has called {@link #interruptEvent}, and whose turn is not over. */
   private @Nullable GuestThread interrupter;
 
+  /** A halted thread that no other may overtake. */
+  private @Nullable GuestThread firstAfterHalt;
+
   private Runnable onLastNonDaemon = () -> {};
 
   GuestThreadScheduler(SimulatedKernel kernel) {
@@ -151,7 +154,10 @@ public final class GuestThreadScheduler {
         && !isInterrupted()
         && !ready.isEmpty()
         && work < SWITCH_POINTS_PER_EVENT) {
-      Collections.swap(ready, random.nextInt(ready.size()), ready.size() - 1);
+      int index =
+          firstAfterHalt == null ? random.nextInt(ready.size()) : ready.indexOf(firstAfterHalt);
+      firstAfterHalt = null;
+      Collections.swap(ready, index, ready.size() - 1);
       GuestThread next = ready.removeLast();
       grantSwitchPoints();
       InstrumentationHooks.iterationsLeft = MAX_ITERATIONS;
@@ -170,15 +176,13 @@ public final class GuestThreadScheduler {
 
   /**
    * Returns from {@link #run} in the middle of the calling thread's turn, which {@link
-   * #continueEvent} or {@link #halt} must follow. Does nothing if the thread has to keep running.
+   * #continueEvent} or {@link #halt} must follow. Does nothing if the thread is pinned.
    */
   void interruptEvent() {
     GuestThread thread = GuestThread.current();
-    if (!mustKeepRunning(thread)) {
-      interrupter = thread;
-      if (!thread.suspend()) {
-        interrupter = null;
-      }
+    interrupter = thread;
+    if (!thread.suspend()) {
+      interrupter = null;
     }
   }
 
@@ -194,9 +198,14 @@ public final class GuestThreadScheduler {
     runReadyThreads();
   }
 
-  /** Ends the event, and runs no thread until {@link #endHalt}; returns the suspended thread. */
-  GuestThread halt() {
+  /**
+   * Ends the event, and runs no thread until {@link #endHalt}; returns the suspended thread.
+   *
+   * @param mayStall if not, the thread must be resumed when the halt ends, and then runs first
+   */
+  GuestThread halt(boolean mayStall) {
     GuestThread thread = takeInterrupter();
+    firstAfterHalt = mayStall ? null : thread;
     isHalted = true;
     endTurn(thread);
     return thread;
@@ -269,9 +278,10 @@ public final class GuestThreadScheduler {
   }
 
   /**
-   * A pinned thread cannot wait for a monitor, so an owner is preempted only if it seems to spin.
+   * A pinned thread cannot wait for a monitor, so an owner is preempted or stalled only if it seems
+   * to spin.
    */
-  private boolean mustKeepRunning(GuestThread thread) {
+  boolean mustKeepRunning(GuestThread thread) {
     return expectsPinning
         && work < 10 * SWITCH_POINTS_PER_EVENT
         && RealMachineAccess.call(

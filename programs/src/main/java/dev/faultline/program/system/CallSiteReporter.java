@@ -31,6 +31,7 @@ final class CallSiteReporter {
     private final List<Integer> stalled = new ArrayList<>();
     private int count;
     private boolean isHalted;
+    private boolean mayStall;
   }
 
   CallSiteReporter(Context<?> context, RunningTimeClock clock, Consumer<ProcessInputEvent> node) {
@@ -60,6 +61,7 @@ final class CallSiteReporter {
       Halts own = halts;
       own.isHalted =
           run.reached(context.self(), call.sites(), () -> change(own, () -> own.isHalted = false));
+      own.mayStall = call.mayStall();
       own.count += own.isHalted ? 1 : 0;
       response = process.answer(new ProcessInputEvent.Continue(own.isHalted), watch());
     }
@@ -72,7 +74,7 @@ final class CallSiteReporter {
 
   Optional<Runnable> stallThread() {
     Halts own = halts;
-    if (!own.isHalted) {
+    if (!own.isHalted || !own.mayStall) {
       return Optional.empty();
     }
     Integer halt = own.count;

@@ -33,8 +33,10 @@ public sealed interface ProcessOutputAction {
   /**
    * A thread is at these awaited sites. It is the only output of its response, and the event goes
    * on with a {@link ProcessInputEvent.Continue}.
+   *
+   * @param mayStall whether the other threads may run while this one waits there
    */
-  record Reached(List<CallSite> sites) implements ProcessOutputAction {}
+  record Reached(List<CallSite> sites, boolean mayStall) implements ProcessOutputAction {}
 
   /** The ids of the basic blocks that have run for the first time, and a sample of the calls. */
   record Visited(List<Integer> blocks, List<CallSite> sites) implements ProcessOutputAction {}
