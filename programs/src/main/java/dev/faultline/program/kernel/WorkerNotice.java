@@ -13,7 +13,7 @@ public final class WorkerNotice {
 
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
 
-  /** Must be called in a worker, outside the simulated machine. */
+  /** Must be called outside the simulated machine. */
   public static void print(String text) {
     System.err.println(PREFIX + text);
   }

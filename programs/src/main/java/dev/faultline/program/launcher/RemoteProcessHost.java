@@ -13,6 +13,10 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class RemoteProcessHost implements ProcessHost {
   private static final AtomicLong RUNS = new AtomicLong();
 
+  /** With a Java debugger, a breakpoint must be hit once, and while the run is at its event. */
+  public static final boolean NEEDS_LOCKSTEP =
+      System.getenv().getOrDefault("FAULTLINE_WORKER_OPTS", "").contains("jdwp");
+
   /** Ends the sessions of simulations that were stepped and never finished. */
   private static final Cleaner CLEANER = Cleaner.create();
 
@@ -28,8 +32,7 @@ public final class RemoteProcessHost implements ProcessHost {
         new WorkerSession(
             run,
             jvmOptions,
-            plan.filter(any -> !WorkerProcess.IS_DEBUGGED)
-                .map(text -> new WorkerCommand.RunAhead(run, text, libraries, Long.MAX_VALUE)));
+            plan.map(text -> new WorkerCommand.RunAhead(run, text, libraries, Long.MAX_VALUE)));
     CLEANER.register(this, session::end);
   }
 

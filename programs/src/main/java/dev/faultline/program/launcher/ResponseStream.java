@@ -15,11 +15,12 @@ final class ResponseStream {
   record Position(long requests, long hash) {}
 
   private final Supplier<Optional<ResponseBatch>> batches;
-  private ResponseBatch batch = new ResponseBatch(List.of(), List.of(), false);
+  private ResponseBatch batch = new ResponseBatch(List.of(), List.of(), false, Optional.empty());
   private int index;
   private long requests;
   private long hash;
   private boolean isBroken;
+  private boolean hasDiverged;
 
   /**
    * @param batches returns nothing if the worker has died, or another run has taken it over
@@ -34,7 +35,18 @@ final class ResponseStream {
       return null;
     }
     isBroken = batch.requests().get(index) != request.digest();
+    hasDiverged = isBroken;
     return isBroken ? null : next();
+  }
+
+  /** Returns whether a request has differed from the one that the worker made. */
+  boolean hasDiverged() {
+    return hasDiverged;
+  }
+
+  /** Returns the exception with which the worker's simulation has ended, if any. */
+  Optional<String> exception() {
+    return batch.exception();
   }
 
   Position skipToEnd() {

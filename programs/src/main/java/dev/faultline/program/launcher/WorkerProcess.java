@@ -29,10 +29,6 @@ final class WorkerProcess {
           ? new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)
           : System.err;
 
-  /** With a Java debugger, a breakpoint must be hit once, and while the run is at its event. */
-  static final boolean IS_DEBUGGED =
-      System.getenv().getOrDefault("FAULTLINE_WORKER_OPTS", "").contains("jdwp");
-
   /** Ctrl-C reaches the whole process group, and must not look like a guest's failure. */
   private static final String IGNORE_SIGNALS = "trap '' INT TERM HUP; ";
 

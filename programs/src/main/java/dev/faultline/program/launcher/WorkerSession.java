@@ -53,11 +53,28 @@ final class WorkerSession {
         return WorkerResponse.IDLE;
       }
       stream = null;
+      reportIfUnexpected(ahead, request);
       if (!ahead.isComplete()) {
         rewind(ahead.answered());
       }
     }
     return worker().call(request, timeout());
+  }
+
+  /**
+   * A run that throws the worker's exception too only destroys its processes. A debugger or a test
+   * may make a run diverge, but not that of a campaign, which alone is profiled.
+   */
+  private static void reportIfUnexpected(ResponseStream ended, WorkerRequest request) {
+    if (ended.hasDiverged() && request.watch().isProfiling()) {
+      LockstepNotice.print(
+          "a worker JVM has diverged from the run that it simulates",
+          "a workload that is not deterministic does that; otherwise please report it");
+    } else if (!(request.input() instanceof ProcessInputEvent.Destroy)) {
+      ended
+          .exception()
+          .ifPresent(thrown -> LockstepNotice.print("a worker JVM cannot simulate them", thrown));
+    }
   }
 
   private WorkerJvmConnection worker() {

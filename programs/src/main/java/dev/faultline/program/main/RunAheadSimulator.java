@@ -11,6 +11,7 @@ import java.net.URLClassLoader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Simulates the fault phase of a run in the worker, where an event needs no round trip. */
 final class RunAheadSimulator {
@@ -26,15 +27,16 @@ final class RunAheadSimulator {
   /** Streams the responses of the run's processes, which stay alive afterwards. */
   void simulate(WorkerCommand.RunAhead command) throws IOException {
     StreamingProcessHost host = new StreamingProcessHost(command, processes::handle, pipe);
+    Optional<String> exception = Optional.empty();
     try {
       ClassLoader loader = loaders.computeIfAbsent(command.libraries(), RunAheadSimulator::loader);
       RunPlan plan = (RunPlan) WireDecoder.fromText(command.plan(), loader);
       plan.start(loader, host).runFaultPhaseWhile(host::isStreaming);
     } catch (RuntimeException | LinkageError thrown) {
       // The command continues in lockstep, and reports the exception if its own run has it too.
-      System.err.println("cannot simulate ahead: " + thrown);
+      exception = Optional.of(thrown.toString());
     }
-    host.finish();
+    host.finish(exception);
   }
 
   private static ClassLoader loader(List<String> libraries) {

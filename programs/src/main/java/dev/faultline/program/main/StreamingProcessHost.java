@@ -8,6 +8,7 @@ import dev.faultline.program.wire.WorkerResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -68,28 +69,28 @@ final class StreamingProcessHost implements ProcessHost {
     responses.add(response);
     remaining--;
     if (System.nanoTime() - flushedAt > MAX_BATCH_NANOS) {
-      flush(false);
+      flush(false, Optional.empty());
       // The only command that can arrive during a stream is the end of its run.
       remaining = pipe.hasCommand() ? 0 : remaining;
     }
     return response;
   }
 
-  /** Sends the last batch. */
-  void finish() throws IOException {
+  /** Sends the last batch, with the exception that the simulation has thrown, if any. */
+  void finish(Optional<String> exception) throws IOException {
     if (failure instanceof IOException brokenPipe) {
       throw brokenPipe;
     }
     if (failure != null) {
       // The command's run may end before the event that has failed.
-      flush(false);
+      flush(false, Optional.empty());
       throw new IllegalStateException("a process could not handle an event", failure);
     }
-    flush(true);
+    flush(true, exception);
   }
 
-  private void flush(boolean isLast) throws IOException {
-    pipe.write(new ResponseBatch(requests, responses, isLast));
+  private void flush(boolean isLast, Optional<String> exception) throws IOException {
+    pipe.write(new ResponseBatch(requests, responses, isLast, exception));
     requests.clear();
     responses.clear();
     flushedAt = System.nanoTime();

@@ -3,7 +3,9 @@ package dev.faultline.program.system;
 import dev.faultline.node.ThreadConfinementGuard;
 import dev.faultline.program.config.ProcessSpecBuilder;
 import dev.faultline.program.config.ProgramConfig;
+import dev.faultline.program.launcher.LockstepNotice;
 import dev.faultline.program.launcher.ProcessHost;
+import dev.faultline.program.launcher.RemoteProcessHost;
 import dev.faultline.program.wire.WireEncoder;
 import dev.faultline.simulation.CodeProfiler;
 import dev.faultline.simulation.Deployment;
@@ -31,7 +33,7 @@ public record RunPlan(
     boolean isProfiling) {
   /** Returns the plan of a run for the wire; empty if a worker cannot simulate it. */
   static Optional<String> encode(ProcessSpecBuilder specs, RunSettings settings, Options options) {
-    if (options.choices().isPresent()) {
+    if (RemoteProcessHost.NEEDS_LOCKSTEP || options.choices().isPresent()) {
       return Optional.empty();
     }
     RunPlan plan =
@@ -44,6 +46,9 @@ public record RunPlan(
     try {
       return Optional.of(WireEncoder.toText(plan));
     } catch (IllegalArgumentException noPlainData) {
+      LockstepNotice.print(
+          "their scenario cannot be sent to a worker JVM",
+          String.valueOf(noPlainData.getMessage()));
       return Optional.empty();
     }
   }

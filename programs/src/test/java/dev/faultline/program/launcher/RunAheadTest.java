@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,10 +93,20 @@ class RunAheadTest {
   }
 
   private static Simulation start(boolean inLockstep, String... overrides) {
+    return start(inLockstep, options -> options, overrides);
+  }
+
+  /** Starts a run as campaigns do. */
+  private static Simulation startProfiled(boolean inLockstep, String... overrides) {
+    return start(
+        inLockstep, options -> options.observing(new CodeProfiler(CodeProfile.empty())), overrides);
+  }
+
+  private static Simulation start(
+      boolean inLockstep, UnaryOperator<Options> change, String... overrides) {
     PreparedRun run = scenario(overrides).prepare(PROTOCOLS);
     RunSettings settings = run.settings();
-    Options options =
-        run.options().withContents(true).observing(new CodeProfiler(CodeProfile.empty()));
+    Options options = change.apply(run.options().withContents(true));
     // A worker cannot be given an object that makes the choices.
     return new Simulation(
         run.deployment(),
@@ -136,8 +147,8 @@ class RunAheadTest {
         "network={regions: {east: [n1, c1], west: [n2, n3, c2]}, latency: 1ms}"
       })
   void theFaultPhaseNeedsNoRoundTrips(String setting) {
-    Counted lockstep = counting(() -> start(true, setting));
-    Counted ahead = counting(() -> start(false, setting));
+    Counted lockstep = counting(() -> startProfiled(true, setting));
+    Counted ahead = counting(() -> startProfiled(false, setting));
 
     assertThat(ahead.result().violations()).isEmpty();
     assertThat(ahead.result().fingerprint()).isEqualTo(lockstep.result().fingerprint());

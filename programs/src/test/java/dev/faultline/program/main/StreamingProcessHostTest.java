@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +36,7 @@ class StreamingProcessHostTest {
 
     LongStream.rangeClosed(1, FAILING_TIME + 1).forEach(time -> host.call(wake(time)));
 
-    assertThatThrownBy(host::finish).hasRootCauseMessage("a defect");
+    assertThatThrownBy(() -> host.finish(Optional.empty())).hasRootCauseMessage("a defect");
     List<ResponseBatch> batches = decode(out.toByteArray());
     assertThat(batches).noneMatch(ResponseBatch::isLast);
     assertThat(batches)
