@@ -75,6 +75,20 @@ class PostgresTest {
             error -> assertThat(error).startsWith("  42883: Function"));
   }
 
+  @Test
+  void aRunWithoutProgressCitesThemFirst() {
+    Scenario withoutSchema =
+        StandInRuns.of(
+            Postgres.class,
+            client(Adapter.class),
+            "recovery=false",
+            "workload={service: kv, clients: 1, rate: 5/s, timeout: 2s, mix: {get: 100%}}");
+
+    assertThat(Scenarios.run(withoutSchema).diagnosis())
+        .startsWith("the stand-in on n1 refused")
+        .containsOnlyOnce("\n  select value from entries where key = $1\n");
+  }
+
   private static Scenario underFaults(int seed) {
     return StandInRuns.of(
         Postgres.class,
