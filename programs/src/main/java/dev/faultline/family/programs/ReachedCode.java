@@ -25,10 +25,15 @@ import java.util.stream.Stream;
  * What the earlier seeds of a campaign have reached. It is immutable.
  *
  * @param sites the call sites, by their description
+ * @param laterSites the same, but without the calls during a recovery
  * @param features the basic blocks, facts and coverage goals, by their ids or names
  */
-record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Hits> features) {
-  static final ReachedCode NONE = new ReachedCode(0, new TreeMap<>(), Map.of());
+record ReachedCode(
+    int runs,
+    SortedMap<String, Site> sites,
+    SortedMap<String, Site> laterSites,
+    Map<Object, Hits> features) {
+  static final ReachedCode NONE = new ReachedCode(0, new TreeMap<>(), new TreeMap<>(), Map.of());
 
   /** A call within this time after the start of its process counts as recovery. */
   private static final long RECOVERY_NANOS = 300_000_000;
@@ -111,11 +116,20 @@ record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Hits> fe
    */
   ReachedCode after(SeedRun run, Duration from) {
     SortedMap<String, Site> moreSites = new TreeMap<>(sites);
+    SortedMap<String, Site> moreLater = new TreeMap<>(laterSites);
     run.census().code().visits().stream()
         .collect(Collectors.groupingBy(Visit::site, LinkedHashMap::new, Collectors.toList()))
-        .forEach((call, visits) ->
-            site(run, visits, from)
-                .ifPresent(site -> moreSites.merge(call.inWords(), site, Site::mergedWith)));
+        .forEach((call, visits) -> {
+          site(run, visits, from)
+              .ifPresent(site -> moreSites.merge(call.inWords(), site, Site::mergedWith));
+          List<Visit> later =
+              visits.stream()
+                  .filter(
+                      visit -> visit.time() >= Incarnation.of(visit, run).start() + RECOVERY_NANOS)
+                  .toList();
+          site(run, later, from)
+              .ifPresent(site -> moreLater.merge(call.inWords(), site, Site::mergedWith));
+        });
     Map<Object, Hits> moreFeatures = new LinkedHashMap<>(features);
     run.census()
         .code()
@@ -126,7 +140,19 @@ record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Hits> fe
             run.census().signs().stream().filter(Census.Sign::happened).map(Census.Sign::name))
         .distinct()
         .forEach(name -> moreFeatures.merge(name, hits(run, 0), Hits::mergedWith));
-    return new ReachedCode(runs + 1, moreSites, moreFeatures);
+    return new ReachedCode(runs + 1, moreSites, moreLater, moreFeatures);
+  }
+
+  /**
+   * Returns all sites. One that every recovery and a rare task share, such as a lock for writing a
+   * snapshot, is listed for both, or only faults for the recovery would be aimed at it.
+   */
+  List<Site> allSites() {
+    Stream<Site> shared =
+        sites.entrySet().stream()
+            .filter(site -> site.getValue().isRecovery())
+            .flatMap(site -> Stream.ofNullable(laterSites.get(site.getKey())));
+    return Stream.concat(sites.values().stream(), shared).toList();
   }
 
   private static Hits hits(SeedRun run, long nanos) {
@@ -190,9 +216,7 @@ record ReachedCode(int runs, SortedMap<String, Site> sites, Map<Object, Hits> fe
     boolean wantsSwitchPoints = random.at("switchPoints").chance(0.35);
     int mostRuns = random.at("rarest").chance(0.6) ? Math.max(1, runs / 8) : runs;
     List<Site> rare =
-        sites.values().stream()
-            .filter(site -> site.hits().filter(this::isRare).isPresent())
-            .toList();
+        allSites().stream().filter(site -> site.hits().filter(this::isRare).isPresent()).toList();
     List<Site> ofKind = preferring(rare, site -> site.isSwitchPoint() == wantsSwitchPoints);
     return preferring(ofKind, site -> site.hits().orElseThrow().runs() <= mostRuns);
   }

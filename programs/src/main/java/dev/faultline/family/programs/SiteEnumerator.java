@@ -30,7 +30,7 @@ final class SiteEnumerator {
   private long position;
 
   SiteEnumerator(ReachedCode reached, long seed) {
-    this.sites = reached.runs() == 0 ? UNPROFILED : List.copyOf(reached.sites().values());
+    this.sites = reached.runs() == 0 ? UNPROFILED : reached.allSites();
     this.position = seed * SEED_STEP;
   }
 

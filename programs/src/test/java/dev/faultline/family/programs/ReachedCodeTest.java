@@ -40,7 +40,7 @@ class ReachedCodeTest {
     }
     sites.put("rename", site(Call.RENAME, 1));
     sites.put("write", site(Call.WRITE, 16));
-    ReachedCode reached = new ReachedCode(16, sites, Map.of());
+    ReachedCode reached = new ReachedCode(16, sites, new TreeMap<>(), Map.of());
 
     List<Call> calls =
         LongStream.range(0, 100)
@@ -52,6 +52,22 @@ class ReachedCodeTest {
 
     assertThat(calls).containsOnly(Call.SWITCH_POINT, Call.SEND, Call.RENAME);
     assertThat(calls).filteredOn(Call.RENAME::equals).hasSizeGreaterThan(25);
+  }
+
+  @Test
+  void aSiteOfEveryRecoveryIsRareAsAPartOfARareTask() {
+    Site inTask = site(Call.SWITCH_POINT, 1);
+    Site inRecovery = new Site(inTask.call(), List.of(), -1, 1, site(Call.SWITCH_POINT, 16).hits());
+    Site other = site(Call.SEND, 16);
+    ReachedCode reached =
+        new ReachedCode(
+            16,
+            new TreeMap<>(Map.of("lock", inRecovery, "send", other)),
+            new TreeMap<>(Map.of("lock", inTask, "send", other)),
+            Map.of());
+
+    assertThat(reached.allSites()).containsExactly(inRecovery, other, inTask);
+    assertThat(reached.rareSites(SeededRandom.of("test", 1))).containsExactly(inTask);
   }
 
   private static Site site(Call call, int runs) {
