@@ -30,7 +30,8 @@ public record ProcessSpecBuilder(
 
   private ProcessSpec of(NodeId node, JvmLaunchConfig launch) {
     boolean isClient = !servers.contains(node);
-    SortedMap<String, String> properties = JvmOptions.parse(config.jvmOptions()).properties();
+    JvmOptions options = JvmOptions.parse(config.jvmOptions());
+    SortedMap<String, String> properties = options.properties();
     properties.putAll(launch.properties());
     MustacheTemplateExpander templates = new MustacheTemplateExpander(config, servers, node);
     return new ProcessSpec(
@@ -45,7 +46,7 @@ public record ProcessSpecBuilder(
         templates.expand(launch.env()),
         files(launch, templates),
         config.unavailable(),
-        JvmOptions.parse(config.jvmOptions()).memory(),
+        options.memory(),
         config.preemption().value(),
         config.preemptionDelay().toNanos(),
         config.partialReads().value(),
