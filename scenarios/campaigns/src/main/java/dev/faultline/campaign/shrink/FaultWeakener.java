@@ -9,6 +9,7 @@ import dev.faultline.fault.Lie;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.fault.FaultDescriptor;
+import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -123,6 +124,11 @@ final class FaultWeakener {
 
   /** Returns simpler ways to take a server out: a crash first, then a pause or an isolation. */
   private static Stream<Effect> simplerKinds(Effect effect) {
+    // A stall says more about a race than a crash in its place would, even if that has fewer
+    // events.
+    if (FaultKind.of(effect) == FaultKind.STALL) {
+      return Stream.of();
+    }
     Optional<Target> target =
         effect.aim().filter(aim -> !(effect instanceof Effect.Crash crash && !crash.wipe()));
     Stream<Effect> stops =

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.CallTrigger;
+import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.ThreadStall;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.trace.CallSite;
 import java.time.Duration;
@@ -18,6 +20,24 @@ class FaultWeakenerTest {
     CallSite site = new CallSite(CallSite.Call.RENAME, CallSite.Point.BEFORE, List.of());
     return new Anchor.OnFact(
         new CallTrigger(site, from).name(), Optional.empty(), nth, Duration.ZERO);
+  }
+
+  @Test
+  void aStallIsNotReplacedByAnotherKindOfFault() {
+    Scenario crash =
+        Failing.text(
+            """
+            system: { protocol: raft }
+            faults: [{ at: 1s, for: 1s, crash: { target: n1 } }]
+            """);
+    FaultAction action = ScenarioEditor.actions(crash).getFirst();
+    Effect stall = new ThreadStall(action.effect().aim().orElseThrow()).asEffect();
+
+    assertThat(
+            FaultWeakener.neighbours(
+                ScenarioEditor.withActions(
+                    crash, List.of(ScenarioEditor.withEffect(action, stall)))))
+        .isEmpty();
   }
 
   @Test

@@ -30,7 +30,6 @@ record StallFaultDescriptor() implements FaultDescriptor<Effect> {
     return new ThreadStall(new Target.Reporter()).asEffect();
   }
 
-  /** Shrinking keeps it, because it says more about a race than a crash in its place would. */
   @Override
   public long strangeness(Effect effect) {
     return 0;
