@@ -6,6 +6,7 @@ import dev.faultline.program.wire.ProcessInputEvent;
 import dev.faultline.program.wire.ProcessOutputAction;
 import dev.faultline.program.wire.WireDecoder;
 import dev.faultline.program.wire.WireEncoder;
+import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.OperationLabels;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -64,8 +65,9 @@ final class OperationTracker {
       String exception = completion.exception();
       if (!exception.isEmpty()) {
         labels.error(
-            exception.substring(
-                Math.max(exception.lastIndexOf('.'), exception.lastIndexOf('$')) + 1));
+            FailureReason.THREW
+                + exception.substring(
+                    Math.max(exception.lastIndexOf('.'), exception.lastIndexOf('$')) + 1));
       }
       done.accept((Outcome<Object>) WireDecoder.fromText(completion.outcome(), loader));
     }

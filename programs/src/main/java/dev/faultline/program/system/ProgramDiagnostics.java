@@ -62,10 +62,14 @@ final class ProgramDiagnostics implements RunDiagnostics {
     }
   }
 
-  /** This is asked of each run that has not stalled, so every summary cites the refusals. */
   @Override
   public String failedStart() {
-    return refusals.describe() + failedStart;
+    return failedStart;
+  }
+
+  @Override
+  public String refusals() {
+    return refusals.describe();
   }
 
   @Override
@@ -89,9 +93,8 @@ final class ProgramDiagnostics implements RunDiagnostics {
 
   @Override
   public String unusualExceptions(Optional<RunDiagnostics> healthy) {
-    return refusals.describe()
-        + exceptions.describe(
-            healthy.map(run -> ((ProgramDiagnostics) run).exceptions.kinds()).orElse(Set.of()));
+    return exceptions.describe(
+        healthy.map(run -> ((ProgramDiagnostics) run).exceptions.kinds()).orElse(Set.of()));
   }
 
   /** Long stacks come first, because a thread that waits for work is near its entry point. */

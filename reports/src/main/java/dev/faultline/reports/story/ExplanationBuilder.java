@@ -41,10 +41,12 @@ public class ExplanationBuilder {
             .findFirst()
             .orElseGet(() -> general(account));
     String diagnosis = account.result().diagnosis();
-    if (diagnosis.isEmpty() || !story.stack().isEmpty()) {
+    if (diagnosis.isEmpty()) {
       return story;
     }
-    String stack = diagnosis.lines().map(OutputSanitizer::of).collect(Collectors.joining("\n"));
+    String stack =
+        Stream.concat(story.stack().lines(), diagnosis.lines().map(OutputSanitizer::of))
+            .collect(Collectors.joining("\n"));
     return new Story(
         story.opening(), story.headline(), story.reason(), stack, story.steps(), story.picture());
   }

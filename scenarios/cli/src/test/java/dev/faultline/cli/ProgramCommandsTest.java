@@ -120,10 +120,14 @@ class ProgramCommandsTest {
     };
     String[] withFiles =
         Stream.concat(Stream.of(stuck), Stream.of(store.out())).toArray(String[]::new);
+    String[] oneSeed =
+        Stream.concat(Stream.of(withFiles), Stream.of("--seeds=1", "--no-shrink", "--no-canary"))
+            .toArray(String[]::new);
     Path results = shell.file("out/store/seed-1");
     assertThat(
             List.of(
                 ended(1, store.run("run", withFiles)),
+                ended(1, store.run("fuzz", oneSeed)),
                 ended(0, store.run("explain", stuck)),
                 Shell.read(results.resolve("result.json"))))
         .allSatisfy(text ->
@@ -207,7 +211,7 @@ class ProgramCommandsTest {
   @Test
   void anExceptionOfTheAdapterNamesTheLoss() {
     assertThat(store.run("run", "--no-files", "disk.sync=600ms").out())
-        .contains("timed out after SocketTimeoutException");
+        .contains("with an unknown outcome: threw SocketTimeoutException");
   }
 
   @Test

@@ -209,7 +209,10 @@ final class Effects {
     }
     return undo(
         cause -> releases.forEach(Runnable::run),
-        () -> releases.isEmpty() ? "no thread of the target was at the call" : "");
+        () ->
+            releases.isEmpty()
+                ? "no thread of the target was at the call, or it held a monitor in a program with its own class loader"
+                : "");
   }
 
   /** Makes containers fail a share of their requests. */

@@ -19,6 +19,9 @@ public interface RunDiagnostics {
   /** Shows the last output of a step that failed before a node could start, if there is one. */
   String failedStart();
 
+  /** Shows requests that stand-ins have refused, although the real servers may accept them. */
+  String refusals();
+
   /** Describes the first exceptions in the logs that are no direct result of a fault. */
   String unusualExceptions(Optional<RunDiagnostics> healthy);
 

@@ -13,6 +13,9 @@ public record FailureReason(OperationClass type, Optional<String> error) {
   /** The error that leaves an outcome unknown at once, in the class of timeouts but without one. */
   public static final String CONNECTION_RESET = "connection reset";
 
+  /** Begins the name of an exception that has likewise left an outcome unknown. */
+  public static final String THREW = "threw ";
+
   private static final int LONGEST_ERROR = 60;
 
   /** Returns {@code timed out}, {@code failed: HTTP 503} or {@code timed out after HTTP 503}. */
@@ -25,7 +28,8 @@ public record FailureReason(OperationClass type, Optional<String> error) {
     if (name.startsWith(type.label() + " ")) {
       return "";
     }
-    if (type == OperationClass.TIMED_OUT && name.equals(CONNECTION_RESET)) {
+    if (type == OperationClass.TIMED_OUT
+        && (name.equals(CONNECTION_RESET) || name.startsWith(THREW))) {
       return "with an unknown outcome: ";
     }
     return type.label() + (type == OperationClass.FAILED ? ": " : " after ");

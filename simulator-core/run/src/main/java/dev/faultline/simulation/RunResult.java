@@ -272,7 +272,7 @@ public record RunResult(
 
   /**
    * Returns what the logs and threads of programs say about a lack of progress, in the form of a
-   * stack trace. It is empty for other runs.
+   * stack trace, and the requests that stand-ins have refused. It is empty for other runs.
    */
   @API(status = API.Status.INTERNAL)
   public String diagnosis() {

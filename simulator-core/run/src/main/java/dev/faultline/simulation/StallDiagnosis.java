@@ -20,11 +20,13 @@ record StallDiagnosis(String text) {
   /**
    * Asks the nodes of a run that has ended, before they are released.
    *
-   * @return an empty text unless the run has failed the liveness check or a start, or has done no
-   *     work
+   * @return only any refusals of stand-ins, unless the run has failed the liveness check or a
+   *     start, or has done no work
    */
   static String of(Simulation run) {
-    return diagnostics(run).map(diagnostics -> of(run, diagnostics)).orElse("");
+    return diagnostics(run)
+        .map(diagnostics -> diagnostics.refusals() + of(run, diagnostics))
+        .orElse("");
   }
 
   private static String of(Simulation run, RunDiagnostics diagnostics) {

@@ -5,6 +5,7 @@ import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.fuzz.FaultBudgetExcess;
 import dev.faultline.check.Violation;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.ProgramOutputFormatter;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.ViolationPrinter;
 import dev.faultline.values.NumberFormats;
@@ -32,6 +33,13 @@ public class FuzzFailureFormatter {
    */
   public static String of(FaultBudgetExcess excess) {
     return "\n" + new Rows(INK).row("budget", excess.describe());
+  }
+
+  /** Formats the exceptions and stacks that explain the failure of a program, if there are any. */
+  public static String diagnosis(String text) {
+    Rows rows = new Rows(INK);
+    ProgramOutputFormatter.diagnosis(rows, 4, text);
+    return rows.toString();
   }
 
   /** Formats a hang with its stack trace. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Formats the stacks and logs of programs. Lines are not wrapped, so they can be searched for. */
-final class ProgramOutputFormatter {
+public final class ProgramOutputFormatter {
   private static final int MAX_LINE_LENGTH = 240;
 
   private ProgramOutputFormatter() {}
@@ -26,7 +26,7 @@ final class ProgramOutputFormatter {
   }
 
   /** Adds the exceptions and stacks that explain a lack of progress. */
-  static void diagnosis(Rows rows, int indent, String text) {
+  public static void diagnosis(Rows rows, int indent, String text) {
     stacks(
         rows,
         indent,

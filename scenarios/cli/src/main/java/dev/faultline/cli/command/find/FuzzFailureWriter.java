@@ -121,6 +121,7 @@ record FuzzFailureWriter(
   private Finding finding(FailureGroup group, Optional<Minimal> minimal, String replay) {
     Violation violation =
         minimal.map(Minimal::violation).orElseGet(() -> group.smallest().violation().orElseThrow());
+    String diagnosis = minimal.map(Minimal::result).orElseGet(group.smallest()::result).diagnosis();
     String name = group.fileName();
     Optional<FaultBudgetExcess> excess =
         FaultBudgetExcess.of(new FuzzFailure(group, minimal), protocols);
@@ -130,7 +131,9 @@ record FuzzFailureWriter(
         violation.check(),
         name,
         violation.message() + mark,
-        FuzzFailureFormatter.of(violation) + excess.map(FuzzFailureFormatter::of).orElse(""),
+        FuzzFailureFormatter.of(violation)
+            + FuzzFailureFormatter.diagnosis(protocols.secrets().redacted(diagnosis))
+            + excess.map(FuzzFailureFormatter::of).orElse(""),
         group.seeds(),
         group.count(),
         minimal
