@@ -50,14 +50,26 @@ record ChartTimeWindows(Windows windows, long until) {
   /** Returns the latency per window; an entry is empty if no operation succeeded. */
   List<Optional<Latency>> latencies(RunResult result) {
     return result.hasHistory()
-        ? Latency.perWindow(result.readings().ledger().successes(result.history()), windows)
+        ? Latency.perWindow(result.readings().ledger().successes(plotted(result)), windows)
         : padded(result.traffic().latencyPerWindow(), Optional.empty());
   }
 
   List<Availability.Counts> counts(RunResult result) {
     return result.hasHistory()
-        ? Availability.perWindow(result.history(), result.readings().ledger(), until, windows)
+        ? Availability.perWindow(plotted(result), result.readings().ledger(), until, windows)
         : padded(result.availability().perWindow(), new Availability.Counts(0, 0, 0));
+  }
+
+  /**
+   * Returns the history without the recovery probes that share a window with the fault phase. A
+   * title's figures leave probes out, and a few of them can outweigh the operations of a short run.
+   */
+  private List<Operation> plotted(RunResult result) {
+    long faultsEnd = result.duration();
+    long nextWindow = Math.ceilDiv(faultsEnd, windows.length()) * windows.length();
+    return result.history().stream()
+        .filter(operation -> operation.intended() < faultsEnd || operation.intended() >= nextWindow)
+        .toList();
   }
 
   /** Returns the {@link #counts} without the successes that missed the latency objective. */
@@ -78,7 +90,7 @@ record ChartTimeWindows(Windows windows, long until) {
   /** Unlike the service levels, the history also has the recovery phase. */
   private long[] slowInHistory(RunResult result, ServiceLevels levels) {
     long[] slow = new long[windows.count()];
-    for (Operation success : result.readings().ledger().successes(result.history())) {
+    for (Operation success : result.readings().ledger().successes(plotted(result))) {
       if (success.intended() < until
           && levels.objective().isMissedBy(success.completed() - success.intended())) {
         slow[windows.indexOf(success.intended())]++;

@@ -120,6 +120,18 @@ class AvailabilityChartTest {
   }
 
   @Test
+  void recoveryProbesDoNotRaiseTheShareOfTheFaultPhase() {
+    SampleRun run = new SampleRun(16 * SECONDS, 17 * SECONDS);
+    run.operation(10 * SECONDS, MILLIS, ok());
+    run.operation(11 * SECONDS, SECONDS, new Outcome.Unknown<>());
+    for (int probe = 0; probe < 4; probe++) {
+      run.operation(16 * SECONDS, MILLIS, ok());
+    }
+    assertThat(run.result().availability().share()).isEqualTo(0.5);
+    assertThat(valueAt(share(run.result()).getDataset(), 0, 10.5)).isEqualTo(50.0);
+  }
+
+  @Test
   void theLastWindowEndsWithTheRun() {
     RunResult result = new SampleRun(10 * SECONDS, 10_450 * MILLIS).load(500).result();
     XYDataset share = share(result).getDataset();
