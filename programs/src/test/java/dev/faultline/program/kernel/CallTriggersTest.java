@@ -235,6 +235,14 @@ class CallTriggersTest {
   }
 
   @Test
+  void anIdleRuleNamesItsCallSite() {
+    assertThat(
+            run(busy("{each: {call: rename}, for: 10ms, kill: {target: reporter}}")).idleFaults())
+        .extracting(IdleFault::why)
+        .containsExactly("its trigger never fired at the point before a rename");
+  }
+
+  @Test
   void theRecordingOfRepeatedFaultsAtCallsReplaysFromItsFile() {
     Scenario scenario =
         busy(

@@ -34,7 +34,11 @@ final class IneffectiveFaultTracker {
   }
 
   void rule(FaultRule rule) {
-    items.put(rule.id(), new Item(rule.effect(), () -> "its trigger never fired"));
+    String site =
+        rule.schedule() instanceof FaultRule.Each each
+            ? CallTrigger.of(each.trigger()).map(call -> " at " + call.name()).orElse("")
+            : "";
+    items.put(rule.id(), new Item(rule.effect(), () -> "its trigger never fired" + site));
   }
 
   private void add(FaultAction action, Supplier<String> why) {
