@@ -93,7 +93,9 @@ class FoundFailuresTest extends Fuzzing {
     Path hang = only("looping", "hang-seed-1");
     assertThat(answer.out())
         .contains("a handler of seed 1 never returned", "ProbeProtocol$Server.loop")
-        .contains("replay        ./faultline run " + hang.resolve("scenario.yaml") + " ");
+        .contains("replay        ./faultline run " + hang.resolve("scenario.yaml") + " ")
+        .containsPattern("replay .* --hang-after 200ms\n")
+        .containsPattern("again .* --hang-after 200ms\n");
     assertThat(Shell.read(hang.resolve("failure.txt"))).contains("ProbeProtocol$Server.loop");
     assertThat(shell.probe("validate", hang.resolve("scenario.yaml")).code()).isZero();
   }

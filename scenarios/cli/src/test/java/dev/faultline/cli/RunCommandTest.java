@@ -371,6 +371,15 @@ class RunCommandTest {
   }
 
   @Test
+  void theReplayCommandKeepsTheHangTimeout() {
+    Path scenario = shell.scenario(ProbeProtocol.Behaviour.SOUND);
+
+    assertThat(shell.probe("run", scenario, "--no-files", "--hang-after=5m").out())
+        .containsPattern("replay .* --hang-after 5m\n");
+    assertThat(shell.probe("run", scenario, "--no-files").out()).doesNotContain("--hang-after");
+  }
+
+  @Test
   void aRunThatNeverEndedHasAPageWithTheEventThatLedThere() {
     Path scenario = shell.scenario(ProbeProtocol.Behaviour.LOOPING);
     Answer answer = shell.probe("run", scenario, "--hang-after", "200ms");

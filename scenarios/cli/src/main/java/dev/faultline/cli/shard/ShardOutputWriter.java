@@ -7,6 +7,7 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.Rows;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -57,10 +58,12 @@ public final class ShardOutputWriter implements AutoCloseable {
       ClassPathOption classPath)
       throws IOException {
     ShardManifestFile.write(folder, new ShardManifest(plan, shard, ranges, problem));
+    // The parts store the other options, such as --hang-after.
+    List<String> merge = classPath.appendedTo(List.of("merge", parts.toString()));
     environment.print(
         new Rows(environment.ink())
             .whole("part", folder.toString())
-            .whole("verdict", environment.commandLine(classPath, "merge", parts))
+            .whole("verdict", ShellCommand.of(environment.command(), merge))
             .toString());
     problem.ifPresent(each -> environment.complain(describe(shard, each)));
     return problem.map(Problem::exitCode).orElse(ExitCode.AS_EXPECTED);

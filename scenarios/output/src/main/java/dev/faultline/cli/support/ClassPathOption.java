@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The option {@code --classpath}, which adds the user's protocols to the built-in ones. */
 public final class ClassPathOption {
@@ -30,6 +32,9 @@ public final class ClassPathOption {
       description =
           "jars and folders with your own protocols, policies, jobs or programs; DIR/* stands for all jars in DIR")
   private @Nullable String path;
+
+  @Spec(Spec.Target.MIXEE)
+  private @Nullable CommandSpec command;
 
   private Optional<SecretVariables> secrets = Optional.empty();
 
@@ -48,6 +53,11 @@ public final class ClassPathOption {
     return path == null
         ? arguments
         : Stream.concat(arguments.stream(), Stream.of("--classpath", path)).toList();
+  }
+
+  /** Returns any {@code --hang-after} beside this option: the same code needs it to run again. */
+  List<String> hangTimeoutArguments() {
+    return command == null ? List.of() : HangTimeoutOption.givenTo(command);
   }
 
   /**

@@ -3,7 +3,9 @@ package dev.faultline.cli.support;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 import java.time.Duration;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -22,6 +24,14 @@ public final class HangTimeoutOption {
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
+
+  /** Returns this option as the user gave it to a command; nothing if the user did not. */
+  static List<String> givenTo(CommandSpec command) {
+    OptionSpec option = command.commandLine().getCommandSpec().findOption(NAME);
+    return option == null || option.originalStringValues().isEmpty()
+        ? List.of()
+        : List.of(NAME, option.originalStringValues().getLast());
+  }
 
   /** Returns the timeout; throws {@link ParameterException} if it is not a positive duration. */
   public Duration duration() {

@@ -14,12 +14,27 @@ public final class ShellCommand {
 
   /** Returns the {@code run} command that reproduces a run. */
   public static String run(String program, ScenarioOptions options, long seed, boolean keepGoing) {
-    return of(program, options.arguments("run", options.scenario(), Optional.of(seed), keepGoing));
+    return run(program, options, options.scenario(), seed, keepGoing);
   }
 
-  /** Returns the quoted command line, followed by {@code --classpath} if that was given. */
+  /** Returns the {@code run} command for a file in place of the one that the options name. */
+  public static String run(
+      String program, ScenarioOptions options, String file, long seed, boolean keepGoing) {
+    return withHangTimeout(
+        program, options.classPath(), options.arguments("run", file, Optional.of(seed), keepGoing));
+  }
+
+  /**
+   * Returns the quoted command line, followed by any {@code --classpath} and {@code --hang-after}.
+   */
   public static String of(String program, ClassPathOption classPath, List<String> words) {
-    return of(program, classPath.appendedTo(words));
+    return withHangTimeout(program, classPath, classPath.appendedTo(words));
+  }
+
+  private static String withHangTimeout(
+      String program, ClassPathOption classPath, List<String> words) {
+    return of(
+        program, Stream.concat(words.stream(), classPath.hangTimeoutArguments().stream()).toList());
   }
 
   /** Returns the program and its arguments as one quoted command line. */

@@ -217,15 +217,14 @@ public final class LikelihoodCommand implements Callable<Integer> {
       throws IOException {
     Scenario scenario = selected.scenario();
     String replay =
-        ShellCommand.of(
+        ShellCommand.run(
             environment.command(),
-            options.arguments(
-                "run",
-                selected.file().endsWith(CampaignFolder.GENERATED)
-                    ? selected.file().toString()
-                    : options.scenario(),
-                Optional.of(scenario.seed()),
-                false));
+            options,
+            selected.file().endsWith(CampaignFolder.GENERATED)
+                ? selected.file().toString()
+                : options.scenario(),
+            scenario.seed(),
+            false);
     Execution execution = new Execution(scenario, selected.protocols(), false);
     PackedRun page =
         WatchdogTaskRunner.call(
