@@ -12,9 +12,12 @@ import java.util.stream.Stream;
  *
  * @param all the most serious first
  * @param invariants the names of the scenario's checks if none of them is a gate
+ * @param checksHistory whether the scenario's checks include a consistency model
  */
-public record UncheckedProblems(List<UncheckedProblem> all, Optional<List<String>> invariants) {
-  public static final UncheckedProblems NONE = new UncheckedProblems(List.of(), Optional.empty());
+public record UncheckedProblems(
+    List<UncheckedProblem> all, Optional<List<String>> invariants, boolean checksHistory) {
+  public static final UncheckedProblems NONE =
+      new UncheckedProblems(List.of(), Optional.empty(), false);
 
   private static final int IN_HEADLINE = 3;
 
@@ -41,7 +44,9 @@ public record UncheckedProblems(List<UncheckedProblem> all, Optional<List<String
     if (gates().isEmpty()) {
       return "";
     }
-    return invariants.isPresent() ? "; only invariants were checked" : "; no gate covers this";
+    return invariants.isPresent() && !checksHistory
+        ? "; only invariants were checked"
+        : "; no gate covers this";
   }
 
   /** Returns the sentence that introduces {@link #yaml}. */

@@ -78,7 +78,8 @@ public record CompletedRun(
         UncheckedProblemFinder.find(result, gates, names),
         gates.isEmpty()
             ? Optional.of(scenario.checks().stream().map(CompletedRun::name).toList())
-            : Optional.empty());
+            : Optional.empty(),
+        scenario.checks().stream().anyMatch(check -> check.consistencyModel().isPresent()));
   }
 
   private static String name(Check check) {

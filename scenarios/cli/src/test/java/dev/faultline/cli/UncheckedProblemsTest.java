@@ -242,7 +242,12 @@ class UncheckedProblemsTest {
     assertThat(ungated.out().lines().findFirst().orElseThrow())
         .startsWith(isUndecided ? "UNDECIDED  and " : "PASS  but ")
         .contains(problem);
-    assertThat(ungated.out().replaceAll("\\s+", " ")).contains("only invariants were checked");
+    String text = ungated.out().replaceAll("\\s+", " ");
+    assertThat(text)
+        .contains(
+            text.contains("- linearizable")
+                ? "no gate covers this"
+                : "only invariants were checked");
 
     JsonNode before = json(run(scenario, "--json"));
     JsonNode after =
