@@ -1,11 +1,12 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.campaign.ProgressMonitor;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Prints the status of slow work from time to time, in lines, which a pipe shows too. */
-public final class PeriodicStatusPrinter implements AutoCloseable {
+public final class PeriodicStatusPrinter implements ProgressMonitor.Task {
 
   /** The intervals grow up to this, so that long work does not fill the log of a CI job. */
   private static final Duration MAX_INTERVAL = Duration.ofMinutes(1);
@@ -43,6 +44,10 @@ public final class PeriodicStatusPrinter implements AutoCloseable {
       out.accept("after " + elapsed.toSeconds() + " s: " + status.get());
     }
   }
+
+  /** Ignores the share: the status says how far the work is. */
+  @Override
+  public void at(double share) {}
 
   @Override
   public synchronized void close() {

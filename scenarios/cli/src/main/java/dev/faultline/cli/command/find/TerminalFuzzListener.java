@@ -35,19 +35,7 @@ abstract class TerminalFuzzListener implements FuzzListener {
 
   @Override
   public Task startTask(String name) {
-    if (!printsStatus) {
-      return environment.startTask(name);
-    }
-    PeriodicStatusPrinter printer = startPrinting(() -> name);
-    return new Task() {
-      @Override
-      public void at(double share) {}
-
-      @Override
-      public void close() {
-        printer.close();
-      }
-    };
+    return printsStatus ? startPrinting(() -> name) : environment.startTask(name);
   }
 
   @Override

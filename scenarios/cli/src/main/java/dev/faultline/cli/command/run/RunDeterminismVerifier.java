@@ -1,11 +1,13 @@
 package dev.faultline.cli.command.run;
 
+import dev.faultline.campaign.ProgressMonitor;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.PeriodicStatusPrinter;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.RunProgressReporter;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Verification;
@@ -20,6 +22,8 @@ import java.util.Set;
 
 /** Implements {@code run --verify}: reruns in a second JVM and reports any difference. */
 public final class RunDeterminismVerifier {
+  private static final String TASK = "verifying";
+
   private final CliEnvironment environment;
   private final Rows rows;
 
@@ -51,13 +55,23 @@ public final class RunDeterminismVerifier {
             VerificationRerunCommand.NAME, scenario.toString(), options.seed(), keepGoing);
     Verification verification =
         new Verification(execution, arguments, RunDeterminismVerifier::comparable);
-    try (DelayedProgressBar bar = environment.startTask("verifying")) {
-      return report(verification.verify(bar));
+    try (ProgressMonitor.Task task = startTask(execution)) {
+      return report(verification.verify(task));
     } catch (IOException e) {
       environment.complain(
           "faultline: cannot verify determinism in a second JVM: " + e.getMessage());
       return ExitCode.INTERNAL_ERROR;
     }
+  }
+
+  /** For programs, a bar would stand still for minutes while the second JVM loads their classes. */
+  private ProgressMonitor.Task startTask(Execution execution) {
+    if (!execution.scenario().system().hasExternalProcesses()) {
+      return environment.startTask(TASK);
+    }
+    CliEnvironment.printProgress(TASK + ": the seed runs again, here and in a second JVM");
+    return new PeriodicStatusPrinter(
+        CliEnvironment::printProgress, RunProgressReporter.FIRST_DELAY, () -> TASK);
   }
 
   private int report(Finding finding) {
