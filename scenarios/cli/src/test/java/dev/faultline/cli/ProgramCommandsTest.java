@@ -67,7 +67,8 @@ class ProgramCommandsTest {
             ended(
                 0,
                 store.run("fuzz", store.out(), "--seeds=6", "--jobs=2", ".facts={unseen: absent}")))
-        .contains("6 passed", "unseen never happened", "catch blocks ran in dev.faultline.cli");
+        .contains("6 passed", "unseen never happened", "catch blocks ran in dev.faultline.cli")
+        .containsPattern("determinism was checked: seed \\d ran the same in a second JVM");
   }
 
   @Test
@@ -88,6 +89,30 @@ class ProgramCommandsTest {
     String minimal = written("minimal.yaml");
     assertThat(Shell.read(Path.of(minimal))).contains("crash:").doesNotContain("each:");
     ended(1, shell.run("run", minimal, "--no-files", "-cp", ProgramShell.CLASSES));
+  }
+
+  @Test
+  void aFailureThatIsNotShrunkShowsItsFaults() throws IOException {
+    Answer answer =
+        store.run(
+            "fuzz",
+            store.out(),
+            "--seeds=1",
+            "--no-canary",
+            "--no-shrink",
+            "faults=[{at: 2s, for: 100ms, wipe: {target: n1}}]");
+
+    assertThat(List.of(ended(1, answer), Shell.read(Path.of(written("failure.txt")))))
+        .allSatisfy(text -> assertThat(text).containsPattern("faults +2–2.1 s +wipe n1"));
+  }
+
+  @Test
+  void clientsThatWaitForServersAreNotCalledBusy() {
+    Answer answer =
+        store.run(
+            "run", "--no-files", ".ready={port: 1}", ".client.dependsOn=servers", "recovery=false");
+
+    assertThat(ended(2, answer)).contains("never started").doesNotContain("workload.open");
   }
 
   @Test

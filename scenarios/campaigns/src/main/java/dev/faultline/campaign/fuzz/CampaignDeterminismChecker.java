@@ -85,6 +85,10 @@ public final class CampaignDeterminismChecker {
       }
     }
 
+    List<Long> seeds() {
+      return sample.stream().map(run -> run.scenario().seed()).toList();
+    }
+
     /**
      * Repeats the sample in this JVM and compares the fingerprints.
      *

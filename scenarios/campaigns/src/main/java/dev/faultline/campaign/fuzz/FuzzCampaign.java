@@ -28,6 +28,7 @@ import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.Vocabulary;
 import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.scenario.budget.MutatedScenarioBudgetCheck;
+import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -303,10 +304,13 @@ public final class FuzzCampaign {
       listener.note(NOT_COMPARED);
       return Optional.empty();
     }
-    try (ProgressMonitor.Task task = listener.startTask("comparing")) {
+    try (ProgressMonitor.Task task = listener.startTask("checking determinism")) {
       Optional<NondeterministicSeed> found = canary.finish(task);
       if (found.isPresent()) {
         listener.nondeterminism(found.get());
+      } else if (scenario.system().hasExternalProcesses()) {
+        // So few seeds of a program are sampled, at such a cost, that the report names them.
+        listener.note(describeAgreement(canary.seeds()));
       }
       return found;
     } catch (IOException e) {
@@ -319,6 +323,13 @@ public final class FuzzCampaign {
       }
       return Optional.empty();
     }
+  }
+
+  private static String describeAgreement(List<Long> seeds) {
+    return "determinism was checked: "
+        + NumberFormats.plural(seeds.size(), "seed ", "seeds ")
+        + seeds.stream().sorted().map(String::valueOf).collect(Collectors.joining(", "))
+        + " ran the same in a second JVM";
   }
 
   private void closeCanary(Pending canary) {

@@ -157,7 +157,7 @@ class FuzzCampaignTest {
     assertThat(result.verdict().verdict()).isEqualTo(Verdict.UNDECIDED);
     assertThat(result.verdict().doubts())
         .contains("determinism was not checked: the runs could not be compared with a second JVM");
-    assertThat(log.calls).endsWith("0 ready", "comparing", "canary failed");
+    assertThat(log.calls).endsWith("0 ready", "checking determinism", "canary failed");
   }
 
   @Test

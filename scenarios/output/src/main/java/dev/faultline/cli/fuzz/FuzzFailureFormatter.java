@@ -4,10 +4,13 @@ import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.fuzz.FaultBudgetExcess;
 import dev.faultline.check.Violation;
+import dev.faultline.cli.terminal.InjectedFaultPrinter;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.ProgramOutputFormatter;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.ViolationPrinter;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -40,6 +43,13 @@ public class FuzzFailureFormatter {
     Rows rows = new Rows(INK);
     ProgramOutputFormatter.diagnosis(rows, 4, text);
     return rows.toString();
+  }
+
+  /** Formats the row of a run's faults, after a blank line. */
+  public static String faults(RunResult result) {
+    Rows rows = new Rows(INK);
+    new InjectedFaultPrinter(rows, result, NodeNames.NONE).writeInjected();
+    return "\n" + rows;
   }
 
   /** Formats a hang with its stack trace. */

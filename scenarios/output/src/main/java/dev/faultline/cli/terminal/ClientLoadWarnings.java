@@ -70,9 +70,13 @@ public class ClientLoadWarnings {
         : Optional.empty();
   }
 
-  /** Warns if the clients fell behind, unless a server or the session pool was the bottleneck. */
+  /**
+   * Warns if the clients fell behind, unless a server or the session pool was the bottleneck, or
+   * nothing succeeded, as when the servers never became ready.
+   */
   public static Optional<String> warning(RunResult result) {
     if (result.readings().saturated().isPresent()
+        || !result.traffic().anySucceeded()
         || ClientSessionCountFormatter.warning(result).isPresent()) {
       return Optional.empty();
     }

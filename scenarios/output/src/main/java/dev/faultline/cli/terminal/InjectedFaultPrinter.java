@@ -9,19 +9,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Prints the faults that were injected, and those that had no effect. */
-record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names) {
+public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names) {
   private static final int SHOWN = 10;
 
-  /** Adds the rows, with only the last faults if there are many. */
   void write() {
+    writeInjected();
+    if (!result.idleFaults().isEmpty()) {
+      idle(result.idleFaults());
+    }
+  }
+
+  /** Adds the row of the faults that had an effect, with only the last if there are many. */
+  public void writeInjected() {
     List<FaultSpan> faults = result.faults().stream().filter(fault -> !isIdle(fault)).toList();
     if (faults.isEmpty()) {
       rows.row("faults", "none");
     } else {
       injected(faults);
-    }
-    if (!result.idleFaults().isEmpty()) {
-      idle(result.idleFaults());
     }
   }
 

@@ -133,6 +133,7 @@ record FuzzFailureWriter(
         violation.message() + mark,
         FuzzFailureFormatter.of(violation)
             + FuzzFailureFormatter.diagnosis(protocols.secrets().redacted(diagnosis))
+            + (minimal.isEmpty() ? faultsOfProgram(group.smallest()) : "")
             + excess.map(FuzzFailureFormatter::of).orElse(""),
         group.seeds(),
         group.count(),
@@ -146,6 +147,13 @@ record FuzzFailureWriter(
             .filter(Minimal::isCutShort)
             .map(small -> command("shrink", file(name, CampaignFolder.MINIMAL))),
         violation.headline() + mark);
+  }
+
+  /** A program's stack rarely shows the fault behind it, and a replay can take minutes. */
+  private static String faultsOfProgram(SeedRun run) {
+    return run.scenario().system().hasExternalProcesses()
+        ? FuzzFailureFormatter.faults(run.result())
+        : "";
   }
 
   private String text(Finding finding, Optional<Minimal> minimal, Optional<Path> found) {
