@@ -29,6 +29,18 @@
       <version>${faultline.version}</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId>
+      <artifactId>activemq-kahadb-store</artifactId>
+      <version>6.3.3</version>
+      <exclusions>
+        <!-- Only ActiveMQ's JMX beans need it, and BookKeeper brings parts of another version. -->
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- It also brings Log4j, through which all of these libraries log. -->
     <dependency>
       <groupId>org.apache.bookkeeper</groupId>

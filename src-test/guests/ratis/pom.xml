@@ -21,6 +21,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <skipTests>true</skipTests>
+    <excludedGroups>nightly</excludedGroups>
   </properties>
 
   <dependencies>
@@ -185,6 +186,18 @@
       </activation>
       <properties>
         <skipTests>false</skipTests>
+      </properties>
+    </profile>
+    <profile>
+      <id>nightly</id>
+      <activation>
+        <property>
+          <name>nightly</name>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>false</skipTests>
+        <excludedGroups />
       </properties>
     </profile>
   </profiles>
