@@ -211,6 +211,12 @@ public final class SqlTranscript {
       PreparedStatement day = connection.prepareStatement("select extract(day from ?)");
       day.setObject(1, OffsetDateTime.parse("2031-02-03T00:00+13:00"));
       expect("offset", rows(day.executeQuery()), "[2]");
+      expectOrRefused(
+          connection,
+          "select (timestamptz '2031-01-01 23:30Z' at time zone ?)::date",
+          "CET",
+          "[2031-01-02]");
+      expectOrRefused(connection, "select cardinality(?::text[])", "{a,b}", "[2]");
 
       connection.setAutoCommit(false);
       PreparedStatement select =
@@ -237,6 +243,15 @@ public final class SqlTranscript {
           Connection.TRANSACTION_READ_COMMITTED);
       expect("keywords", metadata.getSQLKeywords().contains("limit"), true);
       expect("validation", other.isValid(5), true);
+    }
+  }
+
+  private void expectOrRefused(Connection connection, String sql, String parameter, String rows) {
+    try (PreparedStatement query = connection.prepareStatement(sql)) {
+      query.setString(1, parameter);
+      expect(sql, rows(query.executeQuery()), rows);
+    } catch (SQLException e) {
+      expect(sql, e.getSQLState(), "0A000");
     }
   }
 

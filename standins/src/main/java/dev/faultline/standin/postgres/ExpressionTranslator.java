@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -27,8 +28,11 @@ final class ExpressionTranslator {
     List<String> out = new ArrayList<>();
     for (int i = 0; i < statement.size(); i++) {
       String token = statement.get(i);
-      if (PARAMETER.matcher(token).matches()) {
-        out.add(parameter(Integer.parseInt(token.substring(1)), parameterOids));
+      if (statement.hasAt(i - 3, "at", "time", "zone")) {
+        out.add(timeZone(token));
+      } else if (PARAMETER.matcher(token).matches()) {
+        int number = Integer.parseInt(token.substring(1));
+        out.add(parameter(number, parameterOids, isCastToArray(statement, i)));
       } else if (isArrayLiteral(statement, i)) {
         out.add(array(token));
       } else if (FUNCTIONS.containsKey(token) && statement.hasAt(i + 1, "(", ")")) {
@@ -54,9 +58,7 @@ final class ExpressionTranslator {
         int end = statement.closing(i + 1);
         out.add(Interval.ofArguments(translate(statement.between(i + 2, end), parameterOids)));
         i = end;
-      } else if (statement.hasAt(i - 3, "at", "time", "zone")) {
-        out.add(timeZone(token));
-      } else if (token.matches("week|'week'") && isDateField(statement, i)) {
+      } else if (token.matches("(?i)week|'week'") && isDateField(statement, i)) {
         // H2's weeks depend on the locale.
         out.add("iso_week");
       } else if (statement.hasAt(i, "timestamptz", "(")) {
@@ -114,14 +116,21 @@ final class ExpressionTranslator {
     if (!statement.get(index).startsWith("'{")) {
       return false;
     }
-    if (statement.hasAt(index + 1, "::")) {
-      return statement.hasAt(index + 3, "[", "]") || statement.hasAt(index + 4, "[", "]");
+    if (statement.get(index + 1).matches("::|as")) {
+      return isCastToArray(statement, index);
     }
     if (statement.hasAt(index - 1, "default")) {
       Tokens column = statement.between(statement.opening(index) + 1, index).items().getLast();
       return column.list().contains("[");
     }
     return statement.hasAt(index - 2, "any", "(") || statement.hasAt(index - 2, "all", "(");
+  }
+
+  /** Returns whether a token is cast to an array type, with {@code ::} or in {@code CAST}. */
+  private static boolean isCastToArray(Tokens statement, int index) {
+    int end = index + (statement.get(index + 3).matches("varying|precision") ? 4 : 3);
+    end = statement.hasAt(end, "(") ? statement.closing(end) + 1 : end;
+    return statement.get(index + 1).matches("::|as") && statement.hasAt(end, "[", "]");
   }
 
   /** The elements are texts, in which a quote is still doubled. */
@@ -155,11 +164,18 @@ final class ExpressionTranslator {
   }
 
   /** H2 determines the types of results before it has the values of parameters. */
-  private static String parameter(int number, List<Integer> oids) {
-    return DataType.ofOid(number >= 1 && number <= oids.size() ? oids.get(number - 1) : 0)
-        .filter(type -> type.scalar() != ScalarType.UNKNOWN)
-        .map(type -> cast("?" + number, type))
-        .orElse("?" + number);
+  private static String parameter(int number, List<Integer> oids, boolean isCastToArray)
+      throws SqlError {
+    Optional<DataType> known =
+        DataType.ofOid(number >= 1 && number <= oids.size() ? oids.get(number - 1) : 0)
+            .filter(type -> type.scalar() != ScalarType.UNKNOWN);
+    if (isCastToArray && known.filter(type -> !type.isArray()).isPresent()) {
+      // H2 would take the whole text for the array's only element.
+      throw new SqlError(
+          SqlError.NOT_SUPPORTED,
+          "in the stand-in, the parameter $" + number + " must be sent as an array");
+    }
+    return known.map(type -> cast("?" + number, type)).orElse("?" + number);
   }
 
   /** H2 would keep the offset of a time, and take the day and the hour from it. */

@@ -97,8 +97,9 @@ final class Session implements AutoCloseable {
       case Command.Definition definition -> {
         requireWritable();
         selectSchema();
-        database.commit(h2);
+        // Without a statement, as for ANALYZE, the transaction stays open.
         for (String sql : definition.statements()) {
+          database.commit(h2);
           database.define(h2, sql, this::remainingMillis);
         }
         yield Result.of(definition.tag());
