@@ -159,12 +159,36 @@ class ProgramDowntimeTest {
         for (DurationRange stated : outages(scenario, fault -> fault.id().equals(id))) {
           assertThat(outages(scenario, fault -> !fault.id().equals(id)))
               .as("seed %d", scenario.seed())
-              .noneMatch(other ->
-                  other.min().compareTo(stated.max()) < 0
-                      && stated.min().compareTo(other.max()) < 0);
+              .noneMatch(other -> overlap(stated, other));
         }
       }
     }
+  }
+
+  @Test
+  void generatedOutagesOverlapOnlyOnOneServerUnderMaxDown() {
+    Scenario base = load("system.config.maxDown=1", "system.config.facts={leader: x}");
+    for (long seed = 0; seed < 200; seed++) {
+      Scenario scenario = SWARM.draw(base, seed);
+      for (Fault one : scenario.faults()) {
+        for (DurationRange own : outages(scenario, one::equals)) {
+          assertThat(outages(scenario, other -> !other.equals(one) && !stopSameServer(one, other)))
+              .as("%s in seed %d", one.id(), seed)
+              .noneMatch(other -> overlap(own, other));
+        }
+      }
+    }
+  }
+
+  private static boolean stopSameServer(Fault one, Fault other) {
+    List<Target> targets = stopped(List.of(one, other));
+    return targets.size() == 2
+        && targets.getFirst() instanceof Target.Named
+        && targets.getFirst().equals(targets.getLast());
+  }
+
+  private static boolean overlap(DurationRange one, DurationRange other) {
+    return one.min().compareTo(other.max()) < 0 && other.min().compareTo(one.max()) < 0;
   }
 
   @Test
