@@ -52,6 +52,7 @@ public final class PatchedJdk {
           "-XX:CompileCommand=dontinline,*GuestProcessBridge::*",
           "-Xms256m",
           "-Xmx2g",
+          "-XX:-ShrinkHeapInSteps",
           "-XX:MetaspaceSize=256m",
           "-XX:+ExitOnOutOfMemoryError",
           // The table grows too late for a program with ten thousand classes.

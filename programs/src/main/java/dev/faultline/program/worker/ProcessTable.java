@@ -1,6 +1,5 @@
 package dev.faultline.program.worker;
 
-import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.loader.ClassPath;
 import dev.faultline.program.rewrite.Probes;
 import dev.faultline.program.wire.OwnPackages;
@@ -15,11 +14,7 @@ import java.util.Objects;
 
 /** The live processes of a worker, by their ids. */
 public final class ProcessTable {
-  /**
-   * Only a full collection frees the direct buffers of earlier runs, and the heap rarely needs one.
-   */
-  private static final long MAX_DEAD_BUFFER_BYTES = 128 << 20;
-
+  private final HeapTrimmer heap = new HeapTrimmer();
   private final Map<Long, ReplayableProcess> processes = new HashMap<>();
   private final Map<Code, ClassPath> classPaths = new HashMap<>();
 
@@ -39,8 +34,8 @@ public final class ProcessTable {
   /** Passes an event to its process, which {@code Start} creates and {@code Destroy} removes. */
   public WorkerResponse handle(WorkerRequest request) {
     if (request.input() instanceof ProcessInputEvent.Start start) {
-      if (processes.isEmpty() && JdkInternals.directBufferBytes().get() > MAX_DEAD_BUFFER_BYTES) {
-        System.gc();
+      if (processes.isEmpty()) {
+        heap.trim();
       }
       processes.put(
           request.process(),
