@@ -46,7 +46,7 @@ final class ConnectionResetSender {
 
   /** Like {@link #broadcast}, but only to the nodes that have sent to a container. */
   void resetSenders(Endpoint closed, ContainerConnectionTracker peers, long cause) {
-    for (int index : peers.takeSenders(closed).stream().toArray()) {
+    for (int index : peers.takeSenders(closed)) {
       Endpoint peer = endpoints.get(index);
       if (peer != closed && peer.listens()) {
         long time = Math.max(arrival(closed, peer), peers.lastArrival(closed));

@@ -15,14 +15,12 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeIdMap;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +48,8 @@ public final class Network implements Receiver {
   private final List<MessageRule> rules = new ArrayList<>();
   private final ResponseRules responseRules = new ResponseRules(this);
   private final MulticastGroups multicastGroups = new MulticastGroups();
-  private final Map<Long, Long> lastArrivals = new HashMap<>();
+  private final FifoArrivals lastArrivals;
+  private final DuplicateTracker duplicates = new DuplicateTracker();
   private final SendQueues queues;
   private final RoutingTable routes;
   private final List<Placement.Site> sites;
@@ -105,6 +104,7 @@ public final class Network implements Receiver {
     this.settings = settings;
     this.bursts = new BurstLossState(choices);
     this.blocked = new BlockedLinks(engine);
+    this.lastArrivals = new FifoArrivals(engine);
     this.routes = new RoutingTable(settings, placement);
     this.queues = new SendQueues(placement);
     this.sites = placement.sites();
@@ -186,8 +186,7 @@ public final class Network implements Receiver {
     if (anyFifo && route(from, to).link().fifo) {
       message.life++;
       message.code = message.code == INTACT ? NEVER_REFUSED : message.code;
-      lastArrivals.merge(
-          Hash.combine(Hash.combine(from.key(), to.key()), message.life), arrival, Math::max);
+      lastArrivals.add(Hash.combine(Hash.combine(from.key(), to.key()), message.life), arrival);
     }
   }
 
@@ -277,9 +276,7 @@ public final class Network implements Receiver {
     }
     long time = engine.now() + delayOfType(from, to, message);
     boolean keepsOrder = tcp != null || settings.link().fifo();
-    return keepsOrder
-        ? lastArrivals.merge(Hash.combine(from.key(), to.key()), time, Math::max)
-        : time;
+    return keepsOrder ? lastArrivals.add(Hash.combine(from.key(), to.key()), time) : time;
   }
 
   /** Draws the delay of a message's type. The recovery phase lifts it, as it lifts distances. */
@@ -434,13 +431,29 @@ public final class Network implements Receiver {
     dispatch(from, to, message, arrival, state, incarnations);
     if (isForcedCopy) {
       long again = arrival(link, who, incarnations, arrival + forced.get().copyAfterNanos());
-      dispatch(from, to, message, again, state, incarnations);
+      dispatchCopy(from, to, message, again, state, incarnations);
     }
     if (isCopied) {
       long latency = link.latency.sample(choices.bits(Decision.DUPLICATE_DELAY, who, now, ordinal));
       long again = arrival(link, who, incarnations, earliest + latency);
-      dispatch(from, to, message, again, state, incarnations);
+      dispatchCopy(from, to, message, again, state, incarnations);
     }
+  }
+
+  private void dispatchCopy(
+      Endpoint from, Endpoint to, Object message, long time, byte state, int incarnations) {
+    if (to.host() != null) {
+      duplicates.copied(sent);
+    }
+    dispatch(from, to, message, time, state, incarnations);
+  }
+
+  /**
+   * Notes that a container handles a message, and returns whether its process has already handled
+   * another copy.
+   */
+  public boolean noteHandled(Event message, Endpoint container) {
+    return message.code != INTACT && duplicates.handled(message.number, container.life());
   }
 
   private void watchNoises(
@@ -498,7 +511,7 @@ public final class Network implements Receiver {
 
   /** Delays an arrival on a FIFO link so it overtakes no message between the same incarnations. */
   private long arrival(Link link, long who, int incarnations, long time) {
-    return link.fifo ? lastArrivals.merge(Hash.combine(who, incarnations), time, Math::max) : time;
+    return link.fifo ? lastArrivals.add(Hash.combine(who, incarnations), time) : time;
   }
 
   /**
@@ -506,10 +519,9 @@ public final class Network implements Receiver {
    * queue arrives. Messages sent now on the same link arrive after it.
    */
   public long lastArrivalInOrder() {
-    return LongStream.concat(
-            lastArrivals.values().stream().mapToLong(Long::longValue),
-            sockets().stream().mapToLong(TcpSocket::lastArrival))
-        .reduce(lastQueuedArrival, Math::max);
+    return sockets().stream()
+        .mapToLong(TcpSocket::lastArrival)
+        .reduce(Math.max(lastArrivals.latest(), lastQueuedArrival), Math::max);
   }
 
   /** Returns a number that changes whenever either endpoint crashes, as incarnations only grow. */
@@ -559,6 +571,7 @@ public final class Network implements Receiver {
   }
 
   void lost(NodeId from, NodeId to, Object message, String why, long number) {
+    duplicates.ended(number);
     Tape tape = recorder.tape();
     if (tape != null) {
       long event = recorder.current();

@@ -9,6 +9,13 @@ public interface ContainerContext {
   /** Ends the process after the current handler. */
   void exit();
 
+  /**
+   * Returns whether the network has duplicated the message that is being handled, and this process
+   * has already handled another copy. It stands for the sequence numbers of a connection, which
+   * would take memory for every pair of containers.
+   */
+  boolean isHandlingDuplicate();
+
   /** Returns whether a {@code slow} fault currently multiplies the time that its work takes. */
   boolean isSlowed();
 

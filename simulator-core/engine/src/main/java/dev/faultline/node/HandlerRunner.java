@@ -67,6 +67,10 @@ final class HandlerRunner {
     if (triggers != null) {
       triggers.on(Envelope.typeOf(message), false, machine.id());
     }
+    SimulatedContainer<M> container = machine.container();
+    if (container != null && machine.world().network().noteHandled(event, machine)) {
+      container.handlesDuplicate();
+    }
     try {
       if (!(event.origin instanceof Addresses ends)) {
         running.receive(from, (M) message);

@@ -67,6 +67,9 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   /** The container that this machine is, if it runs on a host. */
   private @Nullable SimulatedContainer<M> container;
 
+  /** The host of that container, which every message and every reading of a clock needs. */
+  private @Nullable Machine<M> host;
+
   private @Nullable NodeIncarnationContext<M> current;
   private @Nullable Node<M> node;
   private long incarnations;
@@ -326,9 +329,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   public void arrive(Event event) {
     if (isFree) {
       HandlerRunner.message(this, event);
-    } else if (container != null
-        && event.subject instanceof HandshakeMessage
-        && !container.host().isPaused()) {
+    } else if (host != null && event.subject instanceof HandshakeMessage && !host.isPaused()) {
       world.network().answerInKernel(event, this);
     } else {
       traceIfHeld(event.number);
@@ -343,8 +344,8 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   @Override
   public boolean listens() {
-    return node instanceof MultiSessionNode<M> host
-        ? host.listens()
+    return node instanceof MultiSessionNode<M> sessions
+        ? sessions.listens()
         : node instanceof ConnectionListener;
   }
 
@@ -533,11 +534,10 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   }
 
   void count(NodeActivityKind kind) {
-    if (activity != null) {
-      activity.increment(kind);
-    }
-    if (container != null) {
-      container.host().count(kind);
+    for (Machine<M> each = this; each != null; each = each.host) {
+      if (each.activity != null) {
+        each.activity.increment(kind);
+      }
     }
   }
 
@@ -587,6 +587,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   void runIn(SimulatedContainer<M> own) {
     container = own;
+    host = own.host();
   }
 
   /** Returns the container that this machine is; null if it runs on no host. */
@@ -596,7 +597,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   @Override
   public @Nullable Endpoint host() {
-    return container == null ? null : container.host();
+    return host;
   }
 
   @Override

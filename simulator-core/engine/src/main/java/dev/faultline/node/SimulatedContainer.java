@@ -41,6 +41,9 @@ public final class SimulatedContainer<M> implements ContainerHandle<M>, Containe
   private boolean isRemoved;
   private double errorRate;
 
+  /** The latest event that handled a further copy of a message. */
+  private long duplicateEvent = -1;
+
   /** The number of active faults under which every new process fails at once. */
   private int holds;
 
@@ -144,6 +147,15 @@ public final class SimulatedContainer<M> implements ContainerHandle<M>, Containe
             machine.endProcess(Termination.EXIT);
           }
         });
+  }
+
+  void handlesDuplicate() {
+    duplicateEvent = machine.currentEvent();
+  }
+
+  @Override
+  public boolean isHandlingDuplicate() {
+    return duplicateEvent == machine.currentEvent();
   }
 
   @Override
