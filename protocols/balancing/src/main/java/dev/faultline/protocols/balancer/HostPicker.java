@@ -20,7 +20,7 @@ final class HostPicker implements Pick {
   private final String policyName;
   private final Policy policy;
   private final HostSet hostSet;
-  private final List<Host> known;
+  private final Upstreams known;
   private @Nullable Consumer<Host> onPick;
   private final Function<List<Host>, Host> policyPick = this::askPolicy;
 
@@ -30,7 +30,7 @@ final class HostPicker implements Pick {
   private int attempt;
 
   HostPicker(
-      Context<?> context, String policyName, Policy policy, HostSet hostSet, List<Host> known) {
+      Context<?> context, String policyName, Policy policy, HostSet hostSet, Upstreams known) {
     this.context = context;
     this.policyName = policyName;
     this.policy = policy;
@@ -43,12 +43,12 @@ final class HostPicker implements Pick {
   }
 
   /** Picks a host for an attempt, numbered from 0; returns null if no host is eligible. */
-  @Nullable UpstreamHost pick(long requestKey, int number, @Nullable RequestAttempt earlier) {
+  @Nullable Upstream pick(long requestKey, int number, @Nullable RequestAttempt earlier) {
     key = requestKey;
     for (int repicks = 0; ; repicks++) {
       attempt = number + repicks;
-      UpstreamHost picked = (UpstreamHost) hostSet.pick(key, policyPick);
-      boolean isOnlyHost = known.size() == 1 && offered.size() <= 1;
+      Upstream picked = (Upstream) hostSet.pick(key, policyPick);
+      boolean isOnlyHost = known.hasOneHost() && offered.size() <= 1;
       if (picked == null || earlier == null || !earlier.hasTried(picked) || isOnlyHost) {
         return picked;
       }
@@ -59,16 +59,16 @@ final class HostPicker implements Pick {
   }
 
   /** Bypasses the policy, which may keep picking a tried host, such as one that fails fast. */
-  private UpstreamHost pickUntried(RequestAttempt earlier, UpstreamHost otherwise) {
+  private Upstream pickUntried(RequestAttempt earlier, Upstream otherwise) {
     int first = random().nextInt(offered.size());
     for (int i = 0; i < offered.size(); i++) {
-      UpstreamHost host = (UpstreamHost) offered.get((first + i) % offered.size());
+      Upstream host = (Upstream) offered.get((first + i) % offered.size());
       if (!earlier.hasTried(host)) {
         return host;
       }
     }
-    return (UpstreamHost)
-        hostSet.elsewhere(host -> earlier.hasTried((UpstreamHost) host)).orElse(otherwise);
+    return (Upstream)
+        hostSet.elsewhere(host -> earlier.hasTried((Upstream) host)).orElse(otherwise);
   }
 
   private Host askPolicy(List<Host> hosts) {
@@ -81,9 +81,7 @@ final class HostPicker implements Pick {
   }
 
   private Host requireKnown(@Nullable Host picked) {
-    if (picked instanceof UpstreamHost upstream
-        && upstream.index() < known.size()
-        && upstream.equals(known.get(upstream.index()))) {
+    if (picked instanceof Upstream upstream && known.contains(upstream)) {
       return upstream;
     }
     throw new IllegalStateException(

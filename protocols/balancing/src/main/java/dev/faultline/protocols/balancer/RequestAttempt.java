@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One attempt of a request that has been sent. Times are on the sender's clock. */
 final class RequestAttempt {
-  final UpstreamHost upstream;
+  final Upstream upstream;
   final long sequence;
   final long sentNanos;
   final long deadlineNanos;
@@ -20,7 +20,7 @@ final class RequestAttempt {
   @Nullable RequestAttempt next;
 
   RequestAttempt(
-      UpstreamHost upstream,
+      Upstream upstream,
       long sequence,
       long sentNanos,
       long deadlineNanos,
@@ -39,7 +39,7 @@ final class RequestAttempt {
   }
 
   /** Returns whether this attempt or an earlier one went to the host. */
-  boolean hasTried(UpstreamHost host) {
-    return upstream == host || (earlier != null && earlier.hasTried(host));
+  boolean hasTried(Upstream host) {
+    return upstream.equals(host) || (earlier != null && earlier.hasTried(host));
   }
 }

@@ -22,7 +22,7 @@ public final class RequestAttemptSender<R> {
   private final Context<?> context;
   private final CallSettings calls;
   private final boolean retriesAnywhere;
-  private final UpstreamPool upstreams;
+  private final Upstreams upstreams;
   private final HostSet hostSet;
   private final Policy policy;
   private final AttemptTransport<R> transport;
@@ -33,7 +33,7 @@ public final class RequestAttemptSender<R> {
   public RequestAttemptSender(
       Context<?> context,
       CallSettings calls,
-      UpstreamPool upstreams,
+      Upstreams upstreams,
       HostSet hostSet,
       String policyName,
       Policy policy,
@@ -51,7 +51,7 @@ public final class RequestAttemptSender<R> {
     this.policy = policy;
     this.transport = transport;
     this.deadlines = new AttemptDeadlineTracker(context, attempt -> end(attempt, Answer.NONE));
-    this.picker = new HostPicker(context, policyName, policy, hostSet, upstreams.all());
+    this.picker = new HostPicker(context, policyName, policy, hostSet, upstreams);
   }
 
   /**
@@ -69,7 +69,7 @@ public final class RequestAttemptSender<R> {
       @Nullable RequestAttempt earlier,
       Consumer<Answer> done) {
     int before = retriesAnywhere ? 0 : Call.attemptsBefore(number);
-    UpstreamHost upstream =
+    Upstream upstream =
         picker.pick(transport.key(request), before, retriesAnywhere ? null : earlier);
     if (upstream == null) {
       return null;
@@ -101,7 +101,7 @@ public final class RequestAttemptSender<R> {
 
   /** Ends an attempt with the host's answer, unless it has ended already. */
   public void answered(NodeId from, long sequence, Answer answer) {
-    UpstreamHost upstream = upstreams.find(from);
+    Upstream upstream = upstreams.find(from);
     RequestAttempt attempt = upstream == null ? null : upstream.find(sequence);
     if (attempt != null) {
       deadlines.remove(attempt);
@@ -116,7 +116,7 @@ public final class RequestAttemptSender<R> {
 
   /** Ends all open attempts to a host with this failure. */
   public void failOpenAttempts(NodeId peer, Answer failure) {
-    UpstreamHost upstream = upstreams.find(peer);
+    Upstream upstream = upstreams.find(peer);
     if (upstream == null) {
       return;
     }

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.balancer;
 
-import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -10,7 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A caller's state for one host that it sends requests to, including the open attempts. */
-final class UpstreamHost implements Host {
+final class UpstreamHost implements Upstream {
   private final NodeId id;
   private final int index;
   private final int weight;
@@ -32,7 +31,8 @@ final class UpstreamHost implements Host {
     this.stats = stats;
   }
 
-  RequestAttempt begin(
+  @Override
+  public RequestAttempt begin(
       long now, long timeoutNanos, Consumer<Answer> done, @Nullable RequestAttempt earlier) {
     RequestAttempt attempt =
         new RequestAttempt(this, ++sequence, now, now + timeoutNanos, done, earlier);
@@ -48,14 +48,14 @@ final class UpstreamHost implements Host {
     return attempt;
   }
 
-  /** Returns the attempt with this sequence number, or null if it has ended. */
-  @Nullable RequestAttempt find(long number) {
+  @Override
+  public @Nullable RequestAttempt find(long number) {
     RequestAttempt attempt = open[slot(number)];
     return attempt != null && attempt.sequence == number ? attempt : null;
   }
 
-  /** Returns the open attempts in the order in which they were sent. */
-  List<RequestAttempt> openAttempts() {
+  @Override
+  public List<RequestAttempt> openAttempts() {
     List<RequestAttempt> attempts = new ArrayList<>();
     for (RequestAttempt attempt : open) {
       if (attempt != null) {
@@ -66,7 +66,8 @@ final class UpstreamHost implements Host {
     return attempts;
   }
 
-  void end(RequestAttempt attempt, Status status, long latencyNanos, long now) {
+  @Override
+  public void end(RequestAttempt attempt, Status status, long latencyNanos, long now) {
     open[slot(attempt.sequence)] = null;
     if (rules.releases(status)) {
       active--;

@@ -5,10 +5,7 @@ import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.protocols.services.watch.EndpointTable;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.IntFunction;
 
 /** The pods to which one edge of one process may send, as its host's endpoint table lists them. */
@@ -18,9 +15,6 @@ final class EndpointView {
   private final EndpointTable table;
   private final boolean isCanary;
   private final boolean usesTerminating;
-
-  /** The pods that were ever listed, if the edge has several backends or a mesh; never iterated. */
-  private final Map<NodeId, Pod> known = new HashMap<>();
 
   private List<NodeId> pods = List.of();
   private long version = -1;
@@ -44,9 +38,6 @@ final class EndpointView {
       version = table.version();
       List<NodeId> ready = select(table::ready);
       pods = ready.isEmpty() && usesTerminating ? select(table::terminating) : ready;
-      if (edge.backends().size() > 1 || edge.settings().mesh().isPresent()) {
-        pods.forEach(name -> known.put(name, table.pod(name)));
-      }
     }
     return pods;
   }
@@ -63,7 +54,7 @@ final class EndpointView {
         .split(service)
         .map(split -> isCanary ? split.canaryRevision() : split.stableRevision())
         .map(revision ->
-            all.stream().filter(name -> table.pod(name).template().revision() == revision).toList())
+            all.stream().filter(name -> known(name).template().revision() == revision).toList())
         .orElse(all);
   }
 
@@ -77,12 +68,17 @@ final class EndpointView {
     return position;
   }
 
-  /** Returns the host of a pod that was listed; only for an edge with a mesh. */
+  /** Returns a small number that tells a pod that was listed from all others of the edge. */
+  int indexOf(NodeId pod) {
+    return table.catalog().index(pod) * edge.backends().size() + backendOf(pod);
+  }
+
+  /** Returns the host of a pod that was listed. */
   NodeId hostOf(NodeId pod) {
     return known(pod).host().orElseThrow();
   }
 
   private Pod known(NodeId pod) {
-    return Objects.requireNonNull(known.get(pod));
+    return table.catalog().pod(pod);
   }
 }

@@ -34,6 +34,7 @@ import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.protocols.services.watch.EndpointTable;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Objects;
@@ -63,8 +64,10 @@ public final class PodApplication
   private final ThreadPool threads;
   private final RequestCounters counters;
   private final RequestHandlerContext handlers;
-  private final DuplicateFilter duplicates = new DuplicateFilter();
   private final Optional<DatabaseConnectionLimiter> connections;
+
+  /** Null from semantics 7 on, where a caller does not number the requests to each pod. */
+  private final @Nullable DuplicateFilter duplicates;
 
   /** The callers that keep their connections alive. */
   private final SequencedSet<NodeId> keptAlive = new LinkedHashSet<>();
@@ -103,6 +106,7 @@ public final class PodApplication
     this.release = environment.release();
     this.rules = environment.rules();
     this.isWarm = environment.isWarm();
+    this.duplicates = context.semantics().isAtLeast(Semantics.V7) ? null : new DuplicateFilter();
     this.reportsRefusedScrapes = environment.plan().countsRefusedScrapes(context.semantics());
     Tracer tracer = new Tracer(context, service.name());
     this.callers =
@@ -189,7 +193,11 @@ public final class PodApplication
   }
 
   private void onRequest(NodeId from, Request request) {
-    if (!rules.accepts(duplicates.isFirstCopy(from, request.session(), request.sequence()))) {
+    boolean isFirstCopy =
+        duplicates == null
+            ? !process.isHandlingDuplicate()
+            : duplicates.isFirstCopy(from, request.session(), request.sequence());
+    if (!rules.accepts(isFirstCopy)) {
       return;
     }
     if (state != State.SERVING && !(state == State.CLOSING && keptAlive.contains(from))) {

@@ -5,7 +5,9 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.BalancerRules;
+import dev.faultline.protocols.balancer.SparseUpstreamPool;
 import dev.faultline.protocols.balancer.UpstreamPool;
+import dev.faultline.protocols.balancer.Upstreams;
 import dev.faultline.protocols.balancer.health.HostSet;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Policy;
@@ -31,7 +33,7 @@ final class PodSelector implements HostSet {
   private final Context<ServicesMessage> context;
   private final EndpointView endpoints;
   private final boolean isOneAddress;
-  private final UpstreamPool upstreams = new UpstreamPool(new BalancerRules());
+  private final Upstreams upstreams;
   private final Policy policy;
   private final @Nullable KeepAliveConnectionPool idle;
   private final @Nullable Http2Connections http2;
@@ -54,6 +56,10 @@ final class PodSelector implements HostSet {
     Optional<MeshSettings> mesh = settings.mesh();
     this.context = context;
     this.endpoints = endpoints;
+    this.upstreams =
+        context.semantics().isAtLeast(Semantics.V7)
+            ? new SparseUpstreamPool(endpoints::indexOf)
+            : new UpstreamPool(new BalancerRules());
     this.isOneAddress = edge.isViaKubeProxy() && context.semantics().isAtLeast(Semantics.V7);
     boolean isSingle = settings.policy().equals(CallEdgeSettings.DEFAULT.policy());
     boolean mayPin = !edge.balancesEachAttempt(context.semantics());
@@ -98,7 +104,7 @@ final class PodSelector implements HostSet {
     return own.region().equals(other.region()) && own.zone().equals(other.zone());
   }
 
-  UpstreamPool upstreams() {
+  Upstreams upstreams() {
     return upstreams;
   }
 

@@ -67,7 +67,7 @@ final class ServicesDeployment
         ServiceLevelObjective.Provider,
         ServerTraits {
 
-  /** Limits memory: each client has a watch, and state for each pod that it calls. */
+  /** Limits memory: each client has a watch, and a client of its own for each route. */
   private static final int MAX_CLIENTS = 1000;
 
   private final ResolvedCallGraph plan;

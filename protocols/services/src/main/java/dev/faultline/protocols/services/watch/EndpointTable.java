@@ -14,13 +14,11 @@ import dev.faultline.random.Sampler;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -35,13 +33,13 @@ public final class EndpointTable {
   private final KubernetesSafetyRules rules;
   private final Sampler propagation;
   private final Timer timer;
-  private final List<List<NodeId>> ready;
-  private final List<List<NodeId>> terminating;
   private final Deque<Update> pending = new ArrayDeque<>();
   private final InitialClusterState initial;
+  private final EndpointCatalog catalog;
 
-  /** The endpoints that have changed since time 0; never iterated. */
-  private final Map<NodeId, Pod> changedPods = new HashMap<>();
+  // By service: the lists that have changed since time 0; never iterated.
+  private final Map<Integer, List<NodeId>> ready = new HashMap<>();
+  private final Map<Integer, List<NodeId>> terminating = new HashMap<>();
 
   /** By service; never iterated. */
   private final Map<Integer, TrafficSplit> splits = new HashMap<>();
@@ -72,8 +70,7 @@ public final class EndpointTable {
     this.initial = initial;
     this.propagation = plan.config().cluster().endpointPropagation().sampler();
     this.timer = context.timer("endpoints", this::applyDue);
-    this.ready = new ArrayList<>(initial.endpoints());
-    this.terminating = new ArrayList<>(Collections.nCopies(ready.size(), List.of()));
+    this.catalog = EndpointCatalog.of(context, initial);
   }
 
   /**
@@ -107,17 +104,21 @@ public final class EndpointTable {
   private void apply(ApiObject object, boolean isResync) {
     if (object instanceof Pod pod) {
       Routing routing = rules.routing(pod);
+      if (routing != Routing.NONE) {
+        catalog.add(pod);
+      }
       if (registering == null) {
-        set(ready, pod, routing == Routing.READY);
+        setReady(pod, routing == Routing.READY);
       } else if (routing != Routing.READY || isResync) {
         registering.cancel(pod.name());
-        set(ready, pod, routing == Routing.READY);
+        setReady(pod, routing == Routing.READY);
       } else if (!registering.isSet(pod.name())
           && Collections.binarySearch(ready(pod.service()), pod.name()) < 0) {
         registering.set(pod.name(), registrationDelay);
       }
-      set(terminating, pod, routing == Routing.TERMINATING);
-      changedPods.compute(pod.name(), (name, before) -> routing == Routing.NONE ? null : pod);
+      terminating.put(
+          pod.service(),
+          catalog.with(terminating(pod.service()), pod.name(), routing == Routing.TERMINATING));
     } else if (object instanceof ServiceDeployment deployment) {
       splits.compute(
           deployment.service(),
@@ -126,22 +127,12 @@ public final class EndpointTable {
   }
 
   private void register(NodeId name) {
-    set(ready, pod(name), true);
+    setReady(catalog.pod(name), true);
     version++;
   }
 
-  private static void set(List<List<NodeId>> table, Pod pod, boolean isMember) {
-    List<NodeId> before = table.get(pod.service());
-    int position = Collections.binarySearch(before, pod.name());
-    if (isMember != position >= 0) {
-      List<NodeId> after = new ArrayList<>(before);
-      if (isMember) {
-        after.add(-position - 1, pod.name());
-      } else {
-        after.remove(position);
-      }
-      table.set(pod.service(), List.copyOf(after));
-    }
+  private void setReady(Pod pod, boolean isReady) {
+    ready.put(pod.service(), catalog.with(ready(pod.service()), pod.name(), isReady));
   }
 
   /** Returns a number that changes whenever the table may have. */
@@ -151,17 +142,17 @@ public final class EndpointTable {
 
   /** Returns the ready pods of a service. The list stays the same instance until they change. */
   public List<NodeId> ready(int service) {
-    return ready.get(service);
+    return ready.getOrDefault(service, initial.endpoints().get(service));
   }
 
   /** Like {@link #ready}, for the terminating pods that still serve. */
   public List<NodeId> terminating(int service) {
-    return terminating.get(service);
+    return terminating.getOrDefault(service, List.of());
   }
 
-  /** Returns a pod that is ready or terminating. */
-  public Pod pod(NodeId name) {
-    return Objects.requireNonNull(changedPods.getOrDefault(name, initial.podsByName().get(name)));
+  /** Returns the details of the pods that this table lists or has listed. */
+  public EndpointCatalog catalog() {
+    return catalog;
   }
 
   /** Returns how the calls to a service are split; empty unless a canary routes its traffic now. */
@@ -171,6 +162,6 @@ public final class EndpointTable {
 
   /** Returns the revision by which a service is routed; 0 if it has no ready pod. */
   public long appliedRevision(int service) {
-    return ready.get(service).isEmpty() ? 0 : appliedRevision;
+    return ready(service).isEmpty() ? 0 : appliedRevision;
   }
 }
