@@ -97,7 +97,21 @@ public final class Latencies {
    * @param percent from 0 to 100
    */
   public long percentile(double percent) {
-    return Math.min(max, histogram().getValueAtPercentile(percent));
+    boolean isListed = histogram == null && count > 0 && percent > 0;
+    return Math.min(
+        max, isListed ? percentileOfListed(percent) : histogram().getValueAtPercentile(percent));
+  }
+
+  /** Returns what a histogram of the values would, without building and scanning its buckets. */
+  private long percentileOfListed(double percent) {
+    long[] sorted = Arrays.copyOf(listed, (int) count);
+    Arrays.sort(sorted);
+    double rank = Math.ceil(Math.min(Math.nextDown(percent), 100) * (double) count / 100);
+    long value = sorted[Math.max(1, (int) rank) - 1];
+    // A bucket has the values with the same leading bits: 11 for three digits, and 8 for two.
+    int leadingBits = significantDigits == 3 ? 11 : 8;
+    int otherBits = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(value) - leadingBits);
+    return value | ((1L << otherBits) - 1);
   }
 
   /** Returns the sum of a function over all latencies, at the histogram's resolution. */

@@ -37,6 +37,24 @@ class LatenciesTest {
   }
 
   @Test
+  void quantilesOfFewValuesAreThoseOfAHistogramAtEveryMagnitudeAndPrecision() {
+    for (int seed = 0; seed < 200; seed++) {
+      Latencies latencies = seed % 2 == 0 ? Latencies.fine() : Latencies.coarse();
+      Histogram expected = new Histogram(seed % 2 == 0 ? 3 : 2);
+      for (long nanos :
+          new KeyedRandom(seed).longs(1 + seed * 10L, 0, 2L << (seed / 5)).toArray()) {
+        latencies.add(nanos);
+        expected.recordValue(nanos);
+      }
+
+      for (double percent : new double[] {0.001, 25, 50, 90, 95, 99, 99.9, 100}) {
+        assertThat(latencies.percentile(percent))
+            .isEqualTo(Math.min(latencies.max(), expected.getValueAtPercentile(percent)));
+      }
+    }
+  }
+
+  @Test
   @DisplayName("reading, merging and clearing in between do not change the result")
   void interleaved() {
     Latencies read = of(5);

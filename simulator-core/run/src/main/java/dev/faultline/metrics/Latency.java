@@ -71,12 +71,9 @@ public record Latency(long count, long p50, long p90, long p95, long p99, long m
         nanos[next[windows.indexOf(operation.intended())]++] = taken;
       }
     }
-    Latencies ofWindow = Latencies.fine();
-    // Adding a whole set creates the histogram, which all windows then reuse.
-    ofWindow.addAll(Latencies.fine());
     List<Optional<Latency>> latencies = new ArrayList<>(windows.count());
     for (int i = 0; i < windows.count(); i++) {
-      ofWindow.clear();
+      Latencies ofWindow = Latencies.fine();
       Arrays.stream(nanos, ends[i], ends[i + 1]).forEach(ofWindow::add);
       latencies.add(of(ofWindow));
     }

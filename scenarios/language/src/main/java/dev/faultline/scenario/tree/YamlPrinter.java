@@ -5,9 +5,10 @@ import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.scenario.tree.Tree.Sequence;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Prints trees as YAML: in flow style if a line suffices, and lists of mappings one per line. */
 public class YamlPrinter {
@@ -35,6 +36,11 @@ public class YamlPrinter {
 
   private final StringBuilder out = new StringBuilder();
 
+  /** A recording repeats a few keys and names thousands of times; each is examined once. */
+  private final Map<String, String> keys = new HashMap<>();
+
+  private final Map<String, String> flowTexts = new HashMap<>();
+
   YamlPrinter() {}
 
   public static String print(Mapping document) {
@@ -57,9 +63,12 @@ public class YamlPrinter {
     }
 
     int column = out.length() - (out.lastIndexOf("\n") + 1);
-    if (!isTable(value) && !hasLongList(value) && column + 1 + inLine(value).length() <= WIDTH) {
-      out.append(' ').append(inLine(value)).append('\n');
-      return;
+    if (!isTable(value) && !hasLongList(value)) {
+      String line = inLine(value);
+      if (column + 1 + line.length() <= WIDTH) {
+        out.append(' ').append(line).append('\n');
+        return;
+      }
     }
     out.append('\n');
     switch (value) {
@@ -71,7 +80,9 @@ public class YamlPrinter {
 
   /** Prints a list entry on one line, even if it is too wide. */
   private void item(Tree item, int indent) {
-    out.append(" ".repeat(indent)).append("- ").append(inLine(item)).append('\n');
+    out.repeat(' ', indent).append("- ");
+    flow(item);
+    out.append('\n');
   }
 
   /** Detects values that cannot fit on a line, without the cost of formatting them. */
@@ -92,18 +103,51 @@ public class YamlPrinter {
 
   /** Formats a value on one line, in flow style. */
   public static String inLine(Tree tree) {
-    return switch (tree) {
-      case Scalar scalar -> scalar(scalar, PLAIN_IN_FLOW);
-      case Sequence sequence ->
-          sequence.items().stream()
-              .map(YamlPrinter::inLine)
-              .collect(Collectors.joining(", ", "[", "]"));
-      case Mapping mapping when mapping.entries().isEmpty() -> "{}";
-      case Mapping mapping ->
-          mapping.entries().stream()
-              .map(entry -> key(entry, " ") + ": " + inLine(entry.value()))
-              .collect(Collectors.joining(", ", "{ ", " }"));
-    };
+    YamlPrinter printer = new YamlPrinter();
+    printer.flow(tree);
+    return printer.out.toString();
+  }
+
+  private void flow(Tree tree) {
+    switch (tree) {
+      case Scalar scalar when scalar.kind() != Kind.TEXT || isDuration(scalar.text()) ->
+          out.append(scalar.text());
+      case Scalar scalar ->
+          out.append(
+              flowTexts.computeIfAbsent(scalar.text(), text -> scalar(scalar, PLAIN_IN_FLOW)));
+      case Sequence sequence -> {
+        String separator = "";
+        out.append('[');
+        for (Tree item : sequence.items()) {
+          out.append(separator);
+          flow(item);
+          separator = ", ";
+        }
+        out.append(']');
+      }
+      case Mapping mapping -> {
+        String separator = " ";
+        out.append('{');
+        for (Entry entry : mapping.entries()) {
+          out.append(separator).append(key(entry, " ")).append(": ");
+          flow(entry.value());
+          separator = ", ";
+        }
+        out.append(mapping.entries().isEmpty() ? "}" : " }");
+      }
+    }
+  }
+
+  /** Recognizes the time of an operation, such as {@code 1.5ms}, which never needs quotes. */
+  private static boolean isDuration(String text) {
+    int unit = text.endsWith("ms") || text.endsWith("us") ? text.length() - 2 : text.length() - 1;
+    for (int i = 0; i < unit; i++) {
+      char c = text.charAt(i);
+      if ((c < '0' || c > '9') && (c != '.' || i == 0)) {
+        return false;
+      }
+    }
+    return unit > 0 && text.endsWith("s");
   }
 
   /**
@@ -111,8 +155,10 @@ public class YamlPrinter {
    *
    * @param separator what must stand between an explicit key and its colon
    */
-  private static String key(Entry entry, String separator) {
-    String key = WORD.matcher(entry.key()).matches() ? entry.key() : quoted(entry.key());
+  private String key(Entry entry, String separator) {
+    String key =
+        keys.computeIfAbsent(
+            entry.key(), name -> WORD.matcher(name).matches() ? name : quoted(name));
     return key.length() <= MAX_IMPLICIT_KEY ? key : "? " + key + separator;
   }
 
