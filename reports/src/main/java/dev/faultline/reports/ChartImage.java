@@ -6,8 +6,11 @@ import java.awt.geom.Rectangle2D;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
+import javax.imageio.ImageWriteParam;
 import javax.imageio.ImageWriter;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 import org.jfree.chart.JFreeChart;
@@ -15,9 +18,12 @@ import org.jfree.chart.JFreeChart;
 /** Renders a chart as PNG or SVG. The same chart always gives the same bytes. */
 final class ChartImage {
 
+  /** The quality that selects zlib's level 2, which takes half the time of the default. */
+  private static final float FAST_COMPRESSION = 0.75f;
+
   private ChartImage() {}
 
-  static byte[] png(JFreeChart chart, int height) throws IOException {
+  static byte[] png(JFreeChart chart, int height) {
     BufferedImage image = new BufferedImage(ChartStyle.WIDTH, height, BufferedImage.TYPE_INT_RGB);
     Graphics2D g2 = image.createGraphics();
     draw(chart, g2, height);
@@ -26,7 +32,12 @@ final class ChartImage {
     // Buffers in memory: ImageIO.write would use a temporary file.
     try (MemoryCacheImageOutputStream out = new MemoryCacheImageOutputStream(bytes)) {
       writer.setOutput(out);
-      writer.write(image);
+      ImageWriteParam compression = writer.getDefaultWriteParam();
+      compression.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);
+      compression.setCompressionQuality(FAST_COMPRESSION);
+      writer.write(null, new IIOImage(image, null, null), compression);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     } finally {
       writer.dispose();
     }

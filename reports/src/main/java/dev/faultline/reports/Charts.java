@@ -3,17 +3,10 @@ package dev.faultline.reports;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
-import java.awt.AWTError;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jfree.chart.JFreeChart;
 
 /** Draws the charts of a single run or of a comparison of runs. Works without a display. */
 public final class Charts {
@@ -43,29 +36,34 @@ public final class Charts {
   /** Like {@link #write(RunResult, String, Path)}, with threshold lines and node display names. */
   public static List<Path> write(
       RunResult result, String scenario, ChartThresholds limits, NodeNames names, Path directory) {
-    return write(
+    try (ParallelTasks tasks = new ParallelTasks()) {
+      return start(result, scenario, limits, names, tasks).write(directory);
+    }
+  }
+
+  /** Starts drawing the charts of a run, so that the caller can do other work in the meantime. */
+  public static ChartFiles start(
+      RunResult result,
+      String scenario,
+      ChartThresholds limits,
+      NodeNames names,
+      ParallelTasks tasks) {
+    return new ChartFiles(
+        scenario,
+        tasks,
         files -> {
-          draw("latency", LatencyChart.of(result, scenario, limits, names), scenario, files);
-          draw(
-              "availability",
-              AvailabilityChart.of(result, scenario, limits, names),
-              scenario,
-              files);
+          files.add("latency", LatencyChart.of(result, scenario, limits, names));
+          files.add("availability", AvailabilityChart.of(result, scenario, limits, names));
           if (!result.readings().servers().isEmpty()) {
-            draw("servers", new ServerLoadChart(result, scenario, names).chart(), scenario, files);
+            files.add("servers", new ServerLoadChart(result, scenario, names).chart());
           }
           List<Subject> run = List.of(new Subject(scenario, result));
           for (MetricReportSection.Chart chart : result.measurements().charts(false)) {
             String title = ChartLayout.joinTitle(scenario, chart.finding());
-            draw(
-                chart.file(),
-                MetricsChart.of(run, List.of(chart)).chart(title, names),
-                scenario,
-                files);
+            files.add(chart.file(), MetricsChart.of(run, List.of(chart)).chart(title, names));
           }
-          draw("figures", MetricsChart.of(run).chart(scenario, names), scenario, files);
-        },
-        directory);
+          files.add("figures", MetricsChart.of(run).chart(scenario, names));
+        });
   }
 
   /**
@@ -91,19 +89,29 @@ public final class Charts {
       ChartThresholds limits,
       NodeNames names,
       Path directory) {
-    return write(
+    try (ParallelTasks tasks = new ParallelTasks()) {
+      return startComparison(title, subjects, limits, names, tasks).write(directory);
+    }
+  }
+
+  /** Like {@link #start}, for the charts of a comparison. */
+  public static ChartFiles startComparison(
+      String title,
+      List<Subject> subjects,
+      ChartThresholds limits,
+      NodeNames names,
+      ParallelTasks tasks) {
+    return new ChartFiles(
+        title,
+        tasks,
         files -> {
-          draw("comparison", ComparisonChart.of(title, subjects, limits, names), title, files);
+          files.add("comparison", ComparisonChart.of(title, subjects, limits, names));
           for (List<MetricReportSection.Chart> charts : sharedCharts(subjects)) {
-            draw(
-                charts.getFirst().file(),
-                MetricsChart.of(subjects, charts).chart(title, names),
-                title,
-                files);
+            files.add(
+                charts.getFirst().file(), MetricsChart.of(subjects, charts).chart(title, names));
           }
-          draw("comparison-figures", MetricsChart.of(subjects).chart(title, names), title, files);
-        },
-        directory);
+          files.add("comparison-figures", MetricsChart.of(subjects).chart(title, names));
+        });
   }
 
   /** Returns the comparison charts of sections that all runs have, each as a list by run. */
@@ -117,79 +125,5 @@ public final class Charts {
         .stream()
         .filter(charts -> charts.size() == runs.size())
         .toList();
-  }
-
-  private static void draw(
-      String name, Optional<ChartWithHeight> chart, String title, Map<String, byte[]> files)
-      throws IOException {
-    if (chart.isPresent()) {
-      draw(name, chart.get(), title, files);
-    }
-  }
-
-  interface Drawing {
-    /** Puts the content of each file into the map, keyed by file name. */
-    void into(Map<String, byte[]> files) throws IOException;
-  }
-
-  static List<Path> write(Drawing drawing, Path directory) {
-    requireFonts(Charts::measureText);
-    Map<String, byte[]> files = contents(drawing);
-    List<Path> written = new ArrayList<>();
-    try {
-      Files.createDirectories(directory);
-      for (Map.Entry<String, byte[]> file : files.entrySet()) {
-        written.add(Files.write(directory.resolve(file.getKey()), file.getValue()));
-      }
-    } catch (IOException e) {
-      throw new ReportException("the charts cannot be written to " + directory + ": " + e, e);
-    }
-    return List.copyOf(written);
-  }
-
-  /**
-   * Throws a {@link ReportException} if the probe cannot use fonts. Many kinds of error are caught,
-   * because the fonts, the library that finds them or the library that reads them may be missing.
-   */
-  static void requireFonts(Runnable probe) {
-    try {
-      probe.run();
-    } catch (RuntimeException | LinkageError | InternalError | AWTError e) {
-      throw new ReportException(
-          "no charts: Java finds no fonts on this machine;"
-              + " install fontconfig and a font, for example DejaVu",
-          e);
-    }
-  }
-
-  private static void measureText() {
-    LabelTextFitter.width("text", ChartStyle.LABEL_FONT);
-  }
-
-  /** Returns the content of each file by its name, in drawing order. */
-  private static Map<String, byte[]> contents(Drawing drawing) {
-    Map<String, byte[]> files = new LinkedHashMap<>();
-    try {
-      drawing.into(files);
-    } catch (IOException | RuntimeException | LinkageError | InternalError | AWTError e) {
-      // Errors are caught too: an incomplete AWT must not cost the user the verdict.
-      throw new ReportException("no charts: drawing them failed with " + e, e);
-    }
-    return files;
-  }
-
-  private static void draw(
-      String name, ChartWithHeight chart, String scenario, Map<String, byte[]> files)
-      throws IOException {
-    if (!chart.isEmpty()) {
-      draw(name, chart, chart.height(), scenario, files);
-    }
-  }
-
-  static void draw(
-      String name, JFreeChart chart, int height, String scenario, Map<String, byte[]> files)
-      throws IOException {
-    files.put(name + ".png", ChartImage.png(chart, height));
-    files.put(name + ".svg", ChartImage.svg(chart, scenario + ": " + name, height));
   }
 }

@@ -3,12 +3,20 @@ package dev.faultline.reports;
 import java.awt.Dimension;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
+import java.text.DecimalFormat;
+import java.text.DecimalFormatSymbols;
+import java.text.FieldPosition;
+import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.apache.batik.svggen.DefaultErrorHandler;
+import org.apache.batik.svggen.DefaultExtensionHandler;
+import org.apache.batik.svggen.DefaultStyleHandler;
+import org.apache.batik.svggen.ImageHandlerBase64Encoder;
 import org.apache.batik.svggen.SVGGeneratorContext;
 import org.apache.batik.svggen.SVGGraphics2D;
+import org.apache.batik.svggen.SVGIDGenerator;
 import org.w3c.dom.Attr;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
@@ -22,20 +30,12 @@ final class SvgImage {
   /** Labels are positioned for DejaVu Sans; the fallback Verdana has the same character widths. */
   private static final String FONTS = "DejaVu Sans,Verdana,sans-serif";
 
-  /** What XML 1.0 forbids even as a character reference (section 2.2). */
-  private static final Pattern NOT_IN_XML =
-      Pattern.compile("[\\x00-\\x1F\\p{Cs}\\x{FFFE}\\x{FFFF}&&[^\\t\\n\\r]]");
-
   private SvgImage() {}
 
   /** Returns the drawing as SVG, with a title for screen readers and browsers. */
   static String of(Consumer<Graphics2D> drawing, String title, int height) {
     Document document = emptyDocument();
-    SVGGeneratorContext context = SVGGeneratorContext.createDefault(document);
-    context.setComment(null);
-    // Two decimals are precise enough, and keep a file with thousands of markers small.
-    context.setPrecision(2);
-    SVGGraphics2D g2 = new Recorder(context);
+    SVGGraphics2D g2 = new Recorder(new Context(document));
     g2.setSVGCanvasSize(new Dimension(ChartStyle.WIDTH, height));
     drawing.accept(g2);
 
@@ -61,6 +61,35 @@ final class SvgImage {
     }
   }
 
+  /** Batik's default settings, whose number format all threads would share. */
+  private static final class Context extends SVGGeneratorContext {
+    Context(Document document) {
+      super(document);
+      setIDGenerator(new SVGIDGenerator());
+      setExtensionHandler(new DefaultExtensionHandler());
+      setImageHandler(new ImageHandlerBase64Encoder());
+      setStyleHandler(new DefaultStyleHandler());
+      setErrorHandler(new DefaultErrorHandler());
+      decimalFormat = new CoordinateFormat();
+    }
+  }
+
+  /** Two decimals are precise enough, and keep a file with thousands of markers small. */
+  private static final class CoordinateFormat extends DecimalFormat {
+    CoordinateFormat() {
+      super("#.##", new DecimalFormatSymbols(Locale.US));
+    }
+
+    /** Formats the centre of a pixel, where all markers are, without the general algorithm. */
+    @Override
+    public StringBuffer format(double number, StringBuffer text, FieldPosition field) {
+      int whole = (int) number;
+      return number - whole == 0.5
+          ? text.append(whole).append(".5")
+          : super.format(number, text, field);
+    }
+  }
+
   private static Document emptyDocument() {
     try {
       return DocumentBuilderFactory.newDefaultInstance()
@@ -75,7 +104,7 @@ final class SvgImage {
   /** Writes a node as XML. Batik's writer would use the system's line separator and add a DTD. */
   private static void write(Node node, StringBuilder text) {
     if (!(node instanceof Element element)) {
-      text.append(escaped(node.getNodeValue()));
+      escape(node.getNodeValue(), text);
       return;
     }
     text.append('<').append(element.getTagName());
@@ -99,18 +128,32 @@ final class SvgImage {
       if (!attribute.getName().equals("font-family")
           || element.getParentNode() instanceof Document) {
         text.append(' ').append(attribute.getName()).append("=\"");
-        text.append(escaped(attribute.getValue())).append('"');
+        escape(attribute.getValue(), text);
+        text.append('"');
       }
     }
   }
 
-  private static String escaped(String text) {
-    return NOT_IN_XML
-        .matcher(text)
-        .replaceAll("\uFFFD")
-        .replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;");
+  private static void escape(String value, StringBuilder text) {
+    for (int i = 0; i < value.length(); ) {
+      int c = value.codePointAt(i);
+      switch (c) {
+        case '&' -> text.append("&amp;");
+        case '<' -> text.append("&lt;");
+        case '>' -> text.append("&gt;");
+        case '"' -> text.append("&quot;");
+        default -> text.appendCodePoint(isAllowed(c) ? c : 0xFFFD);
+      }
+      i += Character.charCount(c);
+    }
+  }
+
+  /** XML 1.0 forbids the others even as a character reference (section 2.2). */
+  private static boolean isAllowed(int c) {
+    if (c < ' ') {
+      return c == '\t' || c == '\n' || c == '\r';
+    }
+    return c < Character.MIN_SURROGATE
+        || (c > Character.MAX_SURROGATE && c != 0xFFFE && c != 0xFFFF);
   }
 }

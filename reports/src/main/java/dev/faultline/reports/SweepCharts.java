@@ -38,19 +38,20 @@ public final class SweepCharts {
   /** Like {@link #write(SweepView, Path)}, with the charts of a system's own figures and curves. */
   public static List<String> write(SweepView view, SweepMetricValues figures, Path directory) {
     Map<String, SweepChartLayout> layouts = new LinkedHashMap<>();
-    Charts.write(
-        files -> {
-          // Layout measures text, so it must run after the check for fonts.
-          layouts.putAll(layouts(view));
-          SweepMetricCharts own = new SweepMetricCharts(view, figures);
-          own.curves().ifPresent(layout -> layouts.put("curves", layout));
-          own.figures().ifPresent(layout -> layouts.put("figures", layout));
-          for (Map.Entry<String, SweepChartLayout> layout : layouts.entrySet()) {
-            SweepChartLayout each = layout.getValue();
-            Charts.draw(layout.getKey(), each.chart(), each.height(), view.scenario(), files);
-          }
-        },
-        directory);
+    try (ParallelTasks tasks = new ParallelTasks()) {
+      new ChartFiles(
+              view.scenario(),
+              tasks,
+              files -> {
+                // Layout measures text, so it must run after the check for fonts.
+                layouts.putAll(layouts(view));
+                SweepMetricCharts own = new SweepMetricCharts(view, figures);
+                own.curves().ifPresent(layout -> layouts.put("curves", layout));
+                own.figures().ifPresent(layout -> layouts.put("figures", layout));
+                layouts.forEach((name, each) -> files.add(name, each.chart(), each.height()));
+              })
+          .write(directory);
+    }
     return NAMES.stream().filter(layouts::containsKey).toList();
   }
 

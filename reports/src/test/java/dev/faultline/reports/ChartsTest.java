@@ -192,7 +192,7 @@ class ChartsTest {
   void aMachineWithoutFontsIsOneSentence() {
     Throwable cause = new InternalError("Fontconfig head is null");
     assertThatThrownBy(() ->
-            Charts.requireFonts(() -> {
+            ChartFiles.requireFonts(() -> {
               throw (InternalError) cause;
             }))
         .isInstanceOf(ReportException.class)
@@ -200,7 +200,7 @@ class ChartsTest {
             "no charts: Java finds no fonts on this machine;"
                 + " install fontconfig and a font, for example DejaVu")
         .hasCause(cause);
-    assertThatCode(() -> Charts.requireFonts(() -> {})).doesNotThrowAnyException();
+    assertThatCode(() -> ChartFiles.requireFonts(() -> {})).doesNotThrowAnyException();
   }
 
   private static Document parse(Path file) throws Exception {

@@ -2,6 +2,7 @@ package dev.faultline.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.awt.geom.Path2D;
 import java.io.StringReader;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
@@ -21,5 +22,17 @@ class SvgImageTest {
             .parse(new InputSource(new StringReader(svg)));
     assertThat(parsed.getDocumentElement().getTextContent())
         .isEqualTo("a\uFFFD\uFFFD\uFFFD<😀".repeat(2));
+  }
+
+  @Test
+  void coordinatesHaveAtMostTwoDecimals() {
+    Path2D path = new Path2D.Double();
+    path.moveTo(0.5, 1172.5);
+    path.lineTo(-0.5, -7.5);
+    path.lineTo(12.499, 3.14159);
+    path.lineTo(40, 0.25);
+
+    assertThat(SvgImage.of(g2 -> g2.draw(path), "", 40))
+        .contains("d=\"M0.5 1172.5 L-0.5 -7.5 L12.5 3.14 L40 0.25\"");
   }
 }

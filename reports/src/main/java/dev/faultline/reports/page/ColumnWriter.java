@@ -1,8 +1,6 @@
 package dev.faultline.reports.page;
 
-import java.io.ByteArrayOutputStream;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 
 /** Accepts a table row by row and stores it by column, which compresses far better. */
 final class ColumnWriter {
@@ -12,44 +10,58 @@ final class ColumnWriter {
     DELTA
   }
 
-  private final List<Kind> kinds;
-  private final List<ByteArrayOutputStream> bytes = new ArrayList<>();
-  private final long[] before;
+  private final Column[] columns;
   private int rows;
 
   ColumnWriter(Kind... kinds) {
-    this.kinds = List.of(kinds);
-    this.before = new long[kinds.length];
-    this.kinds.forEach(kind -> bytes.add(new ByteArrayOutputStream()));
+    this.columns = Arrays.stream(kinds).map(Column::new).toArray(Column[]::new);
   }
 
   /** Adds a row; throws if a value is negative, or if a delta-encoded one decreases. */
   void row(long... values) {
-    if (values.length != kinds.size()) {
+    if (values.length != columns.length) {
       throw new IllegalArgumentException(
-          "a row needs a value for each of " + kinds.size() + " columns, got " + values.length);
+          "a row needs a value for each of " + columns.length + " columns, got " + values.length);
     }
     for (int i = 0; i < values.length; i++) {
-      write(kinds.get(i) == Kind.DELTA ? values[i] - before[i] : values[i], bytes.get(i));
-      before[i] = values[i];
+      columns[i].add(values[i]);
     }
     rows++;
   }
 
-  private static void write(long value, ByteArrayOutputStream out) {
-    if (value < 0) {
-      throw new IllegalArgumentException("a value in a column must not be negative, got " + value);
-    }
-    long rest = value;
-    while (rest >= 128) {
-      out.write((int) (rest % 128) + 128);
-      rest /= 128;
-    }
-    out.write((int) rest);
+  Packed packed() {
+    return new Packed(rows, Packed.deflated(Arrays.stream(columns).map(Column::bytes).toList()));
   }
 
-  Packed packed() {
-    return new Packed(
-        rows, Packed.deflated(bytes.stream().map(ByteArrayOutputStream::toByteArray).toList()));
+  private static final class Column {
+    private static final int MAX_VARINT_BYTES = 9;
+
+    private final Kind kind;
+    private byte[] bytes = new byte[64];
+    private int size;
+    private long before;
+
+    Column(Kind kind) {
+      this.kind = kind;
+    }
+
+    void add(long value) {
+      long rest = kind == Kind.DELTA ? value - before : value;
+      if (rest < 0) {
+        throw new IllegalArgumentException("a value in a column must not be negative, got " + rest);
+      }
+      before = value;
+      if (size + MAX_VARINT_BYTES > bytes.length) {
+        bytes = Arrays.copyOf(bytes, 2 * bytes.length);
+      }
+      for (; rest >= 128; rest >>= 7) {
+        bytes[size++] = (byte) (rest | 128);
+      }
+      bytes[size++] = (byte) rest;
+    }
+
+    byte[] bytes() {
+      return Arrays.copyOf(bytes, size);
+    }
   }
 }

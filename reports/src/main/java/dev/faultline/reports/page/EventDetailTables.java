@@ -1,6 +1,7 @@
 package dev.faultline.reports.page;
 
 import static dev.faultline.reports.page.ReportPageData.micros;
+import static java.util.Objects.requireNonNull;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
@@ -18,9 +19,9 @@ import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the page's text tables: facts, message contents, node states, delays and operations. */
 record EventDetailTables(
@@ -86,37 +87,71 @@ record EventDetailTables(
     return contents;
   }
 
-  private record Field(NodeId node, String name) {}
+  /** A field of one node's state. */
+  private static final class Field {
+    int changes;
+
+    /** Its latest change, if that has not been written. */
+    @Nullable StateChange pending;
+  }
 
   /**
    * Builds the table of changes in node state. A frequently changing field is written only at the
    * events that are kept in detail, each time with its latest value.
    */
   private States states() {
-    Map<Field, Integer> frequency = new HashMap<>();
-    for (StateChange change : account.recording().changes()) {
-      frequency.merge(new Field(change.node(), change.field()), 1, Integer::sum);
-    }
+    List<StateChange> changes = account.recording().changes();
+    Field[] fields = fieldsOf(changes);
     States states =
         new States(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    Map<Field, StateChange> pending = new LinkedHashMap<>();
-    for (StateChange change : account.recording().changes()) {
-      Field field = new Field(change.node(), change.field());
+    List<Field> pending = new ArrayList<>();
+    for (int i = 0; i < fields.length; i++) {
+      StateChange change = changes.get(i);
       boolean kept = selection.details(change.event());
       if (kept) {
-        pending.values().forEach(earlier -> add(states, change.event(), earlier));
+        for (Field field : pending) {
+          add(states, change.event(), requireNonNull(field.pending));
+          field.pending = null;
+        }
         pending.clear();
       }
       if (change.field().isEmpty()) {
-        pending.keySet().removeIf(other -> other.node().equals(change.node()));
+        discardPending(pending, change.node());
       }
-      if (kept || frequency.getOrDefault(field, 0) <= MAX_RARE_CHANGES) {
+      if (kept || fields[i].changes <= MAX_RARE_CHANGES) {
         add(states, change.event(), change);
       } else {
-        pending.put(field, change);
+        if (fields[i].pending == null) {
+          pending.add(fields[i]);
+        }
+        fields[i].pending = change;
       }
     }
     return states;
+  }
+
+  /** Returns the field of each change. */
+  private static Field[] fieldsOf(List<StateChange> changes) {
+    Map<NodeId, Map<String, Field>> byNode = new HashMap<>();
+    Field[] fields = new Field[changes.size()];
+    for (int i = 0; i < fields.length; i++) {
+      StateChange change = changes.get(i);
+      fields[i] =
+          byNode
+              .computeIfAbsent(change.node(), node -> new HashMap<>())
+              .computeIfAbsent(change.field(), name -> new Field());
+      fields[i].changes++;
+    }
+    return fields;
+  }
+
+  private static void discardPending(List<Field> pending, NodeId stopped) {
+    for (Field field : pending) {
+      if (requireNonNull(field.pending).node().equals(stopped)) {
+        field.pending = null;
+      }
+    }
+    pending.removeIf(field -> field.pending == null);
   }
 
   private void add(States states, long event, StateChange change) {

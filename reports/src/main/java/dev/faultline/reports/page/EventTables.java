@@ -14,11 +14,10 @@ import dev.faultline.recording.Recording;
 import dev.faultline.service.CustomOperation;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry.Lost;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Builds the page's large numeric tables: events, lost messages and operations. */
 record EventTables(Recording recording, NodeIndex nodes, StringTable names) {
@@ -34,7 +33,7 @@ record EventTables(Recording recording, NodeIndex nodes, StringTable names) {
           EventKind.FAULT,
           EventKind.FAULT_END);
 
-  Packed steps(PageEventSelector selection) {
+  ColumnWriter steps(PageEventSelector selection) {
     ColumnWriter columns = new ColumnWriter(DELTA, DELTA, PLAIN, PLAIN, PLAIN, PLAIN, PLAIN);
     for (Step step : recording.steps()) {
       if (selection.keeps(step)) {
@@ -48,10 +47,10 @@ record EventTables(Recording recording, NodeIndex nodes, StringTable names) {
             step.message());
       }
     }
-    return columns.packed();
+    return columns;
   }
 
-  Packed lost() {
+  ColumnWriter lost() {
     ColumnWriter columns = new ColumnWriter(PLAIN, DELTA, PLAIN, PLAIN, PLAIN, PLAIN, PLAIN);
     Map<Long, Long> senders = senders();
     for (Lost message : recording.lost()) {
@@ -64,22 +63,23 @@ record EventTables(Recording recording, NodeIndex nodes, StringTable names) {
           names.indexOf(message.why()),
           message.message());
     }
-    return columns.packed();
+    return columns;
   }
 
   /** Maps the number of each lost message to the event that sent it. */
   private Map<Long, Long> senders() {
-    Set<Long> lost = recording.lost().stream().map(Lost::message).collect(Collectors.toSet());
+    long[] lost = recording.lost().stream().mapToLong(Lost::message).sorted().toArray();
     Map<Long, Long> senders = new HashMap<>();
     for (Happening happening : recording.happenings()) {
-      if (happening instanceof Sending sending && lost.contains(sending.message())) {
+      if (happening instanceof Sending sending
+          && Arrays.binarySearch(lost, sending.message()) >= 0) {
         senders.put(sending.message(), sending.event());
       }
     }
     return senders;
   }
 
-  Packed operations(List<Operation> history, LedgerContext ledger) {
+  ColumnWriter operations(List<Operation> history, LedgerContext ledger) {
     ColumnWriter columns = new ColumnWriter(PLAIN, DELTA, PLAIN, PLAIN, PLAIN, PLAIN, PLAIN, PLAIN);
     long invoked = 0;
     for (Operation operation : history) {
@@ -98,7 +98,7 @@ record EventTables(Recording recording, NodeIndex nodes, StringTable names) {
           recording.beginning(operation.id()),
           recording.ending(operation.id()));
     }
-    return columns.packed();
+    return columns;
   }
 
   private static long state(OperationClass type) {

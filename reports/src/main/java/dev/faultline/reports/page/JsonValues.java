@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -20,7 +19,6 @@ import tools.jackson.core.json.JsonFactory;
  * start-up time of a third of a second is long for a single run.
  */
 public final class JsonValues {
-  private static final Pattern LONE_SURROGATE = Pattern.compile("\\p{Cs}");
 
   private JsonValues() {}
 
@@ -34,9 +32,19 @@ public final class JsonValues {
 
   /** UTF-8 has no bytes for half of a surrogate pair, but JSON has an escape. */
   private static String escapeLoneSurrogates(String json) {
-    return LONE_SURROGATE
-        .matcher(json)
-        .replaceAll(half -> "\\\\u" + Integer.toHexString(half.group().charAt(0)));
+    StringBuilder escaped = new StringBuilder();
+    int copied = 0;
+    for (int i = 0; i < json.length(); i++) {
+      if (Character.isSurrogate(json.charAt(i))) {
+        if (Character.isSupplementaryCodePoint(json.codePointAt(i))) {
+          i++;
+        } else {
+          escaped.append(json, copied, i).append("\\u").append(Integer.toHexString(json.charAt(i)));
+          copied = i + 1;
+        }
+      }
+    }
+    return copied == 0 ? json : escaped.append(json, copied, json.length()).toString();
   }
 
   /** Converts nanoseconds to milliseconds without rounding. */
@@ -49,6 +57,8 @@ public final class JsonValues {
   public static void value(JsonGenerator json, @Nullable Object value) {
     switch (value) {
       case null -> json.writeNull();
+      case String text -> json.writeString(text);
+      case Long number -> json.writeNumber(number);
       case Boolean truth -> json.writeBoolean(truth);
       case Double number -> json.writeNumber(number);
       case Float number -> json.writeNumber(number);

@@ -11,8 +11,8 @@ import java.util.zip.DeflaterOutputStream;
 
 /** A table of numbers for the page: stored by column as varints, deflated and base64-encoded. */
 public record Packed(int rows, String data) {
-  /** This zlib level compresses nearly as well as the highest, in a third of the time. */
-  private static final int LEVEL = 5;
+  /** This zlib level takes half the time of level 5, for a page that is a tenth larger. */
+  private static final int LEVEL = 1;
 
   /** Writes a record as JSON, compresses that with zlib and encodes it in base64. */
   public static String deflatedJson(Record data) {
@@ -23,7 +23,7 @@ public record Packed(int rows, String data) {
   static String deflated(Iterable<byte[]> parts) {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     Deflater deflater = new Deflater(LEVEL);
-    try (DeflaterOutputStream out = new DeflaterOutputStream(packed, deflater)) {
+    try (DeflaterOutputStream out = new DeflaterOutputStream(packed, deflater, 1 << 16)) {
       for (byte[] part : parts) {
         out.write(part);
       }

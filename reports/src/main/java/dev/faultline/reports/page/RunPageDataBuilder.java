@@ -13,6 +13,8 @@ import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.OperationClass;
 import dev.faultline.recording.Recording;
+import dev.faultline.reports.ParallelTasks;
+import dev.faultline.reports.ParallelTasks.Task;
 import dev.faultline.reports.anomaly.HistoryReportView;
 import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.reports.problems.UncheckedProblems;
@@ -64,22 +66,25 @@ final class RunPageDataBuilder {
   }
 
   static ReportPageData.Run of(PageRun run, int share, boolean hasServiceLevels) {
-    return new RunPageDataBuilder(run, hasServiceLevels).data(share);
+    try (ParallelTasks tasks = new ParallelTasks()) {
+      return new RunPageDataBuilder(run, hasServiceLevels).data(share, tasks);
+    }
   }
 
   private boolean outlastsRecording() {
     return recording.events() < result.events();
   }
 
-  private ReportPageData.Run data(int share) {
+  private ReportPageData.Run data(int share, ParallelTasks tasks) {
     PageEventSelector selection = new PageEventSelector(recording, story, result.faults(), share);
     EventTables tables = new EventTables(recording, nodes, names);
-    Packed steps = tables.steps(selection);
-    Packed lost = tables.lost();
-    Packed operations = tables.operations(result.history(), result.readings().ledger());
-    String details =
-        Packed.deflatedJson(
-            new EventDetailTables(account, selection, nodes, names).details(run.scenarioText()));
+    Task<Packed> steps = tasks.start(tables.steps(selection)::packed);
+    Task<Packed> lost = tasks.start(tables.lost()::packed);
+    Task<Packed> operations =
+        tasks.start(tables.operations(result.history(), result.readings().ledger())::packed);
+    ReportPageData.Details texts =
+        new EventDetailTables(account, selection, nodes, names).details(run.scenarioText());
+    Task<String> details = tasks.start(() -> Packed.deflatedJson(texts));
     return new ReportPageData.Run(
         run.label(),
         run.scenario(),
@@ -115,10 +120,10 @@ final class RunPageDataBuilder {
         micros(result.end()),
         result.events(),
         names.names(),
-        steps,
-        lost,
-        operations,
-        details);
+        steps.get(),
+        lost.get(),
+        operations.get(),
+        details.get());
   }
 
   private static ReportPageData.Problems problems(UncheckedProblems found) {

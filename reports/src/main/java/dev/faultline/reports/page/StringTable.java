@@ -15,12 +15,13 @@ final class StringTable {
   }
 
   int indexOf(String name) {
-    return indexes.computeIfAbsent(
-        name,
-        added -> {
-          names.add(added);
-          return names.size() - 1;
-        });
+    Integer index = indexes.get(name);
+    if (index == null) {
+      index = names.size();
+      indexes.put(name, index);
+      names.add(name);
+    }
+    return index;
   }
 
   List<String> names() {

@@ -10,6 +10,7 @@ import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
+import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,13 @@ public final class Execution {
   private final Protocols protocols;
   private final boolean keepGoing;
   private final SimulationStartListener listener;
+  private final Mode mode;
+
+  private enum Mode {
+    ANY_CODE,
+    BUILT_IN,
+    BUILT_IN_WITH_PARALLEL_BASELINE
+  }
 
   /** A listener for every trace entry of a run, with the run's fingerprint so far. */
   public interface Witness {
@@ -50,20 +58,46 @@ public final class Execution {
    * @param keepGoing whether the run continues after a violation
    */
   public Execution(Scenario scenario, Protocols protocols, boolean keepGoing) {
-    this(scenario, protocols, keepGoing, SimulationStartListener.NONE);
+    this(scenario, protocols, keepGoing, SimulationStartListener.NONE, Mode.ANY_CODE);
   }
 
   private Execution(
-      Scenario scenario, Protocols protocols, boolean keepGoing, SimulationStartListener listener) {
+      Scenario scenario,
+      Protocols protocols,
+      boolean keepGoing,
+      SimulationStartListener listener,
+      Mode mode) {
     this.scenario = scenario;
     this.protocols = protocols;
     this.keepGoing = keepGoing;
     this.listener = listener;
+    this.mode = mode;
   }
 
   /** Returns a copy that reports each run to this listener, so that hangs can be detected. */
   public Execution withListener(SimulationStartListener other) {
-    return new Execution(scenario, protocols, keepGoing, other);
+    return new Execution(scenario, protocols, keepGoing, other, mode);
+  }
+
+  /**
+   * Returns a copy that relies on the run having only Faultline's own code, whose determinism is
+   * tested: its {@link FirstRun} can record itself and simulate its baseline in parallel.
+   */
+  public Execution ofBuiltInCode() {
+    return new Execution(scenario, protocols, keepGoing, listener, Mode.BUILT_IN);
+  }
+
+  boolean isBuiltIn() {
+    return mode != Mode.ANY_CODE;
+  }
+
+  /** Returns a copy for a run that will be summarized, and so is likely to need its baseline. */
+  Execution anticipatingBaseline() {
+    // Users' code may have static state, on which two threads would race.
+    return isBuiltIn() && ParallelBaseline.isUseful(scenario)
+        ? new Execution(
+            scenario, protocols, keepGoing, listener, Mode.BUILT_IN_WITH_PARALLEL_BASELINE)
+        : this;
   }
 
   /**
@@ -124,18 +158,20 @@ public final class Execution {
         .filter(result -> !result.hasHistory())
         .ifPresent(
             result -> recording.keepOnlyEndOf(lastEvent(result), scenario.system().nodes().size()));
-    return record(recording, true, progress);
+    return record(recording, recording, true, progress);
   }
 
-  RunRecording record(Recording recording, boolean stopsAtViolation, Progress progress) {
+  /** Records a run through a tape that fills the recording. */
+  RunRecording record(Recording recording, Tape tape, boolean stopsAtViolation, Progress progress) {
     recording.filterLogs(protocols.secrets()::redacted);
     RunRequest request =
-        new RunRequest(Options.DEFAULT.taping(recording), stopsAtViolation, Optional.empty());
+        new RunRequest(Options.DEFAULT.taping(tape), stopsAtViolation, Optional.empty());
     PreparedResult outcome = execute(request, () -> false, progress).orElseThrow();
     return new RunRecording(outcome.run(), recording, outcome.prepared(), protocols);
   }
 
-  private static long lastEvent(RunResult result) {
+  /** Returns the event with which a recording of the run ends. */
+  static long lastEvent(RunResult result) {
     return result.violations().stream()
         .mapToLong(Violation::event)
         .filter(event -> event != Violation.AT_THE_END)
@@ -207,16 +243,27 @@ public final class Execution {
     // The fault phase advances in steps of virtual time; pausing does not change a run.
     List<Checkpoint> checkpoints = new ArrayList<>();
     long step = scenario.duration().toNanos() / CHECKPOINTS;
-    for (int i = 1; i < CHECKPOINTS; i++) {
-      simulation.runUntil(Duration.ofNanos(step * i));
-      if (simulation.isStopped()) {
-        break;
+    try (ParallelBaseline baseline =
+        mode == Mode.BUILT_IN_WITH_PARALLEL_BASELINE
+            ? new ParallelBaseline(scenario, protocols)
+            : null) {
+      for (int i = 1; i < CHECKPOINTS; i++) {
+        simulation.runUntil(Duration.ofNanos(step * i));
+        if (simulation.isStopped()) {
+          break;
+        }
+        if (abandon.getAsBoolean()) {
+          return Optional.empty();
+        }
+        checkpoints.add(new Checkpoint(step * i, simulation.events(), simulation.fingerprint()));
+        progress.at((double) i / CHECKPOINTS);
+        if (baseline != null) {
+          baseline.reached(step * i);
+        }
       }
-      if (abandon.getAsBoolean()) {
-        return Optional.empty();
+      if (baseline != null) {
+        baseline.handOverTo(simulation);
       }
-      checkpoints.add(new Checkpoint(step * i, simulation.events(), simulation.fingerprint()));
-      progress.at((double) i / CHECKPOINTS);
     }
     RunResult unfiltered = simulation.run();
     RunResult result =

@@ -7,7 +7,7 @@ import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.terminal.RunProgressReporter;
 import dev.faultline.execution.Execution;
-import dev.faultline.execution.LoggedRun;
+import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.Progress;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
@@ -60,9 +60,8 @@ class ProgramLogStreamingTest {
     List<Simulation> runs = new ArrayList<>();
     Execution counted = execution.withListener((scenario, run) -> run.ifPresent(runs::add));
     List<String> early = new ArrayList<>();
-    LoggedRun first =
-        LoggedRun.of(
-            counted, logs, share -> early.add(Shell.read(logs.folder().resolve("n1.log"))));
+    FirstRun first =
+        FirstRun.of(counted, logs, share -> early.add(Shell.read(logs.folder().resolve("n1.log"))));
     RunFolder.Contents contents = RunRecorder.record(first, counted, false, "1", "", Progress.NONE);
 
     assertThat(early.getFirst()).contains("n1 | serving");

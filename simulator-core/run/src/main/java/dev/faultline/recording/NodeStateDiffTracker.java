@@ -24,6 +24,14 @@ final class NodeStateDiffTracker {
     skipped.put(node, view);
   }
 
+  /** Takes the postponed snapshots now, because {@link #catchUp} will come too late for them. */
+  void snapshotSkipped() {
+    skipped.replaceAll((node, view) -> {
+      Optional<Record> snapshot = view.get();
+      return () -> snapshot;
+    });
+  }
+
   void catchUp(long event) {
     skipped.forEach((node, view) -> view.get().ifPresent(snapshot -> on(event, node, snapshot)));
     skipped.clear();
@@ -36,12 +44,17 @@ final class NodeStateDiffTracker {
 
   /** Records the fields that differ between two state snapshots, flattening nested snapshots. */
   private void compare(long event, NodeId node, @Nullable Record before, Record now) {
-    if (now.equals(before)) {
+    if (now == before) {
       return;
     }
     RecordShape shape = RecordShape.of(now.getClass());
     Record same = before != null && before.getClass() == now.getClass() ? before : null;
     for (int i = 0; i < shape.size(); i++) {
+      if (same != null
+          && shape.isIntegral(i)
+          && shape.readLong(now, i) == shape.readLong(same, i)) {
+        continue;
+      }
       Object value = shape.read(now, i);
       Object earlier = same == null ? null : shape.read(same, i);
       if (value instanceof Record part && NodeStateViewDetector.isView(part)) {

@@ -23,11 +23,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory record of a run, for explanations, charts and exports. It is made by replaying the
- * seed, so runs that are never inspected pay nothing for it.
+ * An in-memory record of a run, for explanations, charts and exports. Only runs that will be
+ * inspected have one.
  */
 public class Recording implements NodeLogListener {
   /**
@@ -58,6 +59,7 @@ public class Recording implements NodeLogListener {
   private UnaryOperator<String> logFilter = UnaryOperator.identity();
   private Consumer<NodeLog.Line> logListener = line -> {};
   private long skipped;
+  private long limit = Long.MAX_VALUE;
   private long droppedSteps;
   private long droppedEntries;
   private final Map<Long, Wait> waiting = new HashMap<>();
@@ -97,8 +99,34 @@ public class Recording implements NodeLogListener {
    * as long as the run.
    */
   public void keepOnlyEndOf(long events, int servers) {
-    int tail = Math.clamp(TAIL_EVENTS * MANY_SERVERS / servers, MIN_TAIL_EVENTS, TAIL_EVENTS);
-    skipped = Math.max(0, events - tail);
+    skipped = Math.max(0, events - tailLength(servers));
+  }
+
+  /** Returns how many events {@link #keepOnlyEndOf} keeps. */
+  static int tailLength(int servers) {
+    return Math.clamp(TAIL_EVENTS * MANY_SERVERS / servers, MIN_TAIL_EVENTS, TAIL_EVENTS);
+  }
+
+  /** Takes the snapshots of node states that skipped events have postponed. */
+  void snapshotSkippedStates() {
+    states.snapshotSkipped();
+  }
+
+  /** Stops recording, and releases the events, if the run has more than this many. */
+  public void abandonAfter(long events) {
+    limit = events;
+  }
+
+  /** Returns whether the recording is useless, because the run exceeded {@link #abandonAfter}. */
+  public boolean isAbandoned() {
+    return events() > limit;
+  }
+
+  private void abandon() {
+    skipped = Long.MAX_VALUE;
+    droppedSteps += steps.size();
+    Stream.of(happenings, steps, facts, lost, waits, states.changes()).forEach(List::clear);
+    Stream.of(waiting, operationStarts, operationEnds).forEach(Map::clear);
   }
 
   private boolean isSkipping() {
@@ -118,15 +146,18 @@ public class Recording implements NodeLogListener {
       @Nullable Object content,
       long cause,
       long message) {
-    Step step = new Step(event, time, kind, node, peer, type.name(), content, cause, message);
+    if (event > limit && !isSkipping()) {
+      abandon();
+    }
     if (kind == EventKind.START) {
-      starts.add(step);
+      starts.add(new Step(event, time, kind, node, peer, type.name(), content, cause, message));
     }
     if (event <= skipped) {
       droppedSteps++;
       droppedEntries++;
       return;
     }
+    Step step = new Step(event, time, kind, node, peer, type.name(), content, cause, message);
     if (isSkipping()) {
       states.catchUp(skipped);
     }
@@ -135,7 +166,7 @@ public class Recording implements NodeLogListener {
     }
     happenings.add(step);
     steps.add(step);
-    Wait wait = message == 0 ? null : waiting.remove(message);
+    Wait wait = message == 0 || waiting.isEmpty() ? null : waiting.remove(message);
     if (wait != null && wait.from() < time) {
       waits.add(new Wait(event, wait.from(), time, wait.why()));
     }

@@ -22,6 +22,7 @@ final class FaultFreeRuns {
   private final RunSettings settings;
   private final Optional<Choices> choices;
   private @Nullable Simulation latest;
+  private @Nullable Simulation headStart;
   private long steps;
 
   FaultFreeRuns(Deployment<?> deployment, RunSettings settings, Optional<Choices> choices) {
@@ -43,16 +44,30 @@ final class FaultFreeRuns {
             inputs.withFaults(List.of(), List.of()).with(history).withWarmUp(Duration.ZERO),
             choices.map(unchecked::choosing).orElse(unchecked),
             () -> steps++);
+    return adopt(run);
+  }
+
+  private Simulation adopt(Simulation run) {
     latest = run;
     return run;
+  }
+
+  /** Returns a new run for {@link #serviceLevelsUntil}, at time 0. */
+  Simulation startBaseline() {
+    return start(replaysClosedLoop() ? settings.generatingLoad() : settings, Retention.SUMMARY);
+  }
+
+  /** Makes {@link #serviceLevelsUntil} continue a baseline that has not passed its time. */
+  void continueFrom(Simulation baseline) {
+    headStart = baseline;
   }
 
   /** Simulates the fault phase, or its part before a time, and returns what its clients saw. */
   ServiceLevels serviceLevelsUntil(long time) {
     long end = Math.min(time, settings.duration().toNanos());
     try {
-      Simulation run =
-          start(replaysClosedLoop() ? settings.generatingLoad() : settings, Retention.SUMMARY);
+      Simulation run = headStart == null ? startBaseline() : adopt(headStart);
+      headStart = null;
       run.runTo(end - 1);
       if (!run.isStopped()) {
         run.engine().advanceTo(end);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.PartialLogWriter;
 import dev.faultline.cli.record.RunFolder;
-import dev.faultline.execution.LoggedRun;
+import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.Progress;
 import dev.faultline.simulation.RunResult;
 import java.io.IOException;
@@ -118,7 +118,7 @@ class DifferentialTest {
               throw new UncheckedIOException(e);
             });
     RunResult result =
-        LoggedRun.of(scenario(number, seed).onRealKafka(seed), logs, Progress.NONE).run().result();
+        FirstRun.of(scenario(number, seed).onRealKafka(seed), logs, Progress.NONE).run().result();
 
     // The outcome has the liveness violations. Any other verdict means that the run is no evidence.
     assertThat(result.violations()).allMatch(violation -> violation.standstill().isPresent());

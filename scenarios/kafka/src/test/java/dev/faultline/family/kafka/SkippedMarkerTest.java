@@ -2,7 +2,7 @@ package dev.faultline.family.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.execution.LoggedRun;
+import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.Progress;
 import dev.faultline.family.kafka.RunOutcome.Figure;
 import dev.faultline.family.kafka.guest.RecordEvent;
@@ -45,7 +45,7 @@ class SkippedMarkerTest {
 
   private RunOutcome run(String yaml) {
     RunResult result =
-        LoggedRun.of(
+        FirstRun.of(
                 TestKafka.scenario(yaml).onRealKafka(1),
                 line -> log.add(line.text()),
                 Progress.NONE)

@@ -1,9 +1,12 @@
 package dev.faultline.cli.record;
 
+import dev.faultline.reports.ParallelTasks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SequencedMap;
 
 /** Writes a comparison's {@code comparison.json}, its chart, and a replayable folder per run. */
@@ -33,12 +36,18 @@ public final class ComparisonFolder {
         folder,
         fresh -> {
           Files.writeString(fresh.resolve(COMPARISON), json, StandardCharsets.UTF_8);
-          for (var run : runs.entrySet()) {
-            Path inside = fresh.resolve(folder.relativize(run.getKey()));
-            Files.createDirectories(inside);
-            RunFolder.fill(inside, run.getValue());
+          try (ParallelTasks tasks = new ParallelTasks()) {
+            List<FileTask> files = new ArrayList<>();
+            for (var run : runs.entrySet()) {
+              Path inside = fresh.resolve(folder.relativize(run.getKey()));
+              Files.createDirectories(inside);
+              files.add(FileTask.start(tasks, () -> RunFolder.fill(inside, run.getValue())));
+            }
+            illustrator.draw(fresh);
+            for (FileTask each : files) {
+              each.await();
+            }
           }
-          illustrator.draw(fresh);
         });
   }
 }

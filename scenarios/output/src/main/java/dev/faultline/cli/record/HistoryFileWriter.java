@@ -4,6 +4,7 @@ import dev.faultline.history.Counted;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.reports.ParallelTasks;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.RunResult;
@@ -22,6 +23,7 @@ final class HistoryFileWriter {
     try (Writer writer = Files.newBufferedWriter(file, StandardCharsets.US_ASCII);
         JsonGenerator json = JsonHelpers.lines(writer)) {
       for (Operation operation : result.history()) {
+        ParallelTasks.checkInterrupt();
         write(json, result.readings().ledger().entryOf(operation), service);
       }
       JsonHelpers.end(json);

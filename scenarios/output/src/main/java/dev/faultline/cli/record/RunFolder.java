@@ -7,6 +7,7 @@ import dev.faultline.execution.RecordingRerunResult;
 import dev.faultline.execution.ReplayDivergence;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.recording.NodeLog;
+import dev.faultline.reports.ParallelTasks;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
@@ -166,11 +167,14 @@ public final class RunFolder {
     AtomicDirectoryWriter.write(
         folder,
         fresh -> {
-          fill(fresh, contents);
-          if (contents.page().isPresent()) {
-            writePage(fresh, contents.page().get());
+          try (ParallelTasks tasks = new ParallelTasks()) {
+            FileTask files = FileTask.start(tasks, () -> fill(fresh, contents));
+            if (contents.page().isPresent()) {
+              writePage(fresh, contents.page().get());
+            }
+            illustrator.draw(fresh);
+            files.await();
           }
-          illustrator.draw(fresh);
         });
     pointLatest();
   }
@@ -198,7 +202,7 @@ public final class RunFolder {
     }
   }
 
-  /** Writes all files but charts and page into a folder. */
+  /** Writes all files but charts and page. It reads no lazy figures, so any thread may call it. */
   static void fill(Path fresh, Contents contents) throws IOException {
     CompletedRun run = contents.run();
     Files.writeString(fresh.resolve(RESULT), contents.json(), StandardCharsets.UTF_8);

@@ -1,8 +1,10 @@
 package dev.faultline.cli.support;
 
+import dev.faultline.execution.Execution;
 import dev.faultline.outside.InstrumentingClassLoader;
 import dev.faultline.scenario.ClassPathEntries;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.SecretVariables;
 import dev.faultline.simulation.Extensible;
@@ -71,6 +73,26 @@ public final class ClassPathOption {
     return secrets.map(loaded::withSecrets).orElse(loaded);
   }
 
+  /** Returns the execution of a scenario, which knows whether any code in it is the user's. */
+  public Execution execution(Scenario scenario, Protocols protocols, boolean keepGoing) {
+    Execution execution = new Execution(scenario, protocols, keepGoing);
+    return path == null && isBuiltIn(protocols.require(scenario.system().protocol()))
+        ? execution.ofBuiltInCode()
+        : execution;
+  }
+
+  /** Users' protocols and extensions may also be on the class path of the JVM. */
+  private static boolean isBuiltIn(Protocol<?> protocol) {
+    Class<?> type = protocol.getClass();
+    return type.getName().startsWith("dev.faultline.protocols.")
+        && !(protocol instanceof Extensible<?> extensible
+            && type.getClassLoader().getResource(serviceFile(extensible.extensionPoint())) != null);
+  }
+
+  private static String serviceFile(Class<?> service) {
+    return "META-INF/services/" + service.getName();
+  }
+
   private Protocols load() {
     if (path == null) {
       return Protocols.installed();
@@ -105,7 +127,7 @@ public final class ClassPathOption {
             Protocols.installed().all().stream()
                 .filter(Extensible.class::isInstance)
                 .map(ours -> ((Extensible<?>) ours).extensionPoint()))
-        .map(type -> "META-INF/services/" + type.getName())
+        .map(ClassPathOption::serviceFile)
         .toList();
   }
 

@@ -9,7 +9,7 @@ import dev.faultline.cli.terminal.RunProgressReporter;
 import dev.faultline.cli.terminal.TerminalEscapeSanitizer;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
-import dev.faultline.execution.LoggedRun;
+import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.reports.ServiceLevelFormatter;
@@ -57,6 +57,8 @@ public record CliEnvironment(
     Map<String, String> variables,
     InterruptHandler interruption)
     implements ProgressMonitor {
+  /** The baseline of a run that took longer may keep the user waiting. */
+  private static final long LONG_RUN_NANOS = 10_000_000_000L;
 
   /** Returns this process's environment; {@code verbatim} leaves stdout unescaped, in UTF-8. */
   public static CliEnvironment ofProcess(
@@ -116,18 +118,44 @@ public record CliEnvironment(
 
   /** Executes a run with a progress bar, under a watchdog that throws if the run hangs. */
   public CompletedRun runWatched(String task, Execution execution, Duration hangTimeout) {
-    if (execution.scenario().system().hasExternalProcesses()) {
-      return runPrograms(execution, hangTimeout, Optional.empty(), CliEnvironment::announce).run();
-    }
-    try (DelayedProgressBar bar = startTask(task)) {
+    return runWatched(task, execution, hangTimeout, FirstRun::unrecorded).run();
+  }
+
+  /** Like {@link #runWatched}; unless it is a run of programs, {@code runner} may record it. */
+  public FirstRun runWatched(
+      String task, Execution execution, Duration hangTimeout, FirstRun.Runner runner) {
+    return execution.scenario().system().hasExternalProcesses()
+        ? runPrograms(execution, hangTimeout, Optional.empty(), CliEnvironment::announce)
+        : runProtocol(task, execution, hangTimeout, runner, CliEnvironment::announce);
+  }
+
+  /**
+   * Like {@link #runWatched} for a protocol's nodes.
+   *
+   * @param runner makes the run, with or without a recording
+   * @param onVerdict gets the run before the run without faults, which can take as long again
+   */
+  public FirstRun runProtocol(
+      String task,
+      Execution execution,
+      Duration hangTimeout,
+      FirstRun.Runner runner,
+      Consumer<CompletedRun> onVerdict) {
+    // The bar is removed before the verdict is printed, and also if the run hangs.
+    DelayedProgressBar bar = startTask(task);
+    try {
       return WatchdogTaskRunner.call(
           hangTimeout,
-          listener -> {
-            CompletedRun run = execution.withListener(listener).run(bar);
+          watchdog -> {
+            FirstRun first = runner.run(execution.withListener(watchdog), bar);
+            bar.close();
+            onVerdict.accept(first.run());
             // The summary may need the run without faults, which can hang too.
-            new ServiceLevelFormatter(run.result()).simulateBaselineIfNeeded();
-            return run;
+            new ServiceLevelFormatter(first.run().result()).simulateBaselineIfNeeded();
+            return first;
           });
+    } finally {
+      bar.close();
     }
   }
 
@@ -136,7 +164,7 @@ public record CliEnvironment(
    *
    * @param onVerdict gets the run before the run without faults, which can take as long again
    */
-  public LoggedRun runPrograms(
+  public FirstRun runPrograms(
       Execution execution,
       Duration hangTimeout,
       Optional<PartialLogWriter> logs,
@@ -147,9 +175,9 @@ public record CliEnvironment(
           hangTimeout,
           watchdog -> {
             Execution watched = execution.withListener(watchdog.and(progress));
-            LoggedRun first =
-                logs.map(each -> LoggedRun.of(watched, each, Progress.NONE))
-                    .orElseGet(() -> new LoggedRun(watched.run(Progress.NONE), Optional.empty()));
+            FirstRun first =
+                logs.map(each -> FirstRun.of(watched, each, Progress.NONE))
+                    .orElseGet(() -> new FirstRun(watched.run(Progress.NONE), Optional.empty()));
             progress.ended();
             onVerdict.accept(first.run());
             new ServiceLevelFormatter(first.run().result()).simulateBaselineIfNeeded();
@@ -180,7 +208,9 @@ public record CliEnvironment(
 
   /** Prints the verdict as progress, if the summary has to wait for the run without faults. */
   public static void announce(CompletedRun run) {
-    RunProgressReporter.earlyVerdict(run.result()).ifPresent(CliEnvironment::printProgress);
+    if (run.scenario().system().hasExternalProcesses() || run.wallNanos() > LONG_RUN_NANOS) {
+      RunProgressReporter.earlyVerdict(run.result()).ifPresent(CliEnvironment::printProgress);
+    }
   }
 
   /** Prints a line of progress. Like a bar, it is no result, and so bypasses {@link #err}. */

@@ -4,7 +4,7 @@ import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.record.Trace;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
-import dev.faultline.execution.LoggedRun;
+import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.RecordingRerunResult;
 import java.util.Optional;
@@ -28,12 +28,12 @@ public final class RunRecorder {
       String replay,
       Progress progress) {
     return record(
-        new LoggedRun(run, Optional.empty()), execution, traced, version, replay, progress);
+        new FirstRun(run, Optional.empty()), execution, traced, version, replay, progress);
   }
 
   /** Returns the contents of the folder of a run, which is run again unless it has a recording. */
   public static RunFolder.Contents record(
-      LoggedRun first,
+      FirstRun first,
       Execution execution,
       boolean traced,
       String version,

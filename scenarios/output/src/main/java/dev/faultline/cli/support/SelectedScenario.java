@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 /** The scenario that a command's options select, with its file and the available protocols. */
 public final class SelectedScenario {
   private final CliEnvironment environment;
+  private final ClassPathOption classPath;
   private final Protocols protocols;
   private final Scenario scenario;
   private final Path file;
@@ -39,7 +40,8 @@ public final class SelectedScenario {
   public SelectedScenario(
       CliEnvironment environment, ScenarioOptions options, Path file, Duration hangTimeout) {
     this.environment = environment;
-    this.protocols = options.classPath().protocols();
+    this.classPath = options.classPath();
+    this.protocols = classPath.protocols();
     this.file = file;
     this.overrides = options.overrides();
     // The parent JVM has printed the same notes.
@@ -77,6 +79,6 @@ public final class SelectedScenario {
       ScenarioWarnings.of(scenario, protocols).forEach(environment::warn);
       ScenarioWarnings.ofOverrides(scenario, overrides).forEach(environment::warn);
     }
-    return new Execution(scenario, protocols, keepGoing);
+    return classPath.execution(scenario, protocols, keepGoing);
   }
 }

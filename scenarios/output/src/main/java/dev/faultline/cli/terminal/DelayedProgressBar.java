@@ -57,6 +57,7 @@ public class DelayedProgressBar implements ProgressMonitor.Task {
   public void close() {
     if (bar != null) {
       bar.close();
+      bar = null;
     }
   }
 }

@@ -18,6 +18,7 @@ import dev.faultline.comparison.SharedComparisonConditions;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
+import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.reports.Charts;
 import dev.faultline.scenario.Protocols;
@@ -64,6 +65,8 @@ import picocli.CommandLine.Spec;
     })
 public final class CompareCommand implements Callable<Integer> {
   private final CliEnvironment environment;
+
+  private final List<FirstRun> firstRuns = new ArrayList<>();
 
   @Spec private CommandSpec spec;
 
@@ -184,12 +187,16 @@ public final class CompareCommand implements Callable<Integer> {
   /** Runs one scenario; returns empty if the user interrupted it. */
   private Optional<CompletedRun> run(String name, Scenario scenario, Protocols protocols) {
     ScenarioWarnings.of(scenario, protocols).forEach(each -> environment.warn(name + ": " + each));
-    Execution execution = new Execution(scenario, protocols, true);
+    Execution execution = classPath.execution(scenario, protocols, true);
+    FirstRun.Runner runner = FirstRun.runner(!noFiles, scenarios.size() + variants.size());
     CancellableTasks tasks =
         new CancellableTasks(
             environment::isCancelled, 1, hangTimeout.duration(), CancellableTasks.SHORT_GRACE);
     try (DelayedProgressBar bar = environment.startTask("running " + name)) {
-      return tasks.one(listener -> execution.withListener(listener).run(bar));
+      Optional<FirstRun> first =
+          tasks.one(listener -> runner.run(execution.withListener(listener), bar));
+      first.ifPresent(firstRuns::add);
+      return first.map(FirstRun::run);
     }
   }
 
@@ -208,7 +215,13 @@ public final class CompareCommand implements Callable<Integer> {
               .resolve("comparison-seed-" + first.result().seed());
       codes.add(
           new ComparisonOutputFiles(environment, classPath, protocols, rows)
-              .write(folder, title(sides), sides, sides.stream().map(Side::name).toList(), result));
+              .write(
+                  folder,
+                  title(sides),
+                  sides,
+                  firstRuns,
+                  sides.stream().map(Side::name).toList(),
+                  result));
     }
     if (!json) {
       environment.print(rows.whole("replay", command).toString());

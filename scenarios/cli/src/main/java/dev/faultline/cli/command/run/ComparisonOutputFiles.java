@@ -12,9 +12,11 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
+import dev.faultline.execution.FirstRun;
+import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Charts;
-import dev.faultline.reports.ReportException;
+import dev.faultline.reports.ParallelTasks;
 import dev.faultline.reports.Subject;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.ReportPage;
@@ -38,14 +40,35 @@ record ComparisonOutputFiles(
    * Writes the files and returns an exit code.
    *
    * @param subject what is compared, for the title of the charts and the page
+   * @param firstRuns the run of each side, with its recording if it has one
    * @param folderNames what each run's folder is named after
    * @param json the contents of {@code comparison.json}
    */
-  int write(Path folder, String subject, List<Side> sides, List<String> folderNames, String json) {
+  int write(
+      Path folder,
+      String subject,
+      List<Side> sides,
+      List<FirstRun> firstRuns,
+      List<String> folderNames,
+      String json) {
     String title =
         sides.stream().anyMatch(Side::doesDifferentWork)
             ? "Different work, not comparable: " + subject
             : subject;
+    try (ParallelTasks tasks = new ParallelTasks()) {
+      ChartFiles charts = startCharts(title, sides, tasks);
+      return write(folder, title, sides, firstRuns, folderNames, json, charts);
+    }
+  }
+
+  private int write(
+      Path folder,
+      String title,
+      List<Side> sides,
+      List<FirstRun> firstRuns,
+      List<String> folderNames,
+      String json,
+      ChartFiles charts) {
     SequencedMap<Path, RunFolder.Contents> runs = new LinkedHashMap<>();
     List<PackedRun> pages = new ArrayList<>();
     List<String> divergences = new ArrayList<>();
@@ -53,7 +76,7 @@ record ComparisonOutputFiles(
       for (int i = 0; i < sides.size(); i++) {
         Side side = sides.get(i);
         Path place = ComparisonFolder.ofRun(folder, i + 1, folderNames.get(i));
-        RunFolder.Contents contents = contents(side.run(), place, bar);
+        RunFolder.Contents contents = contents(firstRuns.get(i), place, bar);
         contents
             .page()
             .ifPresent(page -> pages.add(PackedRun.of(page.labelled(label(side)), sides.size())));
@@ -68,10 +91,10 @@ record ComparisonOutputFiles(
           json,
           runs,
           fresh -> {
-            draw(title, sides, fresh);
             if (!pages.isEmpty()) {
               ReportPage.write(fresh.resolve(ReportPage.FILE), title, pages);
             }
+            RunOutputFiles.writeCharts(charts, fresh, environment);
           });
     } catch (IOException e) {
       environment.complain("faultline: cannot write " + folder + ": " + FileErrors.reason(e));
@@ -85,32 +108,20 @@ record ComparisonOutputFiles(
     return side.doesDifferentWork() ? side.name() + " (different work)" : side.name();
   }
 
-  private RunFolder.Contents contents(CompletedRun run, Path place, DelayedProgressBar bar) {
+  private RunFolder.Contents contents(FirstRun first, Path place, DelayedProgressBar bar) {
+    CompletedRun run = first.run();
 
     String replay = environment.commandLine(classPath, "replay", place);
     Execution execution = new Execution(run.scenario(), protocols, run.keepGoing());
-    return RunRecorder.record(run, execution, false, environment.version(), replay, bar);
+    return RunRecorder.record(first, execution, false, environment.version(), replay, bar);
   }
 
-  /** Draws the chart. A rendering failure is printed, but is not fatal. */
-  private void draw(String title, List<Side> sides, Path fresh) throws IOException {
-    try {
-      List<Subject> subjects =
-          sides.stream()
-              .map(side -> new Subject(side.name(), side.run().result(), side.differentWork()))
-              .toList();
-      CompletedRun first = sides.getFirst().run();
-      Charts.compare(
-          title,
-          subjects,
-          ChartThresholds.of(first.scenario().thresholds()),
-          Side.commonNames(sides),
-          fresh);
-    } catch (ReportException e) {
-      if (e.getCause() instanceof IOException full) {
-        throw full;
-      }
-      environment.complain("faultline: " + e.getMessage());
-    }
+  private static ChartFiles startCharts(String title, List<Side> sides, ParallelTasks tasks) {
+    List<Subject> subjects =
+        sides.stream()
+            .map(side -> new Subject(side.name(), side.run().result(), side.differentWork()))
+            .toList();
+    ChartThresholds limits = ChartThresholds.of(sides.getFirst().run().scenario().thresholds());
+    return Charts.startComparison(title, subjects, limits, Side.commonNames(sides), tasks);
   }
 }

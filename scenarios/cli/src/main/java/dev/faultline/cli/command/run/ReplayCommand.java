@@ -15,6 +15,7 @@ import dev.faultline.cli.terminal.RunSummaryFormatter;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FingerprintFormat;
+import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.RunRequest;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Found;
@@ -84,11 +85,12 @@ public final class ReplayCommand implements Callable<Integer> {
     Recording recording = scenario.recorded().orElseThrow(this::notRecorded);
     RecordedRun recorded = beside(file);
     boolean sameVersion = compareVersions(recording);
-    Execution execution = new Execution(scenario, protocols, recorded.keptGoing());
-    CompletedRun replayed = environment.runWatched("replaying", execution, hangTimeout.duration());
+    Execution execution = classPath.execution(scenario, protocols, recorded.keptGoing());
+    FirstRun first = replay(execution);
+    CompletedRun replayed = first.run();
     boolean same = replayed.result().fingerprint() == recording.fingerprint();
     if (whatIf.changesSettings()) {
-      return whatIf(file, replayed, same || !sameVersion, protocols);
+      return whatIf(file, first, same || !sameVersion, protocols);
     }
     Rows rows = new Rows(environment.ink());
     rows.row("replayed", verdict(recording, replayed, same));
@@ -100,8 +102,12 @@ public final class ReplayCommand implements Callable<Integer> {
     return ExitCode.mostSevere(List.of(code, ExitCode.of(replayed)));
   }
 
+  private FirstRun replay(Execution execution) {
+    return environment.runWatched("replaying", execution, hangTimeout.duration(), whatIf.runner());
+  }
+
   /** Replays with the settings of {@code --set}, after a warning if the plain replay diverged. */
-  private int whatIf(Path file, CompletedRun recorded, boolean deterministic, Protocols protocols) {
+  private int whatIf(Path file, FirstRun recorded, boolean deterministic, Protocols protocols) {
     if (!deterministic) {
       environment.complain(
           "faultline: the unmodified replay differs from the recording; 'replay' without --set"
@@ -116,10 +122,11 @@ public final class ReplayCommand implements Callable<Integer> {
 
   /** Replays a shrunk scenario, which has no fingerprint, and reports if it still fails. */
   private int replayMinimal(Found found, Path file, Scenario scenario, Protocols protocols) {
-    Execution execution = new Execution(scenario, protocols, false);
-    CompletedRun run = environment.runWatched("replaying", execution, hangTimeout.duration());
+    Execution execution = classPath.execution(scenario, protocols, false);
+    FirstRun first = replay(execution);
+    CompletedRun run = first.run();
     if (whatIf.changesSettings()) {
-      return whatIf(file, run, true, protocols);
+      return whatIf(file, first, true, protocols);
     }
     boolean broken = new Expectation.Broken(Optional.of(found.check())).metBy(run.result());
     Rows rows = new Rows(environment.ink());

@@ -22,7 +22,9 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
-import dev.faultline.execution.LoggedRun;
+import dev.faultline.execution.FirstRun;
+import dev.faultline.reports.ChartFiles;
+import dev.faultline.reports.ParallelTasks;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.PluginLoader;
 import java.nio.file.Files;
@@ -115,9 +117,18 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private int run(SelectedScenario selected) {
+    try (ParallelTasks tasks = new ParallelTasks()) {
+      if (!noFiles) {
+        ChartFiles.loadFonts(tasks);
+      }
+      return run(selected, tasks);
+    }
+  }
+
+  private int run(SelectedScenario selected, ParallelTasks tasks) {
     Execution execution = selected.execution(keepGoing);
     Optional<PartialLogWriter> logs = partialLogs(selected.scenario());
-    LoggedRun first;
+    FirstRun first;
     try {
       first = execute(execution, logs);
     } catch (HangException stuck) {
@@ -136,8 +147,9 @@ public final class RunCommand implements Callable<Integer> {
               .verify(execution, selected.file(), options, keepGoing));
     }
     if (!noFiles) {
+      Optional<ChartFiles> charts = RunOutputFiles.startCharts(run, tasks);
       RunFolder.Contents contents = record(first, execution, replay);
-      int code = new RunOutputFiles(environment, rows, open).write(contents, out);
+      int code = new RunOutputFiles(environment, rows, open).write(contents, charts, out);
       codes.add(code);
       if (code == ExitCode.AS_EXPECTED && !contents.logs().isEmpty()) {
         logs.ifPresent(PartialLogWriter::delete);
@@ -196,10 +208,14 @@ public final class RunCommand implements Callable<Integer> {
                 environment.warn("cannot write the logs during the run: " + FileErrors.reason(e))));
   }
 
-  private LoggedRun execute(Execution execution, Optional<PartialLogWriter> logs) {
+  private FirstRun execute(Execution execution, Optional<PartialLogWriter> logs) {
     if (!execution.scenario().system().hasExternalProcesses()) {
-      return new LoggedRun(
-          environment.runWatched("running", execution, hangTimeout.duration()), Optional.empty());
+      return environment.runProtocol(
+          "running",
+          execution,
+          hangTimeout.duration(),
+          FirstRun.runner(!noFiles, 1),
+          this::printVerdict);
     }
     try {
       return environment.runPrograms(execution, hangTimeout.duration(), logs, this::printVerdict);
@@ -221,9 +237,7 @@ public final class RunCommand implements Callable<Integer> {
 
   /** The first line of any other verdict also says how the run compares with one without faults. */
   private boolean printsVerdictEarly(CompletedRun run) {
-    return !json
-        && run.scenario().system().hasExternalProcesses()
-        && run.result().verdict() == Verdict.VIOLATION;
+    return !json && run.result().verdict() == Verdict.VIOLATION;
   }
 
   private void checkOptions() {
@@ -243,7 +257,7 @@ public final class RunCommand implements Callable<Integer> {
     }
   }
 
-  private RunFolder.Contents record(LoggedRun run, Execution execution, String replay) {
+  private RunFolder.Contents record(FirstRun run, Execution execution, String replay) {
     try (DelayedProgressBar bar = environment.startTask("recording")) {
       return RunRecorder.record(run, execution, trace, environment.version(), replay, bar);
     }

@@ -9,13 +9,17 @@ import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.OutOfMemoryReserve;
+import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Charts;
+import dev.faultline.reports.ParallelTasks;
 import dev.faultline.reports.ReportException;
 import dev.faultline.reports.page.ReportPage;
+import dev.faultline.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -26,8 +30,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 record RunOutputFiles(CliEnvironment environment, Rows rows, boolean openPage) {
 
+  /** Starts drawing the charts, unless the run has exhausted the memory. */
+  static Optional<ChartFiles> startCharts(CompletedRun run, ParallelTasks tasks) {
+    if (OutOfMemoryReserve.isNeededAfter(run.result())) {
+      return Optional.empty();
+    }
+    Scenario scenario = run.scenario();
+    ChartThresholds limits = ChartThresholds.of(scenario.thresholds());
+    return Optional.of(Charts.start(run.result(), scenario.name(), limits, run.names(), tasks));
+  }
+
   /** Writes the files below the root output folder, and returns an exit code. */
-  int write(RunFolder.Contents contents, Path out) {
+  int write(RunFolder.Contents contents, Optional<ChartFiles> charts, Path out) {
     CompletedRun run = contents.run();
     RunFolder folder = new RunFolder(out, run.scenario().name(), run.result().seed());
     contents
@@ -41,7 +55,9 @@ record RunOutputFiles(CliEnvironment environment, Rows rows, boolean openPage) {
           contents,
           place -> {
             pageWritten.set(Files.exists(place.resolve(ReportPage.FILE)));
-            draw(run, place);
+            if (charts.isPresent()) {
+              writeCharts(charts.get(), place, environment);
+            }
           });
     } catch (IOException e) {
       environment.complain(
@@ -76,18 +92,11 @@ record RunOutputFiles(CliEnvironment environment, Rows rows, boolean openPage) {
     return diverged ? ExitCode.NONDETERMINISM : ExitCode.AS_EXPECTED;
   }
 
-  /** Draws the charts. A rendering failure is printed, but is not fatal. */
-  private void draw(CompletedRun run, Path place) throws IOException {
-    if (OutOfMemoryReserve.isNeededAfter(run.result())) {
-      return;
-    }
+  /** Writes charts into a folder. A rendering failure is printed, but is not fatal. */
+  static void writeCharts(ChartFiles charts, Path folder, CliEnvironment environment)
+      throws IOException {
     try {
-      Charts.write(
-          run.result(),
-          run.scenario().name(),
-          ChartThresholds.of(run.scenario().thresholds()),
-          run.names(),
-          place);
+      charts.write(folder);
     } catch (ReportException e) {
       if (e.getCause() instanceof IOException full) {
         throw full;

@@ -1,5 +1,6 @@
 package dev.faultline.cli.command.run;
 
+import dev.faultline.execution.FirstRun;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.tree.SecretKeyDetector;
 import java.nio.file.Path;
@@ -52,5 +53,10 @@ final class WhatIfOptions {
 
   Path out() {
     return out == null ? Path.of("faultline-out") : out;
+  }
+
+  /** Returns the runner of both replays. Only a what-if replay writes files. */
+  FirstRun.Runner runner() {
+    return FirstRun.runner(changesSettings() && !noFiles, 2);
   }
 }

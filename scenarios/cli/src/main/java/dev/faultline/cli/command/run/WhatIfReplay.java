@@ -14,6 +14,7 @@ import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstDifference;
+import dev.faultline.execution.FirstRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
@@ -42,7 +43,8 @@ record WhatIfReplay(
    * @param file its scenario
    * @return the exit code of the modified run
    */
-  int show(String argument, Path file, CompletedRun recorded) {
+  int show(String argument, Path file, FirstRun unchanged) {
+    CompletedRun recorded = unchanged.run();
     Scenario changed = new ScenarioLoader(protocols).load(file, whatIf.settings);
     if (changed.equals(recorded.scenario())) {
       throw new ScenarioException(
@@ -50,9 +52,11 @@ record WhatIfReplay(
               + String.join(" --set ", whatIf.settings)
               + ": the recorded run already has this value");
     }
-    Execution execution = new Execution(changed, protocols, recorded.keepGoing());
-    CompletedRun modified =
-        environment.runWatched("replaying with the change", execution, hangTimeout);
+    Execution execution = classPath.execution(changed, protocols, recorded.keepGoing());
+    FirstRun withChange =
+        environment.runWatched(
+            "replaying with the change", execution, hangTimeout, whatIf.runner());
+    CompletedRun modified = withChange.run();
     Optional<FirstDifference> firstDifference = firstDifference(recorded, changed);
     List<Side> sides =
         List.of(
@@ -71,7 +75,10 @@ record WhatIfReplay(
             new Side(CounterfactualSummary.MODIFIED, modified).comparedWith(recorded, protocols));
     Rows rows = new Rows(environment.ink());
     rows.sentences("not the same", WorkloadMismatchFormatter.of(labelled));
-    int written = whatIf.noFiles ? ExitCode.AS_EXPECTED : write(labelled, json, rows);
+    int written =
+        whatIf.noFiles
+            ? ExitCode.AS_EXPECTED
+            : write(labelled, List.of(unchanged, withChange), json, rows);
     if (!whatIf.json) {
       environment.print(rows.whole("replay", command).toString());
     }
@@ -85,7 +92,7 @@ record WhatIfReplay(
     }
   }
 
-  private int write(List<Side> labelled, String json, Rows rows) {
+  private int write(List<Side> labelled, List<FirstRun> runs, String json, Rows rows) {
     CompletedRun recorded = labelled.getFirst().run();
     List<String> folderNames = List.of(CounterfactualSummary.WAS, CounterfactualSummary.WOULD);
     Path folder =
@@ -93,7 +100,7 @@ record WhatIfReplay(
             .resolve("what-if-seed-" + recorded.result().seed());
     String title = recorded.scenario().name() + ", " + String.join(", ", whatIf.settings);
     return new ComparisonOutputFiles(environment, classPath, protocols, rows)
-        .write(folder, title, labelled, folderNames, json);
+        .write(folder, title, labelled, runs, folderNames, json);
   }
 
   private String command(String argument) {

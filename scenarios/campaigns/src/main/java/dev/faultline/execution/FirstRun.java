@@ -1,0 +1,127 @@
+package dev.faultline.execution;
+
+import dev.faultline.recording.NodeLog;
+import dev.faultline.recording.Recording;
+import dev.faultline.recording.TailRecorder;
+import dev.faultline.reports.ParallelTasks;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Retention;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The run that decides the verdict, with its recording if it recorded itself. Built-in protocols
+ * do, and so do programs, whose events cost far more than recording them. Users' protocols do not:
+ * their {@linkplain RecordingRerunResult second run} is also a test of determinism.
+ *
+ * @param recording empty if the report needs a second run
+ */
+public record FirstRun(CompletedRun run, Optional<RunRecording> recording) {
+  /** Recording more events would delay the verdict by seconds. */
+  private static final long MAX_EVENTS = 500_000;
+
+  /** The heap that a recorded event needs, with room for the run and for writing the page. */
+  private static final long BYTES_PER_EVENT = 2_000;
+
+  /** A way to make the first run. */
+  public interface Runner {
+    FirstRun run(Execution execution, Progress progress);
+  }
+
+  /**
+   * Returns the runner for a command, which records runs only if it will write files.
+   *
+   * @param runs the number of runs whose recordings are in memory together
+   */
+  public static Runner runner(boolean writesFiles, int runs) {
+    return writesFiles
+        ? (execution, progress) -> recorded(execution, runs, progress)
+        : FirstRun::unrecorded;
+  }
+
+  /** Runs a scenario without recording it. */
+  public static FirstRun unrecorded(Execution execution, Progress progress) {
+    Execution first = execution.anticipatingBaseline();
+    Supplier<FirstRun> run = () -> new FirstRun(first.run(progress), Optional.empty());
+    return first.equals(execution) ? run.get() : ifItFits(execution, progress, run);
+  }
+
+  /** Runs a scenario, and records it if it is built in and small enough, or needs only its tail. */
+  private static FirstRun recorded(Execution execution, int runs, Progress progress) {
+    if (!execution.isBuiltIn() || !ParallelTasks.hasMemory()) {
+      return unrecorded(execution, progress);
+    }
+    Execution first = execution.anticipatingBaseline();
+    return ifItFits(
+        execution,
+        progress,
+        () ->
+            execution.scenario().retention() == Retention.FULL
+                ? recordAll(first, runs, progress)
+                : recordTail(first, progress));
+  }
+
+  /** Runs and records programs; {@code logs} gets each line at once, without secrets. */
+  public static FirstRun of(Execution execution, Consumer<NodeLog.Line> logs, Progress progress) {
+    return ifItFits(execution, progress, () -> recordPrograms(execution, logs, progress));
+  }
+
+  private static FirstRun recordAll(Execution execution, int runs, Progress progress) {
+    Recording recording = new Recording();
+    recording.abandonAfter(
+        Math.min(MAX_EVENTS, Runtime.getRuntime().maxMemory() / BYTES_PER_EVENT / runs));
+    RunRecording recorded = execution.record(recording, recording, false, progress);
+    return of(recorded, !recording.isAbandoned());
+  }
+
+  private static FirstRun recordTail(Execution execution, Progress progress) {
+    Scenario scenario = execution.scenario();
+    Recording recording = new Recording();
+    TailRecorder tail =
+        new TailRecorder(
+            recording, scenario.system().nodes().size(), scenario.duration().toNanos());
+    RunRecording recorded = execution.record(recording, tail, false, progress);
+    return of(recorded, tail.finish(Execution.lastEvent(recorded.run().result())));
+  }
+
+  private static FirstRun recordPrograms(
+      Execution execution, Consumer<NodeLog.Line> logs, Progress progress) {
+    Scenario scenario = execution.scenario();
+    boolean hasHistory = scenario.retention() == Retention.FULL;
+    Recording recording = new Recording();
+    recording.streamLogs(logs);
+    if (!hasHistory) {
+      recording.keepOnlyEndOf(Long.MAX_VALUE, scenario.system().nodes().size());
+    }
+    return of(execution.record(recording, recording, false, progress), hasHistory);
+  }
+
+  /** The report shows nothing after a violation, so a run that went on has to be repeated. */
+  private static FirstRun of(RunRecording recorded, boolean isComplete) {
+    CompletedRun run = recorded.run();
+    boolean wentOn = run.keepGoing() && !run.result().violations().isEmpty();
+    return new FirstRun(run, Optional.of(recorded).filter(all -> isComplete && !wentOn));
+  }
+
+  /** Repeats a run alone if it ran out of memory, perhaps for its recording or its baseline. */
+  private static FirstRun ifItFits(
+      Execution execution, Progress progress, Supplier<FirstRun> recorded) {
+    return attempt(recorded)
+        .orElseGet(() -> new FirstRun(execution.run(progress), Optional.empty()));
+  }
+
+  private static Optional<FirstRun> attempt(Supplier<FirstRun> recorded) {
+    try {
+      return Optional.of(recorded.get()).filter(first -> !isOutOfMemory(first.run()));
+    } catch (OutOfMemoryError full) {
+      return Optional.empty();
+    }
+  }
+
+  /** A node's own failure is about the memory of another JVM. */
+  private static boolean isOutOfMemory(CompletedRun run) {
+    return OutOfMemoryReserve.isNeededAfter(run.result())
+        && !run.result().violations().getLast().isOfNodeFailure();
+  }
+}

@@ -1,0 +1,139 @@
+package dev.faultline.execution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cli.record.ReportPageDataAssembler;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.recording.Recording;
+import dev.faultline.reports.page.PackedRun;
+import dev.faultline.scenario.PreparedRun;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.simulation.BaselineHeadStart;
+import dev.faultline.simulation.Options;
+import dev.faultline.simulation.Simulation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A run that records itself, beside its baseline, gives the page that three runs in turn give. */
+class FirstRunTest {
+  private static final Protocols PROTOCOLS = Protocols.installed();
+
+  private static final String RAFT =
+      """
+      duration: 6s
+      system: { protocol: raft, nodes: 3 }
+      network: { latency: 2ms..6ms, loss: 1% }
+      workload: { clients: 4, rate: 50/s }
+      faults:
+        - { at: 1s, for: 1s, crash: { target: leader } }
+        - { at: 4s, for: 1s, pause: { target: n1 } }
+      """;
+
+  /** So many servers shorten the tail to 5 000 events. */
+  private static final String BALANCER =
+      """
+      duration: 10s
+      history: summary
+      system: { protocol: balancer, nodes: 999, config: { policy: random } }
+      workload: { clients: 2, rate: 500/s, work: 2ms, timeout: 1s }
+      faults:
+        - { at: 2s, for: 1s, crash: { target: s2 } }
+        - { at: 7s, for: 2s, pause: { target: s1 } }
+      """;
+
+  private static Scenario scenario(String yaml, String... settings) {
+    return new ScenarioLoader(PROTOCOLS).parse(yaml, "test", List.of(settings));
+  }
+
+  private static FirstRun first(Scenario scenario, int runs) {
+    Execution execution = new ClassPathOption().execution(scenario, PROTOCOLS, false);
+    return FirstRun.runner(true, runs).run(execution, Progress.NONE);
+  }
+
+  private static String page(RunRecording recorded) {
+    return PackedRun.of(ReportPageDataAssembler.of(recorded, "1", ""), 1).json();
+  }
+
+  private static Recording assertPageOfRerun(Scenario scenario) {
+    Execution plain = new Execution(scenario, PROTOCOLS, false);
+    RunRecording expected =
+        RecordingRerunResult.of(plain.run(Progress.NONE), plain, Optional.empty(), Progress.NONE)
+            .recording()
+            .orElseThrow();
+
+    RunRecording actual = first(scenario, 1).recording().orElseThrow();
+
+    assertThat(actual.recording().forgotten()).isEqualTo(expected.recording().forgotten());
+    assertThat(actual.recording().changes().size())
+        .isEqualTo(expected.recording().changes().size());
+    assertThat(page(actual)).isEqualTo(page(expected));
+    return actual.recording();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "seed=1",
+        "history=summary",
+        "workload={ clients: 4 }",
+        "checks=[{ latency: { max: '< 1us' } }]"
+      })
+  void aSmallRunIsRecordedWhole(String setting) {
+    assertThat(assertPageOfRerun(scenario(RAFT, setting)).forgotten()).isZero();
+  }
+
+  @Test
+  void aLongRunWithoutHistoryHasItsTailRecorded() {
+    Recording recording = assertPageOfRerun(scenario(BALANCER));
+
+    assertThat(recording.steps().size()).isEqualTo(5_000);
+    assertThat(recording.events()).isGreaterThan(25_000);
+  }
+
+  @Test
+  void aRunThatIsTooLargeIsNotRecorded() {
+    assertThat(first(scenario(RAFT), 1_000_000).recording()).isEmpty();
+  }
+
+  @Test
+  void codeThatMayBeTheUsersIsLeftToASecondRun() {
+    Execution execution = new Execution(scenario(RAFT), PROTOCOLS, false);
+
+    assertThat(FirstRun.runner(true, 1).run(execution, Progress.NONE).recording()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2_500_000_000L, 3_000_000_000L})
+  void theBaselineOfARunThatEndsEarlyIsTheSameAfterAnyHeadStart(long nanos) {
+    Scenario scenario = scenario(RAFT);
+    PreparedRun own = scenario.prepare(PROTOCOLS);
+    BaselineHeadStart headStart = new BaselineHeadStart(own.deployment(), own.settings());
+    headStart.advanceTo(nanos);
+
+    ServiceLevels continued = baselineOfThreeSeconds(scenario, headStart::handOverTo);
+
+    ServiceLevels expected = baselineOfThreeSeconds(scenario, run -> {});
+    assertThat(continued.succeeded(0, Long.MAX_VALUE))
+        .isPositive()
+        .isEqualTo(expected.succeeded(0, Long.MAX_VALUE));
+    assertThat(continued.gapsBetweenSuccesses(1)).isEqualTo(expected.gapsBetweenSuccesses(1));
+  }
+
+  private static ServiceLevels baselineOfThreeSeconds(
+      Scenario scenario, Consumer<Simulation> beforeEnd) {
+    Simulation run =
+        new SimulationFactory(scenario, PROTOCOLS, SimulationStartListener.NONE)
+            .start(Options.DEFAULT);
+    run.runUntil(Duration.ofSeconds(3));
+    beforeEnd.accept(run);
+    return run.finish().traffic().serviceLevels().baseline();
+  }
+}
