@@ -27,13 +27,12 @@ final class BulkTransferFlow extends FluidFlow {
 
   private @Nullable FlowHost unresponsive;
 
-  // The state that MaxMinAllocator keeps for each flow.
+  // The state that TransferGrouper keeps for each transfer.
   SharedBandwidth[] resources = SharedBandwidth.NONE;
-  @Nullable SharedBandwidth bottleneck;
-  boolean isAffected;
+  @Nullable TransferGroup group;
 
-  /** The rate from the latest filling, which takes effect when the filling is not repeated. */
-  double share;
+  /** The remaining bytes, minus the countdown of its group if it has one. */
+  double offset;
 
   BulkTransferFlow(
       FlowScheduler flows,
@@ -44,6 +43,7 @@ final class BulkTransferFlow extends FluidFlow {
       Consumer<NodeId> failed) {
     super(flows, owner, transfer.bytes());
     this.transfer = transfer;
+    this.offset = (double) transfer.bytes();
     this.timeoutNanos = timeoutNanos;
     this.done = done;
     this.failed = failed;
@@ -94,7 +94,7 @@ final class BulkTransferFlow extends FluidFlow {
   }
 
   private void stall(FlowHost peer, boolean isReset) {
-    flows.allocator.assign(this, SharedBandwidth.NONE);
+    flows.grouper.assign(this, SharedBandwidth.NONE);
     if (isReset) {
       deadline.setAfter(0);
     } else if (unresponsive == null) {
@@ -105,7 +105,7 @@ final class BulkTransferFlow extends FluidFlow {
 
   private void flow() {
     unresponsive = null;
-    flows.allocator.assign(this, requiredResources());
+    flows.grouper.assign(this, requiredResources());
     if (resources.length == 0) {
       deadline.setAfter(0);
     } else {
@@ -140,8 +140,13 @@ final class BulkTransferFlow extends FluidFlow {
   }
 
   @Override
+  double remaining() {
+    return group == null ? offset : group.remaining(this);
+  }
+
+  @Override
   void release() {
-    flows.allocator.assign(this, SharedBandwidth.NONE);
+    flows.grouper.assign(this, SharedBandwidth.NONE);
     deadline.cancel();
     unresponsive = null;
   }

@@ -7,6 +7,7 @@ import dev.faultline.network.Network;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeIdMap;
 import dev.faultline.values.Require;
+import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,15 +18,15 @@ import java.util.function.Consumer;
 public final class FlowScheduler {
   final Engine engine;
   final Network network;
-  final MaxMinAllocator allocator;
+  final TransferGrouper grouper;
   private final List<FluidFlow> running = new ArrayList<>();
   private final NodeIdMap<SharedBandwidth> disks = new NodeIdMap<>();
   private final Map<BandwidthLimitedLink, SharedBandwidth> links = new HashMap<>();
 
-  public FlowScheduler(Engine engine, Network network) {
+  public FlowScheduler(Engine engine, Network network, Semantics semantics) {
     this.engine = engine;
     this.network = network;
-    this.allocator = new MaxMinAllocator(engine);
+    this.grouper = new TransferGrouper(engine, semantics.isAtLeast(Semantics.V7));
     network.onLinksChanged(this::refresh);
   }
 
@@ -57,7 +58,7 @@ public final class FlowScheduler {
   public void machineChanged(FlowHost machine) {
     SharedBandwidth disk = disks.get(machine.id());
     if (disk != null && disk.slowBy(machine.diskSlowness())) {
-      allocator.capacityChanged(disk);
+      grouper.capacityChanged(disk);
     }
     refresh();
   }

@@ -10,11 +10,7 @@ abstract sealed class FluidFlow implements FlowHandle permits CpuWorkFlow, BulkT
   private final long cause;
   private final double amount;
 
-  /** The work that remained at the time {@link #since}. */
-  private double remaining;
-
-  private long since;
-  private double perNano;
+  private boolean isComplete;
   private boolean isCancelled;
 
   /** Its position among the running flows; negative once it has ended. */
@@ -26,43 +22,24 @@ abstract sealed class FluidFlow implements FlowHandle permits CpuWorkFlow, BulkT
     this.ownerIncarnation = owner.life();
     this.cause = owner.currentEvent();
     this.amount = (double) amount;
-    this.remaining = (double) amount;
   }
 
   /** Adapts to the current state of the machines and links that it depends on. */
   abstract void refresh();
 
-  /** Frees its resources and cancels its deadline. */
+  /** Returns the work that is not done yet. */
+  abstract double remaining();
+
+  /** Stops the work, frees its resources and cancels its deadline. */
   abstract void release();
 
   final boolean isOrphaned() {
     return owner.life() != ownerIncarnation;
   }
 
-  final double rate() {
-    return perNano;
-  }
-
-  /** Changes the rate from now on, and returns the remaining work. */
-  final double setRate(double newPerNano) {
-    remaining = remaining();
-    since = flows.engine.now();
-    perNano = newPerNano;
-    return remaining;
-  }
-
-  private double remaining() {
-    return Math.max(0, remaining - perNano * (double) (flows.engine.now() - since));
-  }
-
-  /** Returns the time to completion at the current rate, which must be positive. */
-  final long remainingNanos() {
-    return Math.round(remaining() / perNano);
-  }
-
   @Override
   public final double progress() {
-    return amount == 0 ? 1 : 1 - remaining() / amount;
+    return amount == 0 || isComplete ? 1 : 1 - remaining() / amount;
   }
 
   @Override
@@ -72,7 +49,7 @@ abstract sealed class FluidFlow implements FlowHandle permits CpuWorkFlow, BulkT
   }
 
   final void complete(Event event, Runnable callback) {
-    remaining = 0;
+    isComplete = true;
     end(event, callback);
   }
 
@@ -92,7 +69,6 @@ abstract sealed class FluidFlow implements FlowHandle permits CpuWorkFlow, BulkT
   private void stop() {
     if (index >= 0) {
       release();
-      setRate(0);
       flows.remove(this);
     }
   }

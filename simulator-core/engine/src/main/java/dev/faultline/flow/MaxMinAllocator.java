@@ -1,18 +1,17 @@
 package dev.faultline.flow;
 
-import dev.faultline.engine.Engine;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.Consumer;
 
 /**
- * Keeps the rates of transfers max-min fair: each flow has a bottleneck, which is a saturated
- * resource on which no flow is faster.
+ * Keeps the rates of transfers max-min fair: each group of them has a bottleneck, which is a
+ * saturated resource on which no transfer is faster.
  *
- * <p>After a change, progressive filling runs only over the affected flows: those whose bottleneck
- * has changed, or carries another affected flow. It assumes that no new bottleneck arises. If it
- * then overloads a resource, or an unaffected flow exceeds a fair share, that resource or flow
+ * <p>After a change, progressive filling runs only over the affected groups: those whose bottleneck
+ * has changed, or carries another affected group. It assumes that no new bottleneck arises. If it
+ * then overloads a resource, or an unaffected group exceeds a fair share, that resource or group
  * becomes affected too, and the filling is repeated.
  */
 final class MaxMinAllocator {
@@ -20,73 +19,80 @@ final class MaxMinAllocator {
   private static final double TOLERANCE = 1 + 1e-9;
 
   private final List<SharedBandwidth> resources = new ArrayList<>();
-  private final List<BulkTransferFlow> flows = new ArrayList<>();
+  private final List<TransferGroup> groups = new ArrayList<>();
   private final List<SharedBandwidth> bottlenecks = new ArrayList<>();
   private final List<SharedBandwidth> possiblyOverloaded = new ArrayList<>();
   private final PriorityQueue<SharedBandwidth> byFairShare = new PriorityQueue<>();
 
-  /** Batches the changes of one instant. */
-  private final FlowTimer reallocation;
+  private final Consumer<TransferGroup> rateSet;
 
-  MaxMinAllocator(Engine engine) {
-    this.reallocation = new FlowTimer(engine, event -> reallocate());
+  MaxMinAllocator(Consumer<TransferGroup> rateSet) {
+    this.rateSet = rateSet;
   }
 
-  /** Sets the resources that a flow uses; without any, its rate is zero. */
-  void assign(BulkTransferFlow flow, SharedBandwidth[] used) {
-    if (Arrays.equals(flow.resources, used)) {
-      return;
+  /** Counts one more transfer in a group, which may be new. */
+  void grow(TransferGroup group) {
+    group.weight++;
+    group.bottleneck = null;
+    for (SharedBandwidth resource : group.resources) {
+      resource.load += group.share;
+      if (group.weight == 1) {
+        resource.groups.add(group);
+      }
+      affect(resource);
     }
-    for (SharedBandwidth resource : flow.resources) {
-      resource.remove(flow);
+  }
+
+  /** Counts one transfer less in a group, and forgets the group with its last. */
+  void shrink(TransferGroup group) {
+    group.weight--;
+    group.bottleneck = null;
+    for (SharedBandwidth resource : group.resources) {
+      resource.load -= group.share;
+      if (group.weight == 0) {
+        resource.remove(group);
+      }
       if (resource.isBottleneck()) {
-        changed(resource);
+        affect(resource);
       }
     }
-    flow.resources = used;
-    flow.bottleneck = null;
-    flow.share = 0;
-    flow.setRate(0);
-    for (SharedBandwidth resource : used) {
-      resource.flows.add(flow);
-      changed(resource);
-    }
   }
 
-  /** Handles a new capacity, which may be too low for flows whose bottleneck is elsewhere. */
+  /** Handles a new capacity, which may be too low for groups whose bottleneck is elsewhere. */
   void capacityChanged(SharedBandwidth resource) {
-    resource.flows.forEach(flow -> flow.bottleneck = null);
-    changed(resource);
-  }
-
-  private void changed(SharedBandwidth resource) {
+    resource.groups.forEach(group -> group.bottleneck = null);
     affect(resource);
-    reallocation.setAfter(0);
   }
 
-  private void reallocate() {
+  boolean hasChanges() {
+    return !resources.isEmpty();
+  }
+
+  /** Sets the rates that the changes since the last call affect. */
+  void reallocate() {
     int expanded = 0;
     int filled;
     do {
       while (expanded < resources.size()) {
-        affectFlowsLimitedBy(resources.get(expanded++));
+        affectGroupsLimitedBy(resources.get(expanded++));
       }
-      filled = flows.size();
+      filled = groups.size();
       fill();
       for (SharedBandwidth bottleneck : bottlenecks) {
-        affectFlowsAboveFairShare(bottleneck);
+        affectGroupsAboveFairShare(bottleneck);
       }
       affectOverloadedResources();
-    } while (flows.size() > filled || resources.size() > expanded);
+    } while (groups.size() > filled || resources.size() > expanded);
     for (SharedBandwidth resource : resources) {
       resource.applyFairShare();
       resource.isAffected = false;
     }
-    for (BulkTransferFlow flow : flows) {
-      flow.isAffected = false;
+    for (TransferGroup group : groups) {
+      group.isAffected = false;
+      rateSet.accept(group);
     }
     resources.clear();
-    flows.clear();
+    groups.clear();
   }
 
   private void affect(SharedBandwidth resource) {
@@ -97,10 +103,10 @@ final class MaxMinAllocator {
     }
   }
 
-  private void affect(BulkTransferFlow flow) {
-    flow.isAffected = true;
-    flows.add(flow);
-    for (SharedBandwidth resource : flow.resources) {
+  private void affect(TransferGroup group) {
+    group.isAffected = true;
+    groups.add(group);
+    for (SharedBandwidth resource : group.resources) {
       if (resource.isBottleneck()) {
         affect(resource);
       }
@@ -120,21 +126,21 @@ final class MaxMinAllocator {
     return resource.load > resource.capacity * TOLERANCE;
   }
 
-  private void affectFlowsLimitedBy(SharedBandwidth resource) {
-    for (BulkTransferFlow flow : resource.flows) {
-      if (!flow.isAffected && (flow.bottleneck == null || flow.bottleneck == resource)) {
-        affect(flow);
+  private void affectGroupsLimitedBy(SharedBandwidth resource) {
+    for (TransferGroup group : resource.groups) {
+      if (!group.isAffected && (group.bottleneck == null || group.bottleneck == resource)) {
+        affect(group);
       }
     }
   }
 
-  private void affectFlowsAboveFairShare(SharedBandwidth bottleneck) {
+  private void affectGroupsAboveFairShare(SharedBandwidth bottleneck) {
     if (bottleneck.highestUnaffectedRate <= bottleneck.fairShare * TOLERANCE) {
       return;
     }
-    for (BulkTransferFlow flow : bottleneck.flows) {
-      if (!flow.isAffected && flow.rate() > bottleneck.fairShare * TOLERANCE) {
-        affect(flow);
+    for (TransferGroup group : bottleneck.groups) {
+      if (!group.isAffected && group.rate() > bottleneck.fairShare * TOLERANCE) {
+        affect(group);
       }
     }
   }
@@ -146,12 +152,12 @@ final class MaxMinAllocator {
     for (SharedBandwidth resource : resources) {
       enqueue(resource);
     }
-    for (int unallocated = flows.size(); unallocated > 0; ) {
+    for (int unallocated = groups.size(); unallocated > 0; ) {
       SharedBandwidth next = byFairShare.remove();
-      if (next.unallocatedFlows == 0) {
+      if (next.unallocatedTransfers == 0) {
         continue;
       }
-      double share = next.unallocatedCapacity / next.unallocatedFlows;
+      double share = next.unallocatedCapacity / next.unallocatedTransfers;
       if (share > next.fairShare) {
         next.fairShare = share;
         byFairShare.add(next);
@@ -162,46 +168,46 @@ final class MaxMinAllocator {
   }
 
   private void enqueue(SharedBandwidth resource) {
-    resource.unallocatedFlows = 0;
+    resource.unallocatedTransfers = 0;
     resource.highestUnaffectedRate = 0;
     resource.unallocatedCapacity = resource.capacity;
-    for (BulkTransferFlow flow : resource.flows) {
-      if (flow.isAffected) {
-        flow.bottleneck = null;
-        resource.unallocatedFlows++;
+    for (TransferGroup group : resource.groups) {
+      if (group.isAffected) {
+        group.bottleneck = null;
+        resource.unallocatedTransfers += group.weight;
       } else {
-        resource.unallocatedCapacity -= flow.rate();
-        resource.highestUnaffectedRate = Math.max(resource.highestUnaffectedRate, flow.rate());
+        resource.unallocatedCapacity -= group.rate() * group.weight;
+        resource.highestUnaffectedRate = Math.max(resource.highestUnaffectedRate, group.rate());
       }
     }
-    if (resource.unallocatedFlows > 0) {
-      resource.fairShare = resource.unallocatedCapacity / resource.unallocatedFlows;
+    if (resource.unallocatedTransfers > 0) {
+      resource.fairShare = resource.unallocatedCapacity / resource.unallocatedTransfers;
       byFairShare.add(resource);
     }
   }
 
-  /** Allocates the fair share to the unallocated flows of a resource, and returns their number. */
+  /** Allocates the fair share to the unallocated groups of a resource, and returns their number. */
   private int saturate(SharedBandwidth bottleneck) {
     int allocated = 0;
     bottlenecks.add(bottleneck);
-    for (BulkTransferFlow flow : bottleneck.flows) {
-      if (flow.bottleneck == null) {
-        allocate(flow, bottleneck);
+    for (TransferGroup group : bottleneck.groups) {
+      if (group.bottleneck == null) {
+        allocate(group, bottleneck);
         allocated++;
       }
     }
     return allocated;
   }
 
-  private void allocate(BulkTransferFlow flow, SharedBandwidth bottleneck) {
-    double increase = bottleneck.fairShare - flow.share;
-    flow.bottleneck = bottleneck;
-    flow.share = bottleneck.fairShare;
-    for (SharedBandwidth resource : flow.resources) {
+  private void allocate(TransferGroup group, SharedBandwidth bottleneck) {
+    double increase = (bottleneck.fairShare - group.share) * group.weight;
+    group.bottleneck = bottleneck;
+    group.share = bottleneck.fairShare;
+    for (SharedBandwidth resource : group.resources) {
       resource.load += increase;
       if (resource.isAffected) {
-        resource.unallocatedFlows--;
-        resource.unallocatedCapacity -= flow.share;
+        resource.unallocatedTransfers -= group.weight;
+        resource.unallocatedCapacity -= group.share * group.weight;
       } else if (isOverloaded(resource)) {
         possiblyOverloaded.add(resource);
       }

@@ -13,24 +13,33 @@ final class SharedBandwidth implements Comparable<SharedBandwidth> {
 
   private final double nominalCapacity;
 
-  /** Flows with one bottleneck have one rate, so only the first to complete needs an event. */
+  /** Transfers with one bottleneck have one rate, so only the first to complete needs an event. */
   private final FlowTimer nextCompletion;
 
-  private @Nullable BulkTransferFlow next;
+  private @Nullable TransferGroup next;
 
   /** In bytes per nanosecond. */
   double capacity;
 
-  /** Lists a flow once for each time that its path uses this resource. */
-  final List<BulkTransferFlow> flows = new ArrayList<>();
+  // The state that TransferGrouper keeps for each resource.
+  boolean isContended = true;
 
-  /** The sum of the shares of its flows. */
-  double load;
+  /** Lists a transfer once for each time that its path uses this resource. */
+  final List<BulkTransferFlow> transfers = new ArrayList<>();
+
+  /** The sum of the reservations of its transfers. */
+  double reserved;
 
   // The state that MaxMinAllocator keeps for each resource.
+  /** Like {@link #transfers}, but empty unless it is contended. */
+  final List<TransferGroup> groups = new ArrayList<>();
+
+  /** The sum of the shares of the transfers in its groups. */
+  double load;
+
   boolean isAffected;
   int order;
-  int unallocatedFlows;
+  int unallocatedTransfers;
   double unallocatedCapacity;
   double highestUnaffectedRate;
   double fairShare;
@@ -48,45 +57,52 @@ final class SharedBandwidth implements Comparable<SharedBandwidth> {
     return capacity != before;
   }
 
-  /** Returns whether capacity that becomes free could speed up any of its flows. */
+  /** Returns whether capacity that becomes free could speed up any of its transfers. */
   boolean isBottleneck() {
     return next != null;
   }
 
-  void remove(BulkTransferFlow flow) {
-    flows.remove(flow);
-    load -= flow.share;
-    if (flows.isEmpty()) {
+  void remove(BulkTransferFlow transfer) {
+    transfers.remove(transfer);
+    if (transfers.isEmpty()) {
+      reserved = 0; // Discards the accumulated rounding error.
+    }
+  }
+
+  void remove(TransferGroup group) {
+    groups.remove(group);
+    if (groups.isEmpty()) {
       load = 0; // Discards the accumulated rounding error.
       next = null;
     }
   }
 
-  /** Gives the fair share to each flow whose bottleneck this is. */
+  /** Gives the fair share to each group whose bottleneck this is. */
   void applyFairShare() {
     next = null;
     double least = Double.POSITIVE_INFINITY;
-    for (int i = 0; i < flows.size(); i++) {
-      BulkTransferFlow flow = flows.get(i);
-      if (flow.bottleneck == this) {
-        double remaining = flow.setRate(fairShare);
+    for (int i = 0; i < groups.size(); i++) {
+      TransferGroup group = groups.get(i);
+      if (group.bottleneck == this) {
+        group.setRate(fairShare);
+        double remaining = group.remaining(group.firstToComplete());
         if (remaining < least) {
           least = remaining;
-          next = flow;
+          next = group;
         }
       }
     }
     if (next == null) {
       nextCompletion.cancel();
     } else {
-      nextCompletion.setAfter(next.remainingNanos());
+      nextCompletion.setAfter(next.nanosFor(least));
     }
   }
 
   private void completeNext(Event event) {
-    // The flow may have left at this instant, before the allocator has run.
+    // The group may have changed at this instant, before the allocator has run.
     if (next != null && next.bottleneck == this) {
-      next.finish(event);
+      next.firstToComplete().finish(event);
     }
   }
 

@@ -226,7 +226,7 @@ public final class World {
 
   FlowScheduler flows() {
     if (flows == null) {
-      flows = new FlowScheduler(engine, network);
+      flows = new FlowScheduler(engine, network, semantics);
     }
     return flows;
   }

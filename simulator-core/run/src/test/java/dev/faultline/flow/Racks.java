@@ -15,15 +15,21 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
-/** Odd nodes are in one rack and even ones in another. A bandwidth of 1 kB/s is a byte per ms. */
+/** The nodes are assigned to the racks in turn. A bandwidth of 1 kB/s is a byte per ms. */
 final class Racks {
   private final Stage stage = new Stage();
   final Simulation simulation;
 
+  /** Odd nodes are in one rack and even ones in another. */
   Racks(int nodes, String disk, String ofNode, String ofRack, FaultAction... faults) {
+    this(2, nodes, disk, ofNode, ofRack, faults);
+  }
+
+  Racks(int count, int nodes, String disk, String ofNode, String ofRack, FaultAction... faults) {
     List<Domain> racks =
-        List.of(new Domain("odd", List.of(), List.of()), new Domain("even", List.of(), List.of()));
+        IntStream.range(0, count).mapToObj(i -> new Domain("r" + i, List.of(), List.of())).toList();
     NetworkSettings network =
         new NetworkSettings(
             LinkSettings.CALM,
