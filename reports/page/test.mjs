@@ -1,5 +1,5 @@
 // Bundles the tests, because Node 20 reads no TypeScript, and runs them with Node's own runner.
-// `node test.mjs browser` runs those that need a browser.
+// `node test.mjs browser` runs those that need a browser, and `system` those that also start Faultline.
 import { spawnSync } from 'node:child_process';
 import { readdirSync, rmSync } from 'node:fs';
 import { build } from 'esbuild';

@@ -1,10 +1,11 @@
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { Report } from './anomalies/report.tsx';
 import { useAppearance } from './diagram/appearance.ts';
 import { FullRunDiagram } from './diagram/full-run.tsx';
 import { allRows, storyRows } from './diagram/rows.ts';
 import { around, sceneOf } from './diagram/scene.ts';
 import { StoryPicture } from './diagram/story-picture.tsx';
+import { useKept } from './kept.ts';
 import { Legend } from './legend.tsx';
 import { useNarrow } from './narrow.ts';
 import { Overview } from './overview.tsx';
@@ -25,9 +26,11 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
   const withoutStory =
     isUnderLoad(data) || (hasLoad && data.opening === 'faults') ? 'load' : 'whole';
   const initial = hasStory && data.opening !== 'faults' ? 'story' : withoutStory;
-  const [shown, show] = useState<'anomalies' | 'story' | 'load' | 'whole'>(
-    data.anomalies ? 'anomalies' : initial,
-  );
+  const offered = { anomalies: data.anomalies, story: hasStory, load: hasLoad, whole: true };
+  const [shown, show] = useKept<keyof typeof offered>('diagram', (saved) => {
+    if (saved && offered[saved]) return saved;
+    return data.anomalies ? 'anomalies' : initial;
+  });
   // The anomalies show no events, so selecting one switches to the diagram.
   const selected = useRef(view.event);
   useEffect(() => {

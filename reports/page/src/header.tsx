@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { ProblemsData, RunData, Verdict } from './data.ts';
 import { expectation } from './expectation.ts';
+import { useKeptOpen } from './kept.ts';
 import { sentence } from './panels/words.ts';
 
 export const VERDICTS: Record<Verdict, string> = {
@@ -47,9 +48,10 @@ export function Header(props: { runs: RunData[]; chosen: number; choose: (run: n
 /** Shows what no check covers, and on request its causes and the gates to add. */
 export function Problems({ problems }: { problems: ProblemsData }) {
   const headline = sentence(problems.headline);
+  const disclosure = useKeptOpen('problems');
   if (problems.yaml === '') return <p class="problems">{headline}</p>;
   return (
-    <details class="problems">
+    <details class="problems" {...disclosure}>
       <summary>
         {headline} <span class="more">Details and gates</span>
       </summary>

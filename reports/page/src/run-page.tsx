@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { RunData } from './data.ts';
 import { Diagram } from './diagram.tsx';
+import { useKept } from './kept.ts';
 import { Curve } from './likelihood/curve.tsx';
 import { Panels } from './panels/index.tsx';
 import { Run } from './run.ts';
@@ -14,9 +15,10 @@ const FEW_STEPS = 10;
 
 /** The page for one run. */
 export function RunPage({ data: written, program }: { data: RunData; program: string }) {
-  const data = useMemo(() => ({ ...written, story: withFewValues(written.story) }), [written]);
-  const run = useRun(data);
-  const view = useView(data);
+  const run = useRun(written);
+  const [wasLoaded] = useState(run !== null);
+  const data = useMemo(() => run?.data ?? displayed(written), [written]);
+  const view = useView(data, run);
   return (
     <main>
       <div class={data.story.steps.length > FEW_STEPS ? 'first detailed' : 'first'}>
@@ -26,25 +28,57 @@ export function RunPage({ data: written, program }: { data: RunData; program: st
           {run && <Diagram run={run} view={view} />}
         </section>
       </div>
-      {run && <Panels run={run} view={view} program={program} />}
+      {run && <Panels run={run} view={view} program={program} atOnce={wasLoaded} />}
     </main>
   );
 }
 
-/** Decompresses the run asynchronously, so that the text can appear before the diagram. */
-function useRun(data: RunData): Run | null {
-  const [run, setRun] = useState<Run | null>(null);
-  useEffect(() => {
-    Run.load(data).then(setRun);
-  }, [data]);
+function displayed(written: RunData): RunData {
+  return { ...written, story: withFewValues(written.story) };
+}
+
+/** The run that was decompressed last. */
+let loaded: { written: RunData; run: Run } | undefined;
+
+export async function loadRun(written: RunData): Promise<Run> {
+  if (loaded?.written === written) return loaded.run;
+  const run = await Run.load(displayed(written));
+  loaded = { written, run };
   return run;
 }
 
-function useView(data: RunData): View {
-  const [{ event, said }, setChosen] = useState<Pick<View, 'event' | 'said'>>(() => ({
-    event: firstEvent(data),
-  }));
-  const [[from, to], setShown] = useState([0, initialEnd(data)]);
+/** Decompresses the run asynchronously, so that the text can appear before the diagram. */
+function useRun(written: RunData): Run | null {
+  const [run, setRun] = useState(loaded?.written === written ? loaded.run : null);
+  useEffect(() => {
+    loadRun(written).then(setRun);
+  }, [written]);
+  return run;
+}
+
+type Selection = Pick<View, 'event' | 'said'>;
+
+/** Returns the same event of another run if that has it, and otherwise the last one up to its time. */
+function selectionIn(run: Run, { event, time }: { event: number; time: number }): Selection {
+  const isSame = run.steps.time[run.row(event)] === time;
+  return { event: isSame ? event : run.steps.event[Math.max(0, run.rowAt(time))] };
+}
+
+function useView(data: RunData, run: Run | null): View {
+  const [{ event, said }, setChosen] = useKept<Selection, { event: number; time: number }>(
+    'event',
+    (saved) =>
+      saved && run?.steps.event.length ? selectionIn(run, saved) : { event: firstEvent(data) },
+    ({ event }) => (run ? { event, time: run.steps.time[run.rowUntil(event)] ?? 0 } : undefined),
+  );
+  const [[from, to], setShown] = useKept<[number, number]>(
+    'zoom',
+    (saved) =>
+      saved && saved[0] < data.end
+        ? [saved[0], Math.min(saved[1], data.end)]
+        : [0, initialEnd(data)],
+    (range) => (range[0] <= 0 && range[1] >= initialEnd(data) ? undefined : range),
+  );
   return useMemo(
     () => ({
       event,

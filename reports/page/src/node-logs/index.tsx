@@ -1,5 +1,6 @@
 import './node-logs.css';
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
+import { useKept } from '../kept.ts';
 import { counted, nodeName } from '../panels/words.ts';
 import type { Run } from '../run.ts';
 import { ALL_NODES, matchingLines, type NodeLogsData } from './data.ts';
@@ -15,8 +16,12 @@ interface Props {
 /** What the nodes printed, with filters. */
 export function NodeLogs(props: Props) {
   const { run, logs } = props;
-  const [node, setNode] = useState(ALL_NODES);
-  const [text, setText] = useState('');
+  const [node, setNode] = useKept<number, string>(
+    'log node',
+    (name) => logs.node.find((each) => run.data.nodes[each]?.name === name) ?? ALL_NODES,
+    (index) => run.data.nodes[index]?.name,
+  );
+  const [text, setText] = useKept<string>('log text', (saved) => saved ?? '');
   const nodes = useMemo(() => [...new Set(logs.node)].sort((a, b) => a - b), [logs]);
   const lines = useMemo(() => matchingLines(logs, node, text), [logs, node, text]);
   return (

@@ -1,5 +1,6 @@
 import type { CheckData, RunData, Verdict } from '../data.ts';
 import { expectation } from '../expectation.ts';
+import { useKeptOpen } from '../kept.ts';
 import { counted, sentence } from './words.ts';
 
 const MARKS: Record<Verdict, string> = { violation: '✗', undecided: '?', pass: '✓' };
@@ -32,6 +33,7 @@ export function Checks({ data }: { data: RunData }) {
 
 function Check({ check, reason }: { check: CheckData; reason: string }) {
   const { name, verdict, evaluations, why } = check;
+  const disclosure = useKeptOpen(`check ${name}`);
   const broken = verdict === 'violation';
   const collapsible = reason !== '' && !broken;
   const line = (
@@ -48,7 +50,7 @@ function Check({ check, reason }: { check: CheckData; reason: string }) {
   return (
     <li>
       {collapsible ? (
-        <details>
+        <details {...disclosure}>
           <summary class="check" title="Why it matters">
             {line}
           </summary>

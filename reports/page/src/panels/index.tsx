@@ -1,5 +1,6 @@
 import './panels.css';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useKept } from '../kept.ts';
 import { LikelihoodPanel } from '../likelihood/panel.tsx';
 import { NodeLogs } from '../node-logs/index.tsx';
 import type { Run } from '../run.ts';
@@ -14,7 +15,7 @@ import { Events } from './events.tsx';
 import { Faults } from './faults.tsx';
 import { Parts } from './parts.tsx';
 import { Scenario } from './scenario.tsx';
-import { type Filter, NO_FILTER } from './search.ts';
+import { type Filter, indexedFilter, type NamedFilter, NO_FILTER, namedFilter } from './search.ts';
 import { Summary } from './summary.tsx';
 
 interface Props {
@@ -22,11 +23,13 @@ interface Props {
   view: View;
   /** Name and version of the program that wrote the page. */
   program?: string;
+  /** Renders together with the first screen, as when the page replaces another in view. */
+  atOnce?: boolean;
 }
 
 /** Everything below the first screen. It renders only after the first screen is painted. */
 export function Panels(props: Props) {
-  const [begun, begin] = useState(false);
+  const [begun, begin] = useState(props.atOnce);
   useEffect(() => {
     const later = setTimeout(() => begin(true));
     return () => clearTimeout(later);
@@ -39,7 +42,11 @@ function All({ run, view, program = '' }: Props) {
   latest.current = view;
   const chosen = useRef<HTMLElement>(null);
   const events = useRef<HTMLElement>(null);
-  const [filter, setFilter] = useState(NO_FILTER);
+  const [filter, setFilter] = useKept<Filter, NamedFilter>(
+    'filter',
+    (saved) => (saved ? indexedFilter(saved, run.data) : NO_FILTER),
+    (filter) => namedFilter(filter, run.data),
+  );
   const choose = useCallback((event: number) => {
     latest.current.choose(event);
     reveal(chosen.current);

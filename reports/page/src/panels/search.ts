@@ -1,4 +1,4 @@
-import { type FaultData, KINDS } from '../data.ts';
+import { type FaultData, KINDS, type RunData } from '../data.ts';
 import { faultText } from '../event-text.ts';
 import { after, type Run } from '../run.ts';
 import { action, kindOf, lostMessage } from './words.ts';
@@ -28,6 +28,36 @@ export function typeKey(kind: number, type: number): number {
 /** Decodes the type from a `typeKey`, as an index into `names`. */
 export function typeOf(key: number): number {
   return Math.floor(key / (KINDS.length + 1));
+}
+
+/** A filter with names in place of indexes, which holds in any run. */
+export interface NamedFilter {
+  text: string;
+  node?: string;
+  kind: number;
+  type?: string;
+  fact?: string;
+}
+
+export function namedFilter({ text, node, type, fact }: Filter, data: RunData): NamedFilter {
+  return {
+    text,
+    node: data.nodes[node]?.name,
+    kind: type - typeKey(0, typeOf(type)),
+    type: data.names[typeOf(type)],
+    fact: data.names[fact],
+  };
+}
+
+/** Returns the filter for a run, without the conditions on names that the run lacks. */
+export function indexedFilter(named: NamedFilter, { nodes, names }: RunData): Filter {
+  const index = (name: string | undefined) => (name === undefined ? -1 : names.indexOf(name));
+  return {
+    text: named.text,
+    node: nodes.findIndex((node) => node.name === named.node),
+    type: index(named.type) < 0 ? -1 : typeKey(named.kind, index(named.type)),
+    fact: index(named.fact),
+  };
 }
 
 export interface Choice {

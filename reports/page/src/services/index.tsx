@@ -1,6 +1,7 @@
 import './services.css';
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import type { RunData } from '../data.ts';
+import { useKept } from '../kept.ts';
 import { count, counted } from '../panels/words.ts';
 import type { CallGraphData, EdgeData } from './data.ts';
 import { ServiceMap } from './map.tsx';
@@ -15,8 +16,17 @@ export function Services({ data, graph: fine }: { data: RunData; graph: CallGrap
     () => new Windows(graph.window, Math.min(data.measured, data.end)),
     [data, graph],
   );
-  const [at, move] = useState(() => worstWindow(graph));
-  const [edge, select] = useState(() => worstEdge(graph, at));
+  const [at, move] = useKept<number>(
+    'window',
+    (time) => (time === undefined ? worstWindow(graph) : windows.at(time)),
+    (index) => windows.from(index),
+  );
+  const [edge, select] = useKept<EdgeData | undefined>(
+    'edge',
+    (saved) =>
+      graph.edges.find(({ from, to }) => from === saved?.from && to === saved.to) ??
+      worstEdge(graph, at),
+  );
   return (
     <>
       <section class="services" aria-labelledby="services">

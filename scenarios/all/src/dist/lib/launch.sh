@@ -179,10 +179,10 @@ faultline_offer_long_run() {
   done
 }
 
-# Succeeds unless the arguments ask for a time limit, or --seeds has a number of five digits or more.
+# Succeeds unless the arguments ask for a time limit or --watch, or --seeds has a number of five digits or more.
 faultline_is_short() {
   case " $* " in
-    *" --time "* | *" --time="*) return 1 ;;
+    *" --time "* | *" --time="* | *" --watch "*) return 1 ;;
   esac
   faultline_value=
   for faultline_word; do
@@ -274,8 +274,8 @@ faultline_set_options() {
       # A single run uses one thread and needs fast startup. It usually ends before the C2 compiler
       # pays off, as do comparisons and the short trials of `tolerates`.
       faultline_collector=-XX:+UseSerialGC
-      case "${FAULTLINE_JAVA_OPTS:-}" in
-        *-XX:TieredStopAtLevel=4*) faultline_forget_profiles ;; # the user knows that the run is long
+      case "${FAULTLINE_JAVA_OPTS:-} $* " in
+        *-XX:TieredStopAtLevel=4* | *" --watch "*) faultline_forget_profiles ;; # a long run, or many runs
         *) faultline_options="$faultline_options -XX:TieredStopAtLevel=1" ;;
       esac
       faultline_offer_long_run

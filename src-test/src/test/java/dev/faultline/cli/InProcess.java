@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.CommandListener;
 import dev.faultline.cli.support.InterruptHandler;
 import dev.faultline.cli.terminal.Ink;
 import java.io.ByteArrayInputStream;
@@ -62,7 +63,8 @@ public final class InProcess {
             "./faultline",
             Version.current().toString(),
             variables(),
-            new Uninterrupted()));
+            new Uninterrupted(),
+            CommandListener.NONE));
   }
 
   /** On GitHub Actions, the campaign of a test would be added to the summary of the job. */

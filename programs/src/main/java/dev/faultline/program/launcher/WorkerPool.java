@@ -115,6 +115,13 @@ final class WorkerPool {
     }
   }
 
+  /** Ends all workers. The runs that still have one fail. */
+  synchronized void discardAll() {
+    idle.clear();
+    leases.clear();
+    List.copyOf(workers).forEach(this::discard);
+  }
+
   private void discard(WorkerJvmConnection worker) {
     workers.remove(worker);
     worker.close();

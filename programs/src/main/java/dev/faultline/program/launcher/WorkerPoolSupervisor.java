@@ -10,4 +10,9 @@ public final class WorkerPoolSupervisor implements WorkerJvmSupervisor {
   public boolean takeOver(long threadId, Duration hangTimeout) {
     return WorkerPool.SHARED.takeOver(threadId, hangTimeout);
   }
+
+  @Override
+  public void discardWorkers() {
+    WorkerPool.SHARED.discardAll();
+  }
 }

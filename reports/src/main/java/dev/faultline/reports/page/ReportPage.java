@@ -39,6 +39,11 @@ public final class ReportPage {
         JsonValues.text(new ReportPageData.History(ReportPageData.FORMAT, program, title, check)));
   }
 
+  /** Returns the page of {@code --watch}, which gets its data from the server that sent it. */
+  public static String ofWatch() {
+    return page("Faultline", "{\"watch\":true}");
+  }
+
   /**
    * Builds the HTML page around the JSON data. Every {@code <} in the data is escaped so that it
    * cannot close the script element; this is safe because JSON has that character only in strings.

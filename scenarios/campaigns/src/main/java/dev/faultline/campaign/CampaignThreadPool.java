@@ -1,6 +1,8 @@
 package dev.faultline.campaign;
 
 import dev.faultline.execution.SimulationStartListener;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -15,6 +17,7 @@ import java.util.function.Function;
  */
 public final class CampaignThreadPool implements AutoCloseable {
   private final ThreadPoolExecutor threads;
+  private final Set<WatchdogFuture<?>> running = ConcurrentHashMap.newKeySet();
   private volatile boolean dismissed;
 
   /** Creates a pool of {@code jobs} threads; at least 1. */
@@ -44,7 +47,8 @@ public final class CampaignThreadPool implements AutoCloseable {
   /** Submits a task that is skipped if {@code cancelled} returns true when its turn comes. */
   <T> WatchdogFuture<T> submit(
       Function<SimulationStartListener, T> work, BooleanSupplier cancelled) {
-    return new WatchdogFuture<>(work, () -> dismissed || cancelled.getAsBoolean(), threads);
+    return new WatchdogFuture<>(
+        work, () -> dismissed || cancelled.getAsBoolean(), threads, running);
   }
 
   /** Adds a thread to replace one that was abandoned with a hung task. */
@@ -57,9 +61,16 @@ public final class CampaignThreadPool implements AutoCloseable {
     dismissed = true;
   }
 
+  /**
+   * Skips the remaining tasks. The running ones continue, because they may fill caches that their
+   * caller still uses; they are cancelled only if the caller was interrupted.
+   */
   @Override
   public void close() {
     dismissed = true;
+    if (Thread.currentThread().isInterrupted()) {
+      running.forEach(WatchdogFuture::cancel);
+    }
     threads.shutdownNow();
   }
 }

@@ -1,8 +1,11 @@
 package dev.faultline.campaign;
 
 import dev.faultline.execution.SimulationStartListener;
+import dev.faultline.simulation.Simulation;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class WatchdogFuture<T> {
   private final Future<Optional<T>> future;
   private volatile Watchdog.@Nullable ActiveRun latest;
+  private volatile boolean cancelled;
 
   /** The outcome of a task. */
   public sealed interface End<T> {
@@ -36,17 +40,40 @@ public final class WatchdogFuture<T> {
   }
 
   WatchdogFuture(
-      Function<SimulationStartListener, T> work, BooleanSupplier skipped, ExecutorService threads) {
+      Function<SimulationStartListener, T> work,
+      BooleanSupplier skipped,
+      ExecutorService threads,
+      Set<WatchdogFuture<?>> running) {
     future =
-        threads.submit(
-            () -> skipped.getAsBoolean() ? Optional.empty() : Optional.of(perform(work)));
+        threads.submit(() -> {
+          running.add(this);
+          try {
+            return skipped.getAsBoolean() ? Optional.empty() : Optional.of(perform(work));
+          } finally {
+            running.remove(this);
+          }
+        });
+  }
+
+  /** Ends the task's simulation at its next event, and keeps the task from starting another. */
+  void cancel() {
+    cancelled = true;
+    Watchdog.ActiveRun run = latest;
+    if (run != null) {
+      run.simulation().ifPresent(Simulation::cancel);
+    }
   }
 
   private T perform(Function<SimulationStartListener, T> work) {
     Thread thread = Thread.currentThread();
     try {
-      return work.apply(
-          (scenario, simulation) -> latest = new Watchdog.ActiveRun(thread, scenario, simulation));
+      return work.apply((scenario, simulation) -> {
+        latest = new Watchdog.ActiveRun(thread, scenario, simulation);
+        if (cancelled) {
+          simulation.ifPresent(Simulation::abandon);
+          throw new CancellationException();
+        }
+      });
     } finally {
       // A caller that keeps the task for its result must not retain the whole simulation.
       latest = null;

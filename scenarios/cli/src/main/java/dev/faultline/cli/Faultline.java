@@ -31,6 +31,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.CommandPlugin;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.SecretVariables;
 import dev.faultline.scenario.tree.SecretKeyDetector;
@@ -86,7 +87,7 @@ public final class Faultline {
   private int execute(SecretVariables secrets, String... arguments) {
     try {
       return command(arguments)
-          .setExecutionStrategy(parsed -> executeWithoutSecrets(parsed, secrets))
+          .setExecutionStrategy(parsed -> execute(parsed, secrets))
           .execute(arguments);
     } catch (StackOverflowError | OutOfMemoryError | LinkageError e) {
       return failed(e);
@@ -157,6 +158,16 @@ public final class Faultline {
     return commands;
   }
 
+  private int execute(ParseResult parsed, SecretVariables secrets) {
+    Optional<WatchOption> watch = WatchOption.in(parsed, cluster.isPresent());
+    if (watch.isPresent() && !environment.listener().isWatching()) {
+      String[] arguments = parsed.originalArgs().toArray(String[]::new);
+      return watch.get().watch(environment, nested -> new Faultline(nested).run(arguments));
+    }
+    SecretArgumentMasker.classPath(parsed).ifPresent(option -> option.use(environment.listener()));
+    return executeWithoutSecrets(parsed, secrets);
+  }
+
   private int executeWithoutSecrets(ParseResult parsed, SecretVariables secrets) {
     SecretArgumentMasker.Masked masked;
     try {
@@ -184,6 +195,9 @@ public final class Faultline {
   }
 
   private int failed(Throwable exception) {
+    if (environment.listener().isCancelled()) {
+      return ExitCode.UNDECIDED;
+    }
     if (exception instanceof ScenarioException) {
       environment.complain(exception.getMessage());
       return ExitCode.BAD_INPUT;

@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.CommandListener;
 import dev.faultline.cli.support.InterruptHandler;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.testkit.ProbeProtocol;
@@ -114,7 +115,11 @@ final class Shell {
 
   /** Runs a command with this standard output. */
   Answer run(StringWriter out, String... arguments) {
-    StringWriter err = new StringWriter();
+    return run(out, new StringWriter(), arguments);
+  }
+
+  /** Runs a command with these output streams. */
+  Answer run(StringWriter out, StringWriter err, String... arguments) {
     CliEnvironment surroundings =
         new CliEnvironment(
             new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)),
@@ -127,7 +132,8 @@ final class Shell {
             "./faultline",
             version.toString(),
             environment,
-            interruption);
+            interruption,
+            CommandListener.NONE);
     int code = new Faultline(surroundings).run(arguments);
     return new Answer(code, out.toString(), err.toString());
   }

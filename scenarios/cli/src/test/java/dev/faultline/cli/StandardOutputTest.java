@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.CommandListener;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ShutdownHandler;
 import dev.faultline.cli.support.StandardOutput;
@@ -60,7 +61,8 @@ class StandardOutputTest {
             "./faultline",
             "9.9+abc1234",
             Map.of(),
-            new ShutdownHandler());
+            new ShutdownHandler(),
+            CommandListener.NONE);
     return new Faultline(surroundings).run("schema");
   }
 }

@@ -35,16 +35,24 @@ public class InstrumentingClassLoader extends URLClassLoader {
       throw new ClassNotFoundException(name);
     }
     try {
-      return define(name, file, resource.openConnection());
+      return define(name, file, connect(resource));
     } catch (IOException e) {
       throw new ClassNotFoundException(name, e);
     }
   }
 
+  URLConnection connect(URL classFile) throws IOException {
+    return classFile.openConnection();
+  }
+
+  byte[] instrument(byte[] classFile) {
+    return ClassInstrumenter.rewritten(classFile);
+  }
+
   private Class<?> define(String name, String file, URLConnection connection) throws IOException {
     byte[] code;
     try (InputStream bytes = connection.getInputStream()) {
-      code = ClassInstrumenter.rewritten(bytes.readAllBytes());
+      code = instrument(bytes.readAllBytes());
     }
     // The signers of a jar entry are available only after it has been read.
     URL origin =

@@ -11,6 +11,7 @@ import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.GuardedProtocol;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.workload.WorkloadSettings;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -22,6 +23,7 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -37,12 +39,15 @@ public final class Protocols {
 
   private final LanguageExtensions language;
   private final SecretVariables secrets;
+  private final Consumer<Path> fileListener;
 
   private Protocols(
       SortedMap<String, Protocol<?>> byName,
       Optional<String> classPathError,
       LanguageExtensions language,
-      SecretVariables secrets) {
+      SecretVariables secrets,
+      Consumer<Path> fileListener) {
+    this.fileListener = fileListener;
     this.secrets = secrets;
     this.language = language;
     this.classPathError = classPathError;
@@ -88,7 +93,11 @@ public final class Protocols {
       }
     }
     return new Protocols(
-        byName, Optional.empty(), LanguageExtensions.BUILT_IN, SecretVariables.in(System.getenv()));
+        byName,
+        Optional.empty(),
+        LanguageExtensions.BUILT_IN,
+        SecretVariables.in(System.getenv()),
+        file -> {});
   }
 
   private static ScenarioException duplicateName(
@@ -276,19 +285,29 @@ public final class Protocols {
   /** Returns a copy whose scenarios have these extensions in place of the built-in ones. */
   @API(status = API.Status.INTERNAL)
   public Protocols with(LanguageExtensions other) {
-    return new Protocols(byName, classPathError, other, secrets);
+    return new Protocols(byName, classPathError, other, secrets, fileListener);
   }
 
   /** Returns a copy whose scenarios have these secrets in place of those of the environment. */
   @API(status = API.Status.INTERNAL)
   public Protocols withSecrets(SecretVariables other) {
-    return new Protocols(byName, classPathError, language, other);
+    return new Protocols(byName, classPathError, language, other, fileListener);
   }
 
   /** Returns the secrets that scenario files refer to. */
   @API(status = API.Status.INTERNAL)
   public SecretVariables secrets() {
     return secrets;
+  }
+
+  /** Returns a copy whose loaders report each file that a scenario names, before reading it. */
+  @API(status = API.Status.INTERNAL)
+  public Protocols withFileListener(Consumer<Path> listener) {
+    return new Protocols(byName, classPathError, language, secrets, listener);
+  }
+
+  Consumer<Path> fileListener() {
+    return fileListener;
   }
 
   LanguageExtensions language() {
@@ -301,7 +320,7 @@ public final class Protocols {
    */
   @API(status = API.Status.INTERNAL)
   public Protocols onlyClassPathAware(String message) {
-    return new Protocols(byName, Optional.of(message), language, secrets);
+    return new Protocols(byName, Optional.of(message), language, secrets, fileListener);
   }
 
   /** Rejects a class path that has nothing for this protocol, whose name may be misspelled. */

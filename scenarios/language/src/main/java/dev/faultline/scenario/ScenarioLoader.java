@@ -28,7 +28,7 @@ public final class ScenarioLoader {
 
   private final Protocols protocols;
   private final Consumer<String> remarks;
-  private final DataFileCache files = new DataFileCache();
+  private final DataFileCache files;
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
   public ScenarioLoader(Protocols protocols) {
@@ -43,6 +43,7 @@ public final class ScenarioLoader {
   public ScenarioLoader(Protocols protocols, Consumer<String> remarks) {
     this.protocols = protocols;
     this.remarks = remarks;
+    this.files = new DataFileCache(protocols.fileListener());
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.cli.command.find.FuzzCommand;
 import dev.faultline.cli.command.run.SweepCommand;
 import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.CommandListener;
 import dev.faultline.cli.support.InterruptHandler;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.spark.FragileProtocol.Mode;
@@ -294,7 +295,8 @@ class ClusterCommandsTest {
                 "faultline",
                 "9.9",
                 Map.of(),
-                interruption));
+                interruption,
+                CommandListener.NONE));
     return new Output(code, out.toString(), err.toString());
   }
 

@@ -21,7 +21,8 @@ final class FaultFreeRuns {
   private final Deployment<?> deployment;
   private final RunSettings settings;
   private final Optional<Choices> choices;
-  private @Nullable Simulation latest;
+  private volatile @Nullable Simulation latest;
+  private volatile boolean cancelled;
   private @Nullable Simulation headStart;
   private long steps;
 
@@ -49,6 +50,9 @@ final class FaultFreeRuns {
 
   private Simulation adopt(Simulation run) {
     latest = run;
+    if (cancelled) {
+      run.cancel();
+    }
     return run;
   }
 
@@ -129,6 +133,12 @@ final class FaultFreeRuns {
   long progress() {
     Simulation run = latest;
     return steps + (run == null ? 0 : run.progress());
+  }
+
+  /** Cancels the current run and all later ones. Any thread may call it. */
+  void cancel() {
+    cancelled = true;
+    latest().ifPresent(Simulation::cancel);
   }
 
   void release() {

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -57,6 +58,8 @@ public final class Simulation {
 
   /** Counts what is progress but no event: checked facts. */
   private long steps;
+
+  private volatile boolean cancelled;
 
   /** A pending wait for a fact that matches a predicate. */
   private static final class FactWatch {
@@ -216,6 +219,10 @@ public final class Simulation {
   }
 
   private boolean fireNext() {
+    if (cancelled) {
+      releaseNodes();
+      throw new CancellationException();
+    }
     if (beforeEach != null && !engine.isIdle()) {
       beforeEach.accept(engine.nextTime());
     }
@@ -376,6 +383,16 @@ public final class Simulation {
   @API(status = API.Status.INTERNAL)
   public void abandon() {
     releaseNodes();
+  }
+
+  /**
+   * Makes this run and its baseline throw a {@link CancellationException} at their next event. Any
+   * thread may call it.
+   */
+  @API(status = API.Status.INTERNAL)
+  public void cancel() {
+    cancelled = true;
+    faultFree.cancel();
   }
 
   // For the phases of the run.

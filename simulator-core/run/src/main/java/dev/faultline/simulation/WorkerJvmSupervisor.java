@@ -12,4 +12,7 @@ public interface WorkerJvmSupervisor {
    * Returns whether a thread is waiting for a worker, and if so applies the timeout to that wait.
    */
   boolean takeOver(long threadId, Duration hangTimeout);
+
+  /** Ends all workers, so that later runs load the programs' classes again. */
+  void discardWorkers();
 }

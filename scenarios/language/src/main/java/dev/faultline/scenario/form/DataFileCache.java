@@ -1,6 +1,7 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.values.SharedKeyWarning;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -17,6 +19,7 @@ import java.util.stream.Collectors;
  */
 public final class DataFileCache {
   private final Map<List<?>, TimeColumnReader.Result> parsed;
+  private final Consumer<Path> listener;
   private final List<String> remarks = new ArrayList<>();
 
   /** The keys without effect, by the path of their section. */
@@ -27,17 +30,19 @@ public final class DataFileCache {
 
   private final List<Map.Entry<String, SharedKeyWarning>> warningsIfShared = new ArrayList<>();
 
-  public DataFileCache() {
-    this(new ConcurrentHashMap<>());
+  /** Creates an empty cache; the listener gets each named file before it is looked for. */
+  public DataFileCache(Consumer<Path> listener) {
+    this(new ConcurrentHashMap<>(), listener);
   }
 
-  private DataFileCache(Map<List<?>, TimeColumnReader.Result> parsed) {
+  private DataFileCache(Map<List<?>, TimeColumnReader.Result> parsed, Consumer<Path> listener) {
     this.parsed = parsed;
+    this.listener = listener;
   }
 
   /** Returns an instance for another scenario or thread, which shares only the cache. */
   public DataFileCache fork() {
-    return new DataFileCache(parsed);
+    return new DataFileCache(parsed, listener);
   }
 
   /**
@@ -64,6 +69,10 @@ public final class DataFileCache {
         .map(section -> section.getKey() + ": " + String.join(", ", section.getValue()))
         .collect(Collectors.joining("; "))
         .replaceAll("\\R|\\p{Cc}", " ");
+  }
+
+  void reportFile(Path file) {
+    listener.accept(file);
   }
 
   void ignore(String section, String key) {

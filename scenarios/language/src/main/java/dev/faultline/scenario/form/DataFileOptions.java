@@ -82,7 +82,7 @@ record DataFileOptions(Path folder, Value value) {
   <T> T read(int mebibytes, Reading<T> reading) {
     String name = name();
     try {
-      Path path = folder.resolve(name);
+      Path path = value.namesFile(folder.resolve(name));
       if (!Files.isRegularFile(path)) {
         throw file().error("there is no file '" + name + "' relative to the scenario file");
       }

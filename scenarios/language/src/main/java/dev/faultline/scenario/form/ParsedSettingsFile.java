@@ -37,7 +37,7 @@ record ParsedSettingsFile(Value reference, Path path, List<SettingsNode> documen
     }
     String name = scalar.text();
     try {
-      Path path = folder.resolve(name);
+      Path path = reference.namesFile(folder.resolve(name));
       if (!Files.isRegularFile(path)) {
         throw reference.error("there is no file '" + name + "' relative to the scenario file");
       }
@@ -112,7 +112,7 @@ record ParsedSettingsFile(Value reference, Path path, List<SettingsNode> documen
   @Override
   public Optional<SettingsFile> sibling(String other) {
     try {
-      return Optional.of(path.resolveSibling(other))
+      return Optional.of(reference.namesFile(path.resolveSibling(other)))
           .filter(Files::isRegularFile)
           .map(found -> read(reference, found, other));
     } catch (InvalidPathException e) {

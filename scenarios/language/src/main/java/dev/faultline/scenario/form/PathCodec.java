@@ -36,7 +36,7 @@ record PathCodec(Path folder) implements Codec<Path> {
       bases.add(above);
     }
     return bases.stream()
-        .map(base -> base.resolve(path).normalize())
+        .map(base -> value.namesFile(base.resolve(path).normalize()))
         .filter(each -> Files.exists(withoutWildcard(each)))
         .findFirst()
         .orElse(own.resolve(path).normalize());

@@ -9,6 +9,7 @@ import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.scenario.tree.Tree.Sequence;
 import dev.faultline.scenario.tree.YamlPath;
 import dev.faultline.values.UnknownWordException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -39,6 +40,12 @@ public record Value(Tree tree, String path, Optional<DataFileCache> files) {
   /** Adds a warning about this value to those that are shown once the scenario has loaded. */
   public void warn(String problem) {
     files.ifPresent(remarks -> remarks.warn(path, problem));
+  }
+
+  /** Reports that the scenario depends on this file, whether or not it exists, and returns it. */
+  Path namesFile(Path file) {
+    files.ifPresent(cache -> cache.reportFile(file));
+    return file;
   }
 
   /** Like {@link #expected}, with a spelling hint from the known words. */

@@ -1,6 +1,7 @@
 package dev.faultline.cli.support;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,18 +16,27 @@ public final class BrowserLauncher {
 
   private BrowserLauncher() {}
 
-  /** Opens the page, or tells the user that no browser can be started. */
+  /** Opens the file, or tells the user that no browser can be started. */
   public static void show(Path page, CliEnvironment environment) {
+    show(page.toAbsolutePath().toUri(), "file yourself: " + page, environment);
+  }
+
+  /** Opens the address, or tells the user that no browser can be started. */
+  public static void show(URI page, CliEnvironment environment) {
+    show(page, "address yourself: " + page, environment);
+  }
+
+  private static void show(URI page, String advice, CliEnvironment environment) {
     try {
       open(page);
     } catch (IOException e) {
-      environment.complain("faultline: cannot start a browser; open this file yourself: " + page);
+      environment.complain("faultline: cannot start a browser; open this " + advice);
     }
   }
 
-  private static void open(Path page) throws IOException {
+  private static void open(URI page) throws IOException {
     List<String> words = new ArrayList<>(opener(System.getProperty("os.name", "")));
-    words.add(page.toAbsolutePath().toUri().toString());
+    words.add(page.toString());
     Process opener =
         new ProcessBuilder(words)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)

@@ -39,10 +39,16 @@ public final class ClassPathOption {
   private @Nullable CommandSpec command;
 
   private Optional<SecretVariables> secrets = Optional.empty();
+  private CommandListener listener = CommandListener.NONE;
 
   /** Replaces the secrets of this process's environment in {@link #protocols}. */
   public void use(SecretVariables variables) {
     secrets = Optional.of(variables);
+  }
+
+  /** Lets a listener create the class loader, and know the files that are read. */
+  public void use(CommandListener other) {
+    listener = other;
   }
 
   /** Returns the class path as the user typed it. */
@@ -69,7 +75,7 @@ public final class ClassPathOption {
    * @throws ScenarioException when an entry is missing or unusable
    */
   public Protocols protocols() {
-    Protocols loaded = load();
+    Protocols loaded = load().withFileListener(listener::onInput);
     return secrets.map(loaded::withSecrets).orElse(loaded);
   }
 
@@ -98,9 +104,8 @@ public final class ClassPathOption {
       return Protocols.installed();
     }
     try {
-      // Never closed: a run loads classes until the program ends.
-      InstrumentingClassLoader loader =
-          new InstrumentingClassLoader(urls(path), ClassPathOption.class.getClassLoader());
+      listener.onClassPath(path);
+      InstrumentingClassLoader loader = listener.newClassLoader(urls(path));
       List<String> serviceFiles = serviceFiles();
       if (serviceFiles.stream().allMatch(file -> loader.findResource(file) == null)) {
         return Protocols.visibleTo(loader)

@@ -43,6 +43,7 @@ import picocli.CommandLine.Help.Ansi;
  * @param version the version of Faultline
  * @param variables the environment variables
  * @param interruption reports Ctrl-C
+ * @param listener is told the command's inputs and results
  */
 public record CliEnvironment(
     InputStream in,
@@ -55,7 +56,8 @@ public record CliEnvironment(
     String command,
     String version,
     Map<String, String> variables,
-    InterruptHandler interruption)
+    InterruptHandler interruption,
+    CommandListener listener)
     implements ProgressMonitor {
   /** The baseline of a run that took longer may keep the user waiting. */
   private static final long LONG_RUN_NANOS = 10_000_000_000L;
@@ -82,7 +84,26 @@ public record CliEnvironment(
         System.getProperty("faultline.command", "faultline"),
         version,
         System.getenv(),
-        interruption);
+        interruption,
+        CommandListener.NONE);
+  }
+
+  /** Returns the environment of a command that another one runs. */
+  public CliEnvironment nested(
+      PrintWriter out, PrintWriter err, InterruptHandler interruption, CommandListener listener) {
+    return new CliEnvironment(
+        in,
+        out,
+        err,
+        ink,
+        interactive,
+        library,
+        folder,
+        command,
+        version,
+        variables,
+        interruption,
+        listener);
   }
 
   public static PrintWriter writer(OutputStream stream, Charset charset, boolean colours) {
@@ -113,7 +134,9 @@ public record CliEnvironment(
 
   /** Returns the file that a scenario argument names; see {@link ScenarioFinder#find}. */
   public Path findScenario(String argument) {
-    return new ScenarioFinder(library).find(argument);
+    Path file = new ScenarioFinder(library).find(argument);
+    listener.onScenario(file);
+    return file;
   }
 
   /** Executes a run with a progress bar, under a watchdog that throws if the run hangs. */

@@ -49,6 +49,7 @@ public final class OptimizingJvmLauncher {
       CliEnvironment environment, SelectedScenario selected, List<String> arguments) {
     String options = System.getProperty(OPTIONS);
     if (isChild()
+        || environment.listener().isWatching()
         || options == null
         || !isLong(selected.scenario())
         || !isReadableAgain(selected.file())) {

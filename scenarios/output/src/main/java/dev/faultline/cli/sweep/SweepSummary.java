@@ -9,6 +9,7 @@ import dev.faultline.sweep.SweepResult;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /** Formats the one-screen terminal summary of a sweep. */
 public final class SweepSummary {
@@ -83,6 +84,11 @@ public final class SweepSummary {
           .whole("replay", report.replay(example));
     }
     return rows;
+  }
+
+  /** Returns the figures that {@code --watch} compares, by name, the most important first. */
+  public static SequencedMap<String, String> mainFigures(SweepResult result) {
+    return SweepSummaryTable.figures(result);
   }
 
   private static void table(SweepSummaryTable table, Rows rows, Ink ink) {

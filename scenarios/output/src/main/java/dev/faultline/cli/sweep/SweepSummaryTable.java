@@ -295,6 +295,24 @@ record SweepSummaryTable(List<List<String>> rows) {
         .toList();
   }
 
+  /** Returns the checks and measures of every point, by name. */
+  static SequencedMap<String, String> figures(SweepResult result) {
+    SequencedMap<String, String> figures = new LinkedHashMap<>();
+    result.points().forEach(point -> figures.put(prefix(point) + "checks", point.checks()));
+    for (PointResult point : result.points().toList()) {
+      List<String> measures = measures(point);
+      for (int i = 0; i < MEASURES.size(); i++) {
+        figures.put(prefix(point) + MEASURES.get(i), measures.get(i));
+      }
+    }
+    return figures;
+  }
+
+  private static String prefix(PointResult point) {
+    List<String> values = point.point().values();
+    return values.isEmpty() ? "" : String.join(", ", values) + ": ";
+  }
+
   private static List<String> measures(PointResult point) {
     if (!point.hasTraffic()) {
       return Collections.nCopies(MEASURES.size(), NONE);

@@ -35,6 +35,7 @@ import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.ParallelJobLimit;
 import dev.faultline.cli.sweep.CodeDigest;
+import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
@@ -304,6 +305,9 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       codes.add(reporter.exitCode(report));
       done.fatal().forEach(fatal -> codes.add(fatal.exitCode()));
       report(report);
+      String prefix = scenarios.size() == 1 ? "" : scenario.name() + ": ";
+      environment.listener().onFigures(() -> MainFigures.of(report, prefix));
+      environment.listener().onFolder(folder.path());
       if (cluster.isPresent()) {
         cluster.get().rethrow();
       }

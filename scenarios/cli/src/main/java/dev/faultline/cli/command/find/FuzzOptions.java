@@ -12,6 +12,7 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TimeLimitConverter;
+import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Share;
 import java.nio.file.Path;
@@ -141,6 +142,8 @@ final class FuzzOptions {
   @Mixin ShardOption shardOption;
 
   @Mixin ClassPathOption classPath;
+
+  @Mixin WatchOption watch;
 
   /** Returns the shard, if any, and rejects options that make seeds depend on each other. */
   Optional<WorkShard> shard() {

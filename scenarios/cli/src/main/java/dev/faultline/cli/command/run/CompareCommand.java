@@ -11,7 +11,9 @@ import dev.faultline.cli.support.SeedConverter;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.ComparisonSummary;
 import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.comparison.ComparedScenarios;
 import dev.faultline.comparison.Measures;
 import dev.faultline.comparison.SharedComparisonConditions;
@@ -117,6 +119,8 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Mixin private ClassPathOption classPath;
 
+  @Mixin WatchOption watch;
+
   public CompareCommand(CliEnvironment environment) {
     this.environment = environment;
   }
@@ -144,6 +148,7 @@ public final class CompareCommand implements Callable<Integer> {
     String command = ShellCommand.of(environment.command(), classPath, words(sides));
     String result = ComparisonJson.of(sides, Optional.empty(), environment.version(), command);
     environment.print(json ? result : ComparisonSummary.of(sides, notes, environment.ink()));
+    environment.listener().onFigures(() -> MainFigures.of(sides));
     return finish(sides, result, command, protocols);
   }
 

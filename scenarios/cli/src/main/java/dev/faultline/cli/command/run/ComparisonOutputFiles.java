@@ -100,6 +100,7 @@ record ComparisonOutputFiles(
       environment.complain("faultline: cannot write " + folder + ": " + FileErrors.reason(e));
       return ExitCode.INTERNAL_ERROR;
     }
+    environment.listener().onFolder(folder);
     rows.whole("files", folder.toString());
     return divergences.isEmpty() ? ExitCode.AS_EXPECTED : ExitCode.NONDETERMINISM;
   }

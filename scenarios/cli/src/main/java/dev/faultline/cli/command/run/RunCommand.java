@@ -18,8 +18,10 @@ import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.ClientLoadWarnings;
 import dev.faultline.cli.terminal.ClientSessionCountFormatter;
 import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
@@ -97,6 +99,8 @@ public final class RunCommand implements Callable<Integer> {
           "runs a scenario of kafka on the release of Kafka in DIR, and compares it with the model")
   private @Nullable Path real;
 
+  @Mixin private WatchOption watch;
+
   @Spec private CommandSpec spec;
 
   public RunCommand(CliEnvironment environment) {
@@ -139,6 +143,7 @@ public final class RunCommand implements Callable<Integer> {
     String replay =
         ShellCommand.run(environment.command(), options, run.result().seed(), keepGoing);
     printResult(run, replay);
+    environment.listener().onFigures(() -> MainFigures.of(run));
     List<Integer> codes = new ArrayList<>(List.of(ExitCode.of(run)));
     Rows rows = new Rows(environment.ink());
     if (verify) {
@@ -149,7 +154,9 @@ public final class RunCommand implements Callable<Integer> {
     if (!noFiles) {
       Optional<ChartFiles> charts = RunOutputFiles.startCharts(run, tasks);
       RunFolder.Contents contents = record(first, execution, replay);
-      int code = new RunOutputFiles(environment, rows, open).write(contents, charts, out);
+      int code =
+          new RunOutputFiles(environment, rows, open && !watch.isSet())
+              .write(contents, charts, out);
       codes.add(code);
       if (code == ExitCode.AS_EXPECTED && !contents.logs().isEmpty()) {
         logs.ifPresent(PartialLogWriter::delete);

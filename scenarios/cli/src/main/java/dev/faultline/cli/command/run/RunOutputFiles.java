@@ -64,6 +64,7 @@ record RunOutputFiles(CliEnvironment environment, Rows rows, boolean openPage) {
           "faultline: cannot write " + folder.path() + ": " + FileErrors.reason(e));
       return ExitCode.INTERNAL_ERROR;
     }
+    environment.listener().onFolder(folder.path());
     Path page = folder.path().resolve(ReportPage.FILE);
     boolean hasPage = pageWritten.get();
     if (hasPage) {

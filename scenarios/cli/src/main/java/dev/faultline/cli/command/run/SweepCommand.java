@@ -20,6 +20,7 @@ import dev.faultline.cli.sweep.SweepJson;
 import dev.faultline.cli.sweep.SweepReport;
 import dev.faultline.cli.sweep.SweepSummary;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -117,6 +118,8 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   @Mixin private HangTimeoutOption hangTimeout;
 
   @Mixin private ShardOption shardOption;
+
+  @Mixin WatchOption watch;
 
   /** Creates the command, which executes its runs on the cluster if there is one. */
   public SweepCommand(CliEnvironment environment, Optional<RemoteExecutionCluster> cluster) {
@@ -309,8 +312,10 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
         json
             ? SweepJson.of(report)
             : SweepSummary.of(report, environment.ink(), failOnMiss).toString());
+    environment.listener().onFigures(() -> SweepSummary.mainFigures(result));
     if (folder.isPresent()) {
       String files = write(report, runner, folder.get());
+      environment.listener().onFolder(folder.get().path());
       environment.print(json ? "" : files);
     }
     runner

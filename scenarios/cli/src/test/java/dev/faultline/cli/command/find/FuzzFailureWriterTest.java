@@ -14,6 +14,7 @@ import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.CommandListener;
 import dev.faultline.cli.support.ShutdownHandler;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.scenario.Protocols;
@@ -134,6 +135,7 @@ class FuzzFailureWriterTest {
         "faultline",
         "9.9",
         Map.of(),
-        new ShutdownHandler());
+        new ShutdownHandler(),
+        CommandListener.NONE);
   }
 }

@@ -1,0 +1,127 @@
+package dev.faultline.cli.watch;
+
+import dev.faultline.campaign.SystemExitDetector;
+import dev.faultline.cli.support.BrowserLauncher;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.simulation.PluginLoader;
+import dev.faultline.simulation.WorkerJvmSupervisor;
+import dev.faultline.values.NumberFormats;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+
+/** Repeats a command whenever its files change, and reports what each run has changed. */
+final class WatchLoop {
+  private final CliEnvironment environment;
+  private final ReportServer server;
+  private final List<Path> outputs;
+  private final boolean printsJson;
+  private boolean opensPage;
+
+  /** The figures of the latest run that had a result. */
+  private Optional<SequencedMap<String, String>> figures = Optional.empty();
+
+  private WatchPage page = WatchPage.EMPTY;
+
+  /**
+   * @param outputs what the command writes, which must not start another run
+   * @param printsJson whether stdout is reserved for the command's JSON
+   * @param opensPage whether to open the page in the browser after the first run
+   */
+  WatchLoop(
+      CliEnvironment environment,
+      ReportServer server,
+      List<Path> outputs,
+      boolean printsJson,
+      boolean opensPage) {
+    this.environment = environment;
+    this.server = server;
+    this.outputs = outputs;
+    this.printsJson = printsJson;
+    this.opensPage = opensPage;
+  }
+
+  /** Runs until Ctrl-C, and returns the exit code of the last run. */
+  int run(ToIntFunction<CliEnvironment> command) {
+    environment.interruption().listen();
+    Set<Path> scenarios = Set.of();
+    while (true) {
+      try (WatchedRun run = new WatchedRun(environment, new WatchedFiles(outputs), scenarios)) {
+        int code = run.execute(command);
+        scenarios = run.scenarios();
+        // Without a scenario file the command line is wrong, and no edit can fix that.
+        if (scenarios.isEmpty()
+            || environment.interruption().happened()
+            || SystemExitDetector.isUnderWay()) {
+          return code;
+        }
+        if (!run.isCancelled()) {
+          report(run);
+        }
+        List<Path> changed = run.awaitChange();
+        if (changed.isEmpty()) {
+          return code;
+        }
+        prepare(changed, run);
+      }
+    }
+  }
+
+  private void report(WatchedRun run) {
+    Optional<SequencedMap<String, String>> latest = run.figures();
+    Optional<FigureChanges> changes =
+        latest.flatMap(now -> figures.map(before -> FigureChanges.between(before, now)));
+    figures = latest.isPresent() ? latest : figures;
+    show(
+        latest.isPresent()
+            ? page.withResult(run.output(), changes, run.folders())
+            : page.withError(run.output()));
+    Rows rows = new Rows(environment.ink());
+    changes.ifPresent(each -> rows.row("changed", each.lines()));
+    rows.whole(
+        "watching",
+        server.address()
+            + " · "
+            + NumberFormats.count(run.fileCount(), "file")
+            + " · Ctrl-C stops");
+    if (printsJson) {
+      environment.complain(rows.toString().stripTrailing());
+    } else {
+      environment.print(rows.toString());
+    }
+    if (opensPage) {
+      opensPage = false;
+      BrowserLauncher.show(server.address(), environment);
+    }
+  }
+
+  private void prepare(List<Path> changed, WatchedRun previous) {
+    String cause =
+        shown(changed.getFirst())
+            + (changed.size() == 1
+                ? ""
+                : " and " + NumberFormats.count(changed.size() - 1L, "other file"))
+            + " changed";
+    environment.complain("");
+    environment.remark(cause + (previous.isCancelled() ? "; cancelled the run" : ""));
+    show(page.running(cause));
+    // Workers keep the classes of programs, and are still valid after an edit of a scenario.
+    if (!previous.scenarios().containsAll(changed)) {
+      PluginLoader.providers(WorkerJvmSupervisor.class)
+          .forEach(WorkerJvmSupervisor::discardWorkers);
+    }
+  }
+
+  private void show(WatchPage next) {
+    page = next;
+    server.show(next);
+  }
+
+  private Path shown(Path file) {
+    return file.startsWith(environment.folder()) ? environment.folder().relativize(file) : file;
+  }
+}

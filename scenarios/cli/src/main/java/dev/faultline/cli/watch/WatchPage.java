@@ -1,0 +1,93 @@
+package dev.faultline.cli.watch;
+
+import dev.faultline.cli.record.JsonHelpers;
+import dev.faultline.reports.SweepCharts;
+import dev.faultline.reports.page.ReportPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * What the page of {@code --watch} shows. Its JSON is defined in {@code reports/page/src/watch}.
+ *
+ * @param result the latest result, which stays while a run is in progress or has an error
+ * @param running the change that started the run in progress
+ * @param error what the latest run printed, if it ended without a result
+ */
+record WatchPage(Optional<Result> result, Optional<String> running, Optional<String> error) {
+  static final WatchPage EMPTY =
+      new WatchPage(Optional.empty(), Optional.empty(), Optional.empty());
+
+  /**
+   * The result of a run.
+   *
+   * @param id differs from that of any other result, even of another process on the same port
+   * @param files the report or the charts by name; the next run replaces them on the disk
+   */
+  record Result(
+      String id, String output, Optional<FigureChanges> changes, Map<String, byte[]> files) {}
+
+  WatchPage running(String cause) {
+    return new WatchPage(result, Optional.of(cause), Optional.empty());
+  }
+
+  WatchPage withError(String output) {
+    return new WatchPage(result, Optional.empty(), Optional.of(output));
+  }
+
+  /**
+   * Returns the page of a new result, with the report or the charts of the first folder with any.
+   */
+  WatchPage withResult(String output, Optional<FigureChanges> changes, List<Path> folders) {
+    Map<String, byte[]> files =
+        folders.stream()
+            .map(WatchPage::read)
+            .filter(each -> !each.isEmpty())
+            .findFirst()
+            .orElse(Map.of());
+    Result next = new Result(UUID.randomUUID().toString(), output, changes, files);
+    return new WatchPage(Optional.of(next), Optional.empty(), Optional.empty());
+  }
+
+  private static Map<String, byte[]> read(Path folder) {
+    Stream<String> names =
+        Files.exists(folder.resolve(ReportPage.FILE))
+            ? Stream.of(ReportPage.FILE)
+            : SweepCharts.NAMES.stream().map(name -> name + ".png");
+    Map<String, byte[]> files = new LinkedHashMap<>();
+    for (String name : names.toList()) {
+      try {
+        files.put(name, Files.readAllBytes(folder.resolve(name)));
+      } catch (IOException e) {
+        // A sweep has only some of the charts.
+      }
+    }
+    return files;
+  }
+
+  Optional<byte[]> file(String name) {
+    return result.flatMap(each -> Optional.ofNullable(each.files().get(name)));
+  }
+
+  String json() {
+    return JsonHelpers.document(json -> {
+      running.ifPresent(cause -> json.writeStringProperty("running", cause));
+      error.ifPresent(text -> json.writeStringProperty("error", text));
+      result.ifPresent(each -> {
+        json.writeObjectPropertyStart("result");
+        json.writeStringProperty("id", each.id());
+        json.writeStringProperty("output", each.output());
+        JsonHelpers.strings(
+            json, "changes", each.changes().map(FigureChanges::lines).orElse(List.of()));
+        JsonHelpers.strings(json, "files", List.copyOf(each.files().keySet()));
+        json.writeEndObject();
+      });
+    });
+  }
+}

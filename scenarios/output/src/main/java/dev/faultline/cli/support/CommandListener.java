@@ -1,0 +1,42 @@
+package dev.faultline.cli.support;
+
+import dev.faultline.outside.InstrumentingClassLoader;
+import java.net.URL;
+import java.nio.file.Path;
+import java.util.SequencedMap;
+import java.util.function.Supplier;
+
+/** Is told what a command reads and what it produces, so that {@code --watch} can repeat it. */
+public interface CommandListener {
+  CommandListener NONE = new CommandListener() {};
+
+  /** Returns whether the command is one of many in this JVM. */
+  default boolean isWatching() {
+    return false;
+  }
+
+  /** Returns whether the command's results are no longer wanted, nor its errors. */
+  default boolean isCancelled() {
+    return false;
+  }
+
+  /** Is called before a scenario file is read. The file need not exist. */
+  default void onScenario(Path file) {}
+
+  /** Is called before another file, a folder or {@code DIR/*} is read. It need not exist. */
+  default void onInput(Path file) {}
+
+  /** Is called with the value of {@code --classpath} before its entries are read. */
+  default void onClassPath(String classPath) {}
+
+  /** Receives the main figures of a result as text, by name. */
+  default void onFigures(Supplier<SequencedMap<String, String>> figures) {}
+
+  /** Receives a folder of results once it is complete. */
+  default void onFolder(Path folder) {}
+
+  /** Returns a loader for the user's class path. By default it stays open until the JVM exits. */
+  default InstrumentingClassLoader newClassLoader(URL[] roots) {
+    return new InstrumentingClassLoader(roots, CommandListener.class.getClassLoader());
+  }
+}
