@@ -69,6 +69,16 @@ record HistoryBasedTrafficStats(
 
   @Override
   public Availability availability() {
+    // The summary, the charts and the page ask for it dozens of times.
+    List<Object> inputs =
+        List.of(history, readings.ledger(), readings.period(), until, planned, faults);
+    return readings
+        .figures()
+        .map(run -> run.analysis(Availability.class, inputs, this::computeAvailability))
+        .orElseGet(this::computeAvailability);
+  }
+
+  private Availability computeAvailability() {
     Tally.Breakdown totals = breakdown();
     return Availability.of(
         totals.measured().counts(),
