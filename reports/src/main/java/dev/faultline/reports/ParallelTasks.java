@@ -62,7 +62,7 @@ public final class ParallelTasks implements AutoCloseable {
   }
 
   /** Returns whether at least half of the heap, and no small amount, is free. */
-  public static boolean hasMemory() {
+  private static boolean hasMemory() {
     Runtime jvm = Runtime.getRuntime();
     long used = jvm.totalMemory() - jvm.freeMemory();
     return jvm.maxMemory() - used >= Math.max(MIN_FREE_BYTES, used);

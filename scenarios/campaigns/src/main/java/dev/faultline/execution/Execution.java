@@ -87,6 +87,11 @@ public final class Execution {
     return new Execution(scenario, protocols, keepGoing, listener, Mode.BUILT_IN);
   }
 
+  /** Returns a copy that also passes each run to {@code action}, once it has been set up. */
+  Execution afterSetUp(Consumer<Simulation> action) {
+    return withListener(listener.and((any, simulation) -> simulation.ifPresent(action)));
+  }
+
   boolean isBuiltIn() {
     return mode != Mode.ANY_CODE;
   }

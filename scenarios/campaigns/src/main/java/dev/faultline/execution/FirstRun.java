@@ -3,7 +3,6 @@ package dev.faultline.execution;
 import dev.faultline.recording.NodeLog;
 import dev.faultline.recording.Recording;
 import dev.faultline.recording.TailRecorder;
-import dev.faultline.reports.ParallelTasks;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Retention;
 import java.util.Optional;
@@ -23,6 +22,9 @@ public record FirstRun(CompletedRun run, Optional<RunRecording> recording) {
 
   /** The heap that a recorded event needs, with room for the run and for writing the page. */
   private static final long BYTES_PER_EVENT = 2_000;
+
+  /** A smaller heap is left to the run, so that collecting garbage does not delay the verdict. */
+  private static final long MIN_HEAP_BYTES = 200 << 20;
 
   /** A way to make the first run. */
   public interface Runner {
@@ -49,7 +51,7 @@ public record FirstRun(CompletedRun run, Optional<RunRecording> recording) {
 
   /** Runs a scenario, and records it if it is built in and small enough, or needs only its tail. */
   private static FirstRun recorded(Execution execution, int runs, Progress progress) {
-    if (!execution.isBuiltIn() || !ParallelTasks.hasMemory()) {
+    if (!execution.isBuiltIn() || Runtime.getRuntime().maxMemory() < MIN_HEAP_BYTES) {
       return unrecorded(execution, progress);
     }
     Execution first = execution.anticipatingBaseline();
@@ -59,7 +61,7 @@ public record FirstRun(CompletedRun run, Optional<RunRecording> recording) {
         () ->
             execution.scenario().retention() == Retention.FULL
                 ? recordAll(first, runs, progress)
-                : recordTail(first, progress));
+                : recordTail(first, runs, progress));
   }
 
   /** Runs and records programs; {@code logs} gets each line at once, without secrets. */
@@ -69,20 +71,33 @@ public record FirstRun(CompletedRun run, Optional<RunRecording> recording) {
 
   private static FirstRun recordAll(Execution execution, int runs, Progress progress) {
     Recording recording = new Recording();
-    recording.abandonAfter(
-        Math.min(MAX_EVENTS, Runtime.getRuntime().maxMemory() / BYTES_PER_EVENT / runs));
+    recording.abandonAfter(maxEvents(runs));
     RunRecording recorded = execution.record(recording, recording, false, progress);
     return of(recorded, !recording.isAbandoned());
   }
 
-  private static FirstRun recordTail(Execution execution, Progress progress) {
+  private static long maxEvents(int runs) {
+    return Math.min(MAX_EVENTS, Runtime.getRuntime().maxMemory() / BYTES_PER_EVENT / runs);
+  }
+
+  /** Records the tail, or all events if a check makes the run keep its history. */
+  private static FirstRun recordTail(Execution execution, int runs, Progress progress) {
     Scenario scenario = execution.scenario();
     Recording recording = new Recording();
     TailRecorder tail =
         new TailRecorder(
             recording, scenario.system().nodes().size(), scenario.duration().toNanos());
-    RunRecording recorded = execution.record(recording, tail, false, progress);
-    return of(recorded, tail.finish(Execution.lastEvent(recorded.run().result())));
+    RunRecording recorded =
+        execution
+            .afterSetUp(run -> {
+              if (run.keepsHistory()) {
+                recording.abandonAfter(maxEvents(runs));
+              }
+              tail.start(!run.keepsHistory());
+            })
+            .record(recording, tail, false, progress);
+    boolean hasTail = tail.finish(Execution.lastEvent(recorded.run().result()));
+    return of(recorded, hasTail && !recording.isAbandoned());
   }
 
   private static FirstRun recordPrograms(

@@ -99,6 +99,22 @@ class FirstRunTest {
   }
 
   @Test
+  void aRunWhoseCheckNeedsTheHistoryIsRecordedWhole() {
+    Scenario scenario =
+        scenario(
+            RAFT,
+            "history=summary",
+            "checks=[linearizable]",
+            "workload.rate=1500/s",
+            "workload.clients=50",
+            "duration=9s");
+
+    Recording recording = assertPageOfRerun(scenario);
+
+    assertThat(recording.steps().size()).isGreaterThan(50_000);
+  }
+
+  @Test
   void aRunThatIsTooLargeIsNotRecorded() {
     assertThat(first(scenario(RAFT), 1_000_000).recording()).isEmpty();
   }

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * events wait in a queue as long as the tail, from which the recording then gets them. A queued
  * event needs a snapshot of its node, so the queue is bypassed while the rate of events shows that
  * the planned end is far away.
+ *
+ * <p>Until {@link #start}, every call waits: only a run that is set up can say whether its tail
+ * suffices.
  */
 public final class TailRecorder implements NodeLogListener {
   /** The queue is used from this many tails before the end, since the rate is an estimate. */
@@ -32,6 +35,7 @@ public final class TailRecorder implements NodeLogListener {
   private final int estimateInterval;
   private final long durationNanos;
   private final Deque<Call> queue = new ArrayDeque<>();
+  private boolean keepsOnlyTail;
   private boolean isQueueing = true;
   private long latestEvent;
   private long latestSkippedEvent;
@@ -46,7 +50,17 @@ public final class TailRecorder implements NodeLogListener {
     this.tail = Recording.tailLength(servers);
     this.estimateInterval = tail / ESTIMATES_PER_TAIL;
     this.durationNanos = durationNanos;
-    recording.keepOnlyEndOf(Long.MAX_VALUE, servers);
+  }
+
+  /** Decides whether the recording gets only the tail, or all events after all. */
+  public void start(boolean onlyTail) {
+    keepsOnlyTail = onlyTail;
+    if (onlyTail) {
+      recording.keepOnlyEndOf(Long.MAX_VALUE, servers);
+    } else {
+      passOnUpTo(latestEvent);
+      isQueueing = false;
+    }
   }
 
   /**
@@ -56,6 +70,9 @@ public final class TailRecorder implements NodeLogListener {
    *     expected
    */
   public boolean finish(long lastEvent) {
+    if (!keepsOnlyTail) {
+      return true;
+    }
     if (latestSkippedEvent > Math.max(0, lastEvent - tail)) {
       return false;
     }
@@ -108,7 +125,7 @@ public final class TailRecorder implements NodeLogListener {
       long cause,
       long message) {
     latestEvent = event;
-    if (event % estimateInterval == 0) {
+    if (keepsOnlyTail && event % estimateInterval == 0) {
       estimate(time);
     }
     if (!isQueueing) {
@@ -116,7 +133,7 @@ public final class TailRecorder implements NodeLogListener {
       recording.handled(event, time, kind, node, peer, type, content, cause, message);
       return;
     }
-    if (event - tail > latestSkippedEvent) {
+    if (keepsOnlyTail && event - tail > latestSkippedEvent) {
       latestSkippedEvent = event - tail;
       passOnUpTo(latestSkippedEvent);
     }

@@ -115,6 +115,10 @@ final class RunMetrics {
     this.ledger = new Ledger(end, Optional.of(counter), keepsHistory, faults.times());
   }
 
+  boolean keepsHistory() {
+    return stats.isEmpty();
+  }
+
   /** A linearizable system has nothing to show in these, so they run only for a gate. */
   private static List<MetricCollector> serviceCollectors(
       Deployment<?> system, String service, Period period, List<Validation> gates) {

@@ -379,6 +379,12 @@ public final class Simulation {
     return wiring.workload != null && wiring.workload.ledger().anySucceeded();
   }
 
+  /** Returns whether the result will have a history, which a check may need in any case. */
+  @API(status = API.Status.INTERNAL)
+  public boolean keepsHistory() {
+    return wiring.metrics.keepsHistory();
+  }
+
   /** Ends a run whose result is not needed, and releases what its nodes hold. */
   @API(status = API.Status.INTERNAL)
   public void abandon() {

@@ -7,6 +7,7 @@ import dev.faultline.trace.Tape;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,11 @@ class TailRecorderTest {
   private int snapshots;
 
   private record CounterView(long handled) {}
+
+  @BeforeEach
+  void start() {
+    tail.start(true);
+  }
 
   /** Plays an event in each nanosecond. One node acts rarely, and two act often. */
   private void play(Tape tape, int events) {

@@ -67,7 +67,7 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
         request.out().map(out -> logWriter(out, scenario, environment));
     CompletedRun real =
         environment
-            .runPrograms(onRealKafka, request.hangTimeout(), logs, CliEnvironment::announce)
+            .runPrograms(onRealKafka, request.hangTimeout(), logs, environment::announce)
             .run();
 
     Rows rows = new Rows(environment.ink()).gap();

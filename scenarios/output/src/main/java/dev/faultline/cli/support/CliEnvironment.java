@@ -60,7 +60,7 @@ public record CliEnvironment(
     CommandListener listener)
     implements ProgressMonitor {
   /** The baseline of a run that took longer may keep the user waiting. */
-  private static final long LONG_RUN_NANOS = 10_000_000_000L;
+  private static final long LONG_RUN_NANOS = 2_000_000_000L;
 
   /** Returns this process's environment; {@code verbatim} leaves stdout unescaped, in UTF-8. */
   public static CliEnvironment ofProcess(
@@ -148,8 +148,8 @@ public record CliEnvironment(
   public FirstRun runWatched(
       String task, Execution execution, Duration hangTimeout, FirstRun.Runner runner) {
     return execution.scenario().system().hasExternalProcesses()
-        ? runPrograms(execution, hangTimeout, Optional.empty(), CliEnvironment::announce)
-        : runProtocol(task, execution, hangTimeout, runner, CliEnvironment::announce);
+        ? runPrograms(execution, hangTimeout, Optional.empty(), this::announce)
+        : runProtocol(task, execution, hangTimeout, runner, this::announce);
   }
 
   /**
@@ -230,8 +230,9 @@ public record CliEnvironment(
   }
 
   /** Prints the verdict as progress, if the summary has to wait for the run without faults. */
-  public static void announce(CompletedRun run) {
-    if (run.scenario().system().hasExternalProcesses() || run.wallNanos() > LONG_RUN_NANOS) {
+  public void announce(CompletedRun run) {
+    if (run.scenario().system().hasExternalProcesses()
+        || (interactive && run.wallNanos() > LONG_RUN_NANOS)) {
       RunProgressReporter.earlyVerdict(run.result()).ifPresent(CliEnvironment::printProgress);
     }
   }

@@ -238,7 +238,7 @@ public final class RunCommand implements Callable<Integer> {
     if (printsVerdictEarly(run)) {
       environment.print(RunSummaryFormatter.verdict(run, environment.ink()));
     } else {
-      CliEnvironment.announce(run);
+      environment.announce(run);
     }
   }
 
