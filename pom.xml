@@ -84,6 +84,7 @@
     <assertj.version>3.27.7</assertj.version>
     <jackson2.version>2.22.3</jackson2.version>
     <jmh.version>1.37</jmh.version>
+    <microraft.version>0.9</microraft.version>
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.4</junit.version>
     <kafka.version>4.4.0</kafka.version>
@@ -380,6 +381,11 @@
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-core</artifactId>
         <version>${jmh.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.microraft</groupId>
+        <artifactId>microraft</artifactId>
+        <version>${microraft.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -61,6 +61,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.microraft</groupId>
+      <artifactId>microraft</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.faultline</groupId>
       <artifactId>scenarios-testkit</artifactId>
       <scope>test</scope>
