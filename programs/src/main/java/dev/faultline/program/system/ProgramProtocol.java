@@ -10,6 +10,7 @@ import dev.faultline.program.config.UnusedStartupSettings;
 import dev.faultline.program.launcher.ProcessHost;
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.ClassPathAwareProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
@@ -26,6 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The protocol {@code program}. */
+@BuiltInProtocol("program")
 public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPathAwareProtocol {
 
   private final ClassLoader loader;

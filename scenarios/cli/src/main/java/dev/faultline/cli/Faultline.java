@@ -43,17 +43,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /** The command-line application: it turns arguments into an exit code, and never exits the JVM. */
 public final class Faultline {
+  private static final List<String> VERSION_OPTIONS = List.of("--version", "-V");
+
   private final CliEnvironment environment;
   private final Optional<RemoteExecutionCluster> cluster;
 
@@ -96,15 +99,8 @@ public final class Faultline {
 
   /** Returns the parser for these arguments. */
   CommandLine command(String... arguments) {
-    List<Object> commands = commands();
-    // Reading the options of all commands takes longer than many of them run.
-    List<Object> named =
-        commands.stream()
-            .filter(each -> !(each instanceof CompletionCommand)) // it lists the others
-            .filter(each -> arguments.length > 0 && name(each).equals(arguments[0]))
-            .toList();
     CommandLine root = new CommandLine(new RootCommand());
-    (named.isEmpty() ? commands : named).forEach(root::addSubcommand);
+    commandsFor(arguments).forEach(root::addSubcommand);
     root.setCaseInsensitiveEnumValuesAllowed(true);
     HelpLayout.apply(root, environment.version());
     root.setColorScheme(
@@ -116,45 +112,52 @@ public final class Faultline {
     return root;
   }
 
-  private static String name(Object command) {
-    return command instanceof CommandLine parser
-        ? parser.getCommandName()
-        : command.getClass().getAnnotation(Command.class).name();
+  /** Reading the options of all commands takes longer than many of them run. */
+  private List<Object> commandsFor(String... arguments) {
+    String first = arguments.length == 0 ? "" : arguments[0];
+    if (arguments.length == 1 && VERSION_OPTIONS.contains(first)) {
+      return List.of();
+    }
+    Map<String, Supplier<Object>> builtIn = builtInCommands();
+    Supplier<Object> named = builtIn.get(first);
+    if (named != null) {
+      return List.of(named.get());
+    }
+    List<Object> all = new ArrayList<>();
+    builtIn.values().forEach(command -> all.add(command.get()));
+    for (CommandPlugin plugin : PluginLoader.providers(CommandPlugin.class)) {
+      all.add(plugin.create(environment));
+    }
+    all.add(new CompletionCommand(environment));
+    return all;
   }
 
-  private List<Object> commands() {
-    List<Object> commands = new ArrayList<>();
-    Collections.addAll(
-        commands,
-        new RunCommand(environment),
-        new FuzzCommand(environment, cluster),
-        new MergeCommand(environment),
-        new ReplayCommand(environment),
-        new CompareCommand(environment),
-        new SweepCommand(environment, cluster),
-        new ShrinkCommand(environment),
-        new BisectCommand(environment),
-        new ToleratesCommand(environment),
-        new ScoreCommand(environment),
-        new CheckCommand(environment),
-        new ListCommand(environment),
-        new ValidateCommand(environment),
-        new ShowCommand(environment),
-        new ExplainCommand(environment),
-        new LikelihoodCommand(environment),
-        new TraceCommand(environment),
-        new DebugCommand(environment),
-        new NewCommand(environment));
-    for (CommandPlugin plugin : PluginLoader.providers(CommandPlugin.class)) {
-      commands.add(plugin.create(environment));
-    }
-    Collections.addAll(
-        commands,
-        new SchemaCommand(environment),
-        new CompletionCommand(environment),
-        new VerificationRerunCommand(environment),
-        new CampaignRerunCommand(environment),
-        new BisectStepCommand(environment));
+  /** Returns the commands that need no other, by their names. */
+  Map<String, Supplier<Object>> builtInCommands() {
+    Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
+    commands.put("run", () -> new RunCommand(environment));
+    commands.put("fuzz", () -> new FuzzCommand(environment, cluster));
+    commands.put("merge", () -> new MergeCommand(environment));
+    commands.put("replay", () -> new ReplayCommand(environment));
+    commands.put("compare", () -> new CompareCommand(environment));
+    commands.put("sweep", () -> new SweepCommand(environment, cluster));
+    commands.put("shrink", () -> new ShrinkCommand(environment));
+    commands.put("bisect", () -> new BisectCommand(environment));
+    commands.put("tolerates", () -> new ToleratesCommand(environment));
+    commands.put("score", () -> new ScoreCommand(environment));
+    commands.put("check", () -> new CheckCommand(environment));
+    commands.put("list", () -> new ListCommand(environment));
+    commands.put("validate", () -> new ValidateCommand(environment));
+    commands.put("show", () -> new ShowCommand(environment));
+    commands.put("explain", () -> new ExplainCommand(environment));
+    commands.put("likelihood", () -> new LikelihoodCommand(environment));
+    commands.put("trace", () -> new TraceCommand(environment));
+    commands.put("debug", () -> new DebugCommand(environment));
+    commands.put("new", () -> new NewCommand(environment));
+    commands.put("schema", () -> new SchemaCommand(environment));
+    commands.put(VerificationRerunCommand.NAME, () -> new VerificationRerunCommand(environment));
+    commands.put(CampaignRerunCommand.NAME, () -> new CampaignRerunCommand(environment));
+    commands.put(BisectStepCommand.NAME, () -> new BisectStepCommand(environment));
     return commands;
   }
 

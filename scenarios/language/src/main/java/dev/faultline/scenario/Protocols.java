@@ -7,31 +7,27 @@ import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.ClassPathAwareProtocol;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.GuardedProtocol;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.ServiceConfigurationError;
-import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
 
 /** The registry of the protocols and services that scenarios can name. */
 @API(status = API.Status.STABLE)
 public final class Protocols {
-  private final SortedMap<String, Protocol<?>> byName;
+  private final SortedMap<String, ProtocolProvider> byName;
   private final SequencedMap<String, Service> services;
 
   /** The error for a scenario whose protocol has no use for the class path. */
@@ -42,7 +38,7 @@ public final class Protocols {
   private final Consumer<Path> fileListener;
 
   private Protocols(
-      SortedMap<String, Protocol<?>> byName,
+      SortedMap<String, ProtocolProvider> byName,
       Optional<String> classPathError,
       LanguageExtensions language,
       SecretVariables secrets,
@@ -56,10 +52,10 @@ public final class Protocols {
   }
 
   /** Returns the built-in services and those that the protocols' class loaders provide. */
-  private static SequencedMap<String, Service> services(Collection<Protocol<?>> protocols) {
+  private static SequencedMap<String, Service> services(Collection<ProtocolProvider> protocols) {
     Stream<Service> provided =
         protocols.stream()
-            .map(ClassPathAwareProtocol::loaderOf)
+            .map(ProtocolProvider::serviceLoader)
             .filter(loader -> loader != ServiceRegistry.class.getClassLoader())
             .distinct()
             .flatMap(loader -> ServiceRegistry.visibleTo(loader).stream());
@@ -72,7 +68,7 @@ public final class Protocols {
     for (Service service : services) {
       Service other = byName.putIfAbsent(service.name(), service);
       if (other != null && other.getClass() != service.getClass()) {
-        throw duplicateName("services", service.name(), other, service);
+        throw duplicateName("services", service.name(), other.getClass(), service.getClass());
       }
     }
     return Collections.unmodifiableSequencedMap(byName);
@@ -84,12 +80,15 @@ public final class Protocols {
    * @throws ScenarioException when two have the same name
    */
   public static Protocols of(Collection<? extends Protocol<?>> protocols) {
-    SortedMap<String, Protocol<?>> byName = new TreeMap<>();
-    for (Protocol<?> protocol : protocols) {
-      String name = name(protocol);
-      Protocol<?> other = byName.put(name, protocol);
+    return providedBy(protocols.stream().map(ProtocolProvider::of).toList());
+  }
+
+  private static Protocols providedBy(List<ProtocolProvider> providers) {
+    SortedMap<String, ProtocolProvider> byName = new TreeMap<>();
+    for (ProtocolProvider provider : providers) {
+      ProtocolProvider other = byName.put(provider.name(), provider);
       if (other != null) {
-        throw duplicateName("protocols", name, other, protocol);
+        throw duplicateName("protocols", provider.name(), other.type(), provider.type());
       }
     }
     return new Protocols(
@@ -101,28 +100,10 @@ public final class Protocols {
   }
 
   private static ScenarioException duplicateName(
-      String kind, String name, Object one, Object other) {
-    String classes = one.getClass().getName() + " and " + other.getClass().getName();
+      String kind, String name, Class<?> one, Class<?> other) {
+    String classes = one.getName() + " and " + other.getName();
     return new ScenarioException(
         "two " + kind + " of the class path have the name '" + name + "': " + classes);
-  }
-
-  /** Returns a protocol's name, or throws if {@code name()} fails or returns null. */
-  private static String name(Protocol<?> protocol) {
-    String problem = "returned null";
-    try {
-      @Nullable String name = protocol.name();
-      if (name != null) {
-        return name;
-      }
-    } catch (RuntimeException | LinkageError thrown) {
-      problem = "threw " + thrown;
-    }
-    throw new ScenarioException(
-        "a protocol of the class path cannot be used: "
-            + protocol.getClass().getName()
-            + ".name() "
-            + problem);
   }
 
   /** Returns the built-in protocols. */
@@ -137,53 +118,15 @@ public final class Protocols {
    */
   public static Protocols visibleTo(ClassLoader loader) {
     try {
-      return of(load(loader));
+      return providedBy(ProtocolProvider.visibleTo(loader));
     } catch (ServiceConfigurationError error) {
-      throw new ScenarioException(
-          "a protocol of the class path cannot be used: " + error.getMessage());
+      throw ProtocolProvider.unusable(error.getMessage());
     }
-  }
-
-  // The raw type is unavoidable, because a class literal has no type arguments.
-  @SuppressWarnings("rawtypes")
-  private static List<Protocol<?>> load(ClassLoader loader) {
-    return ServiceLoader.load(Protocol.class, loader).stream()
-        .map(ServiceLoader.Provider<Protocol>::get)
-        .<Protocol<?>>map(protocol -> extended(protocol, loader))
-        .sorted(Comparator.comparing(Protocols::name))
-        .toList();
-  }
-
-  /** Loads a protocol's plug-ins, which a built-in protocol's own class loader cannot see. */
-  private static Protocol<?> extended(Protocol<?> protocol, ClassLoader loader) {
-    if (protocol instanceof ClassPathAwareProtocol aware) {
-      return aware.withClassPathOf(loader);
-    }
-    try {
-      return protocol instanceof Extensible<?> extensible
-          ? withPlugIns(extensible, loader)
-          : protocol;
-    } catch (RuntimeException | ServiceConfigurationError thrown) {
-      boolean explains =
-          thrown instanceof IllegalArgumentException || thrown instanceof ServiceConfigurationError;
-      throw new ScenarioException(
-          "what the class path adds to "
-              + name(protocol)
-              + " cannot be used: "
-              + (explains ? thrown.getMessage() : thrown));
-    }
-  }
-
-  private static <E> Protocol<?> withPlugIns(Extensible<E> protocol, ClassLoader loader) {
-    return protocol.extendedBy(
-        ServiceLoader.load(protocol.extensionPoint(), loader).stream()
-            .map(ServiceLoader.Provider::get)
-            .toList());
   }
 
   /** Returns the protocol with this name, if there is one. */
   public Optional<Protocol<?>> find(String name) {
-    return Optional.ofNullable(byName.get(name));
+    return Optional.ofNullable(byName.get(name)).map(ProtocolProvider::get);
   }
 
   /**
@@ -274,7 +217,7 @@ public final class Protocols {
 
   /** Returns all protocols, sorted by name. */
   public Collection<Protocol<?>> all() {
-    return Collections.unmodifiableCollection(byName.values());
+    return byName.values().stream().<Protocol<?>>map(ProtocolProvider::get).toList();
   }
 
   /** Returns the names of all protocols, sorted. */

@@ -3,8 +3,11 @@ package dev.faultline.values;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.lang.invoke.VarHandle;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -15,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecordShape {
   private static final ClassValue<RecordShape> SHAPES = ClassValues.of(RecordShape::new);
 
-  private static final ClassValue<Optional<VarHandle>> DEFAULTS =
+  private static final ClassValue<Optional<Field>> DEFAULTS =
       ClassValues.of(RecordShape::defaultsField);
 
   private static final List<Class<?>> INTEGRAL =
@@ -38,10 +42,17 @@ public final class RecordShape {
   private final RecordComponent[] components;
   private final String[] keys;
   private final boolean[] integral;
-  private final MethodHandle[] readers;
   private final Class<?>[] types;
+  private final Constructor<?> constructor;
 
-  private final MethodHandle constructor;
+  /** For each component, the accessors of the inlined records that hold it, and then its own. */
+  private final Method[][] accessors;
+
+  /** For each parameter of the constructor, the shape of its record if that is inlined. */
+  private final @Nullable RecordShape[] inlined;
+
+  /** Created on demand: method handles generate classes, which takes long in a new JVM. */
+  private final @Nullable MethodHandle[] readers;
 
   private RecordShape(Class<?> type) {
     if (!type.isRecord()) {
@@ -49,17 +60,30 @@ public final class RecordShape {
     }
     this.type = type;
     typeKey = Hash.of(type.getSimpleName());
+    RecordComponent[] declared = type.getRecordComponents();
+    constructor = canonicalConstructor(type, declared);
+    inlined = new RecordShape[declared.length];
     List<RecordComponent> flattened = new ArrayList<>();
-    List<MethodHandle> getters = new ArrayList<>();
-    try {
-      constructor = flatten(flattened, getters);
-    } catch (ReflectiveOperationException e) {
-      throw failed(e);
+    List<Method[]> paths = new ArrayList<>();
+    for (int i = 0; i < declared.length; i++) {
+      Method accessor = accessible(declared[i].getAccessor());
+      if (declared[i].isAnnotationPresent(Inline.class)) {
+        RecordShape inner = inlinedShape(type, declared[i]);
+        inlined[i] = inner;
+        flattened.addAll(inner.components());
+        for (Method[] path : inner.accessors) {
+          paths.add(Stream.concat(Stream.of(accessor), Stream.of(path)).toArray(Method[]::new));
+        }
+      } else {
+        flattened.add(declared[i]);
+        paths.add(new Method[] {accessor});
+      }
     }
     components = flattened.toArray(RecordComponent[]::new);
-    readers = getters.toArray(MethodHandle[]::new);
+    accessors = paths.toArray(Method[][]::new);
+    readers = new MethodHandle[components.length];
     keys = flattened.stream().map(RecordShape::key).toArray(String[]::new);
-    types = constructor.type().parameterArray();
+    types = flattened.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
     integral = new boolean[keys.length];
     for (int i = 0; i < keys.length; i++) {
       integral[i] = INTEGRAL.contains(types[i]);
@@ -70,40 +94,27 @@ public final class RecordShape {
     }
   }
 
-  /** Collects the components and their getters, and returns a constructor that takes them all. */
-  private MethodHandle flatten(List<RecordComponent> flattened, List<MethodHandle> getters)
-      throws ReflectiveOperationException {
-    MethodHandles.Lookup lookup = privateLookup(type);
-    RecordComponent[] declared = type.getRecordComponents();
-    Class<?>[] parameters =
-        Arrays.stream(declared).map(RecordComponent::getType).toArray(Class<?>[]::new);
-    MethodHandle make = lookup.findConstructor(type, MethodType.methodType(void.class, parameters));
-    for (RecordComponent component : declared) {
-      Class<?> result = INTEGRAL.contains(component.getType()) ? long.class : Object.class;
-      MethodHandle getter =
-          lookup
-              .unreflect(component.getAccessor())
-              .asType(MethodType.methodType(result, Object.class));
-      if (component.isAnnotationPresent(Inline.class)) {
-        if (!component.getType().isRecord() || component.getType() == type) {
-          throw new IllegalArgumentException(
-              type.getName()
-                  + "."
-                  + component.getName()
-                  + ": an @Inline component must be a record of another type");
-        }
-        RecordShape inner = of(component.getType());
-        make = MethodHandles.collectArguments(make, flattened.size(), inner.constructor);
-        flattened.addAll(inner.components());
-        for (MethodHandle reader : inner.readers) {
-          getters.add(MethodHandles.filterReturnValue(getter, reader));
-        }
-      } else {
-        flattened.add(component);
-        getters.add(getter);
-      }
+  private static Constructor<?> canonicalConstructor(Class<?> type, RecordComponent[] declared) {
+    try {
+      // Refuses a record that is not open, such as one of the JDK, even if its members are public.
+      MethodHandles.privateLookupIn(type, MethodHandles.lookup());
+      return accessible(
+          type.getDeclaredConstructor(
+              Arrays.stream(declared).map(RecordComponent::getType).toArray(Class<?>[]::new)));
+    } catch (ReflectiveOperationException e) {
+      throw failed(e);
     }
-    return make;
+  }
+
+  private static RecordShape inlinedShape(Class<?> type, RecordComponent component) {
+    if (!component.getType().isRecord() || component.getType() == type) {
+      throw new IllegalArgumentException(
+          type.getName()
+              + "."
+              + component.getName()
+              + ": an @Inline component must be a record of another type");
+    }
+    return of(component.getType());
   }
 
   /**
@@ -117,17 +128,20 @@ public final class RecordShape {
 
   /** Returns the record's constant that is annotated with {@link Defaults}, if any. */
   public static <R> Optional<R> defaults(Class<R> type) {
-    return DEFAULTS.get(type).map(field -> type.cast(field.get()));
+    Optional<Field> field = DEFAULTS.get(type);
+    try {
+      return field.isEmpty()
+          ? Optional.empty()
+          : Optional.ofNullable(type.cast(field.get().get(null)));
+    } catch (IllegalAccessException e) {
+      throw failed(e);
+    }
   }
 
-  private static Optional<VarHandle> defaultsField(Class<?> type) {
+  private static Optional<Field> defaultsField(Class<?> type) {
     for (Field field : type.getDeclaredFields()) {
       if (field.isAnnotationPresent(Defaults.class)) {
-        try {
-          return Optional.of(privateLookup(type).unreflectVarHandle(field));
-        } catch (IllegalAccessException e) {
-          throw failed(e);
-        }
+        return Optional.of(accessible(field));
       }
     }
     return Optional.empty();
@@ -228,13 +242,39 @@ public final class RecordShape {
    * integral component, or {@code Object} for any other.
    */
   public MethodHandle reader(int component) {
-    return readers[component];
+    // Threads may race here, and create equivalent handles.
+    MethodHandle reader = readers[component];
+    if (reader == null) {
+      reader = newReader(component);
+      readers[component] = reader;
+    }
+    return reader;
+  }
+
+  private MethodHandle newReader(int component) {
+    Method[] path = accessors[component];
+    MethodHandle reader =
+        getter(path[path.length - 1], integral[component] ? long.class : Object.class);
+    for (int i = path.length - 2; i >= 0; i--) {
+      reader = MethodHandles.filterReturnValue(getter(path[i], Object.class), reader);
+    }
+    return reader;
+  }
+
+  private static MethodHandle getter(Method accessor, Class<?> result) {
+    try {
+      return MethodHandles.lookup()
+          .unreflect(accessor)
+          .asType(MethodType.methodType(result, Object.class));
+    } catch (IllegalAccessException e) {
+      throw failed(e);
+    }
   }
 
   /** Reads an {@linkplain #isIntegral integral} component without boxing it. */
   public long readLong(Object record, int component) {
     try {
-      return (long) readers[component].invokeExact(record);
+      return (long) reader(component).invokeExact(record);
     } catch (Throwable e) {
       throw failed(e);
     }
@@ -246,7 +286,7 @@ public final class RecordShape {
       return readLong(record, component);
     }
     try {
-      return (Object) readers[component].invokeExact(record);
+      return (Object) reader(component).invokeExact(record);
     } catch (Throwable e) {
       throw failed(e);
     }
@@ -254,7 +294,17 @@ public final class RecordShape {
 
   /** Reads a component as the wrapper of its declared type: an {@code int} as {@code Integer}. */
   public @Nullable Object readAsDeclared(Object record, int component) {
-    return narrowed(read(record, component), types[component]);
+    try {
+      Object value = record;
+      for (Method accessor : accessors[component]) {
+        value = accessor.invoke(value);
+      }
+      return value;
+    } catch (InvocationTargetException e) {
+      throw failed(e.getTargetException());
+    } catch (IllegalAccessException | RuntimeException e) {
+      throw failed(e);
+    }
   }
 
   /**
@@ -281,17 +331,40 @@ public final class RecordShape {
    * @throws RuntimeException if the constructor rejects the values
    */
   public Object make(@Nullable Object... values) {
-    @Nullable Object[] narrow = new Object[values.length];
-    for (int i = 0; i < narrow.length; i++) {
-      narrow[i] = narrowed(values[i], types[i]);
+    if (values.length != size()) {
+      throw new IllegalStateException(
+          type.getName() + " has " + size() + " components, got " + values.length);
+    }
+    return make(values, 0);
+  }
+
+  private Object make(@Nullable Object[] values, int first) {
+    @Nullable Object[] arguments = new Object[inlined.length];
+    int next = first;
+    for (int i = 0; i < arguments.length; i++) {
+      RecordShape inner = inlined[i];
+      arguments[i] =
+          inner == null ? narrowed(values[next], types[next - first]) : inner.make(values, next);
+      next += inner == null ? 1 : inner.size();
     }
     try {
-      return constructor.invokeWithArguments(narrow);
-    } catch (RuntimeException | Error e) {
-      throw e;
-    } catch (Throwable e) {
-      throw new IllegalStateException("cannot construct an instance of " + type, e);
+      return constructor.newInstance(arguments);
+    } catch (InvocationTargetException e) {
+      if (e.getTargetException() instanceof RuntimeException refused) {
+        throw refused;
+      }
+      if (e.getTargetException() instanceof Error error) {
+        throw error;
+      }
+      throw cannotConstruct(e.getTargetException());
+    } catch (ReflectiveOperationException | IllegalArgumentException e) {
+      // Callers take an IllegalArgumentException for the record's own refusal.
+      throw cannotConstruct(e);
     }
+  }
+
+  private IllegalStateException cannotConstruct(Throwable cause) {
+    return new IllegalStateException("cannot construct an instance of " + type, cause);
   }
 
   private static @Nullable Object narrowed(@Nullable Object value, Class<?> type) {
@@ -310,9 +383,10 @@ public final class RecordShape {
     return value;
   }
 
-  /** Returns a lookup with private access, because records need not be public. */
-  private static MethodHandles.Lookup privateLookup(Class<?> type) throws IllegalAccessException {
-    return MethodHandles.privateLookupIn(type, MethodHandles.lookup());
+  /** Records need not be public. */
+  private static <T extends AccessibleObject> T accessible(T member) {
+    member.setAccessible(true);
+    return member;
   }
 
   private static IllegalStateException failed(Throwable cause) {

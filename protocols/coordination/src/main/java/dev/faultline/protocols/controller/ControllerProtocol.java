@@ -13,6 +13,7 @@ import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.logs.InnerLog;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The protocol {@code controller}: an elected controller manages a fleet of workers. */
+@BuiltInProtocol(ControllerProtocol.NAME)
 public final class ControllerProtocol extends EnsembleProtocol {
   static final String NAME = "controller";
   static final Tier CONTROLLERS = new Tier("controllers", 'm', 2, 1);

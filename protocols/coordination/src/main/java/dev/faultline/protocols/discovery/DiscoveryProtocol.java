@@ -9,6 +9,7 @@ import dev.faultline.protocols.discovery.DiscoveryMessage.OfService;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** The protocol {@code discovery}: a service registry with health checks and client caches. */
+@BuiltInProtocol(DiscoveryProtocol.NAME)
 public final class DiscoveryProtocol extends DeclaredProtocol<DiscoveryConfig>
     implements Protocol<DiscoveryConfig> {
   static final String NAME = "discovery";

@@ -26,6 +26,7 @@ import dev.faultline.protocols.lock.LockMessage.OfResource;
 import dev.faultline.protocols.lock.LockMessage.OfService;
 import dev.faultline.protocols.logs.InnerLog;
 import dev.faultline.protocols.logs.InnerNode;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The protocol {@code lock}: locks with fencing tokens, whose safety does not depend on timing. */
+@BuiltInProtocol(LockProtocol.NAME)
 public final class LockProtocol extends EnsembleProtocol {
   static final String NAME = "lock";
 

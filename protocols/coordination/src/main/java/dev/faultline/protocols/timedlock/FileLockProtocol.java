@@ -2,8 +2,10 @@ package dev.faultline.protocols.timedlock;
 
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.timedlock.TimedLockDeployment.LockStorage;
+import dev.faultline.simulation.BuiltInProtocol;
 
 /** The protocol {@code file-lock}: a lock file on a shared server. */
+@BuiltInProtocol("file-lock")
 public final class FileLockProtocol extends TimedLockProtocol {
   public FileLockProtocol() {
     super(

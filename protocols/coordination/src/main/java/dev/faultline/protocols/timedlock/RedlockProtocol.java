@@ -2,8 +2,10 @@ package dev.faultline.protocols.timedlock;
 
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.timedlock.TimedLockDeployment.LockStorage;
+import dev.faultline.simulation.BuiltInProtocol;
 
 /** The protocol {@code redlock}: expiring keys on a majority of independent servers. */
+@BuiltInProtocol("redlock")
 public final class RedlockProtocol extends TimedLockProtocol {
   public RedlockProtocol() {
     super(

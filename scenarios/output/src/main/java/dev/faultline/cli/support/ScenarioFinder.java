@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Resolves a scenario argument to a file. */
@@ -25,6 +26,9 @@ public final class ScenarioFinder {
 
   /** The library's path in a checkout, which the examples in the documentation use. */
   private static final String IN_CHECKOUT = "scenarios/library/";
+
+  /** A name that stays inside the library, and that no file system treats as another name. */
+  private static final Pattern USUAL_NAME = Pattern.compile("[a-z0-9-]+/[a-z0-9-]+");
 
   private static final Set<String> FILES_OF_A_RUN =
       Set.of(RunFolder.RESULT, RunFolder.CHECKPOINTS, RunFolder.TRACE);
@@ -115,11 +119,18 @@ public final class ScenarioFinder {
   }
 
   private Path inLibrary(String argument) {
-    SortedMap<String, Path> files = files();
     String name = argument;
     if (name.startsWith(IN_CHECKOUT) && name.endsWith(EXTENSION)) {
       name = name.substring(IN_CHECKOUT.length(), name.length() - EXTENSION.length());
     }
+    // Listing the whole library takes longer than reading a scenario.
+    if (library.isPresent() && USUAL_NAME.matcher(name).matches()) {
+      Path file = library.get().resolve(name + EXTENSION);
+      if (Files.isRegularFile(file)) {
+        return file;
+      }
+    }
+    SortedMap<String, Path> files = files();
     Path file = files.get(name);
     if (file != null) {
       return file;

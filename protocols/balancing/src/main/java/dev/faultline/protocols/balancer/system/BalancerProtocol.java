@@ -9,6 +9,7 @@ import dev.faultline.protocols.balancer.policy.Feedback;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.InactiveSetting;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The protocol {@code balancer}: load balancing with built-in and custom policies. */
+@BuiltInProtocol("balancer")
 public final class BalancerProtocol extends DeclaredProtocol<BalancerConfig>
     implements Protocol<BalancerConfig>, Extensible<PolicyProvider> {
   static final Tier SERVERS = new Tier("servers", 's', 3, 1);

@@ -6,6 +6,7 @@ import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.paxos.PaxosRules;
 import dev.faultline.protocols.paxos.flawed.PaxosFlaw;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.NodeId;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The entry point of the protocol {@code consensus}: Paxos with hierarchical group quorums. */
+@BuiltInProtocol(ConsensusProtocol.NAME)
 public final class ConsensusProtocol extends DeclaredProtocol<ConsensusConfig>
     implements Protocol<ConsensusConfig> {
   static final String NAME = "consensus";

@@ -10,6 +10,7 @@ import dev.faultline.protocols.multipaxos.flawed.MultiPaxosFlaw;
 import dev.faultline.protocols.replicated.ElectionUpgradeValidator;
 import dev.faultline.protocols.replicated.ReadMode;
 import dev.faultline.protocols.replicated.ReplicatedLog;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FlawedVariants;
 import dev.faultline.simulation.InactiveSetting;
@@ -25,6 +26,7 @@ import org.apiguardian.api.API;
 
 /** The entry point of the protocol {@code multi-paxos}. */
 @API(status = API.Status.STABLE)
+@BuiltInProtocol("multi-paxos")
 public final class MultiPaxosProtocol extends DeclaredProtocol<MultiPaxosConfig>
     implements Protocol<MultiPaxosConfig> {
   /** Creates the protocol; it has no state. */

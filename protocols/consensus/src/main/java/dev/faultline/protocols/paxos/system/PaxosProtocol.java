@@ -6,6 +6,7 @@ import dev.faultline.protocols.paxos.PaxosConfig;
 import dev.faultline.protocols.paxos.PaxosRules;
 import dev.faultline.protocols.paxos.Roles;
 import dev.faultline.protocols.paxos.flawed.PaxosFlaw;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.NodeId;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The entry point of the protocol {@code paxos}. */
+@BuiltInProtocol(PaxosProtocol.NAME)
 public final class PaxosProtocol extends DeclaredProtocol<PaxosConfig>
     implements Protocol<PaxosConfig> {
   static final String NAME = "paxos";

@@ -10,6 +10,7 @@ import dev.faultline.protocols.raft.flawed.RaftFlaw;
 import dev.faultline.protocols.replicated.ElectionUpgradeValidator;
 import dev.faultline.protocols.replicated.ReadMode;
 import dev.faultline.protocols.replicated.ReplicatedLog;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FlawedVariants;
 import dev.faultline.simulation.InactiveSetting;
@@ -25,6 +26,7 @@ import org.apiguardian.api.API;
 
 /** The entry point of the protocol {@code raft}. */
 @API(status = API.Status.STABLE)
+@BuiltInProtocol("raft")
 public final class RaftProtocol extends DeclaredProtocol<RaftConfig>
     implements Protocol<RaftConfig> {
   /** Creates the protocol; it has no state. */

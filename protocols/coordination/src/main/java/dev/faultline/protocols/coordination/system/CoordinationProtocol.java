@@ -18,6 +18,7 @@ import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.logs.InnerLog;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** The protocol {@code coordination}: a ZooKeeper-like service, and clients that use it. */
+@BuiltInProtocol(CoordinationProtocol.NAME)
 public final class CoordinationProtocol extends DeclaredProtocol<CoordinationConfig>
     implements Protocol<CoordinationConfig> {
   static final String NAME = "coordination";

@@ -27,6 +27,7 @@ import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.kit.RpcClient;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Recovery;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The protocol {@code logical-clocks}. It assumes nothing about timing or wall clocks. */
+@BuiltInProtocol("logical-clocks")
 public final class LogicalClocksProtocol extends DeclaredProtocol<ClocksConfig> {
   private static final String NAME = "logical-clocks";
   private static final int MIN_SERVERS = 2;

@@ -17,6 +17,7 @@ import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The protocol {@code coap}: devices post readings to independent servers. */
+@BuiltInProtocol("coap")
 public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
   private static final String NAME = "coap";
   private static final Duration LONGEST_TRANSMIT_WAIT = Duration.ofDays(100);

@@ -6,6 +6,7 @@ import dev.faultline.protocols.generals.ByzantineAgreementRules;
 import dev.faultline.protocols.generals.GeneralsConfig;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RunSettings;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The protocol {@code generals}: Byzantine agreement with oral or signed messages. */
+@BuiltInProtocol(GeneralsProtocol.NAME)
 public final class GeneralsProtocol extends DeclaredProtocol<GeneralsConfig> {
   static final String NAME = "generals";
 

@@ -28,6 +28,7 @@ import dev.faultline.protocols.link.invariants.ExactlyOnceInOrderInvariant;
 import dev.faultline.protocols.link.invariants.TransmissionTimingInvariant;
 import dev.faultline.protocols.link.invariants.UnambiguousSequenceNumberInvariant;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
@@ -47,6 +48,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The protocol {@code link}: clients are senders, and servers are receivers. */
+@BuiltInProtocol("link")
 public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
   private static final String NAME = "link";
 

@@ -6,6 +6,7 @@ import dev.faultline.protocols.mqtt.MqttConfig;
 import dev.faultline.protocols.mqtt.MqttRules;
 import dev.faultline.protocols.mqtt.MqttSetup;
 import dev.faultline.protocols.mqtt.TelemetryWorkloadService;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The protocol {@code mqtt}. */
+@BuiltInProtocol(MqttProtocol.NAME)
 public final class MqttProtocol extends DeclaredProtocol<MqttConfig> {
   static final String NAME = "mqtt";
   static final Tier SUBSCRIBERS = new Tier("subscribers", 's', 1, 1);

@@ -10,6 +10,7 @@ import dev.faultline.protocols.blocks.flawed.BlockFlaws;
 import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The protocol {@code block-store}. */
+@BuiltInProtocol(BlockStoreProtocol.NAME)
 public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
     implements Protocol<BlockStoreConfig> {
   static final String NAME = "block-store";

@@ -14,6 +14,7 @@ import dev.faultline.protocols.mapreduce.job.JobPlan;
 import dev.faultline.protocols.mapreduce.job.JobRegistry;
 import dev.faultline.protocols.mapreduce.job.MapReduceJob;
 import dev.faultline.protocols.mapreduce.job.StageDependency;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.InactiveSetting;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The protocol {@code mapreduce}. */
+@BuiltInProtocol(MapReduceProtocol.NAME)
 public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
     implements Protocol<MapReduceConfig>, Extensible<MapReduceJob> {
   static final String NAME = "mapreduce";

@@ -11,6 +11,7 @@ import dev.faultline.protocols.stream.config.FlinkConfig;
 import dev.faultline.protocols.stream.config.RestartStrategy;
 import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.flawed.StreamFlaws;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
@@ -23,6 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The protocol {@code stream}. */
+@BuiltInProtocol(StreamProtocol.NAME)
 public final class StreamProtocol extends DeclaredProtocol<StreamConfig> {
   static final String NAME = "stream";
 

@@ -11,6 +11,7 @@ import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.protocols.kafka.producer.RecordsWorkloadService;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RunSettings;
@@ -22,6 +23,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The protocol {@code kafka}. */
+@BuiltInProtocol(KafkaProtocol.NAME)
 public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
   static final String NAME = "kafka";
 

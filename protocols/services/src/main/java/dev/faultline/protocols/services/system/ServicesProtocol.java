@@ -8,6 +8,7 @@ import dev.faultline.protocols.services.config.ServicesConfig;
 import dev.faultline.protocols.services.flawed.FlawTrackingKubernetesRules;
 import dev.faultline.protocols.services.flawed.ServicesFlaws;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The protocol {@code services}: a call graph in containers, as Kubernetes runs them. */
+@BuiltInProtocol("services")
 public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig> {
 
   static final Tier HOSTS = new Tier("hosts", 'h', 3, 1);

@@ -11,6 +11,7 @@ import dev.faultline.protocols.gossip.GossipSettings;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.kit.SharedSettings;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The protocol {@code counter}: single-server, replicated and gossip-based counters. */
+@BuiltInProtocol(CounterProtocol.NAME)
 public final class CounterProtocol extends DeclaredProtocol<CounterConfig>
     implements Protocol<CounterConfig> {
   static final String NAME = "counter";

@@ -10,6 +10,7 @@ import dev.faultline.protocols.leaderless.QuorumSafetyRules;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.flawed.QuorumFlaws;
 import dev.faultline.protocols.leaderless.service.QuorumKvService;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The protocol {@code quorum-store}. */
+@BuiltInProtocol(QuorumProtocol.NAME)
 public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
   static final String NAME = "quorum-store";
 

@@ -12,6 +12,7 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupConfig;
 import dev.faultline.protocols.primarybackup.PrimaryBackupRules;
 import dev.faultline.protocols.primarybackup.Setup;
 import dev.faultline.protocols.primarybackup.flawed.PrimaryBackupFlaw;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
@@ -28,6 +29,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The protocol {@code primary-backup}: a key-value store with failover decided by monitors. */
+@BuiltInProtocol(PrimaryBackupProtocol.NAME)
 public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupConfig>
     implements Protocol<PrimaryBackupConfig> {
   static final String NAME = "primary-backup";

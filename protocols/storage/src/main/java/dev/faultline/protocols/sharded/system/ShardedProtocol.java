@@ -12,6 +12,7 @@ import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.protocols.sharded.config.UnusedSettingsFinder;
 import dev.faultline.protocols.sharded.flawed.ShardFlaws;
 import dev.faultline.protocols.sharded.table.TableService;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The protocol {@code sharded-store}. */
+@BuiltInProtocol(ShardedProtocol.NAME)
 public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
     implements Protocol<ShardedConfig> {
   static final String NAME = "sharded-store";

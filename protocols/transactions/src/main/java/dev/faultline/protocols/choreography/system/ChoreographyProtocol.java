@@ -6,6 +6,7 @@ import dev.faultline.protocols.choreography.ChoreographyConfig;
 import dev.faultline.protocols.choreography.ChoreographyRules;
 import dev.faultline.protocols.choreography.flawed.ChoreographyFlaw;
 import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The protocol {@code saga-by-events}. */
+@BuiltInProtocol(ChoreographyProtocol.NAME)
 public final class ChoreographyProtocol extends WorkflowProtocol<ChoreographyConfig>
     implements Protocol<ChoreographyConfig> {
   static final String NAME = "saga-by-events";

@@ -6,6 +6,7 @@ import dev.faultline.protocols.saga.FlawTrackingSagaRules;
 import dev.faultline.protocols.saga.SagaConfig;
 import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.protocols.saga.flawed.SagaFlaw;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.NodeId;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The protocol {@code saga}. */
+@BuiltInProtocol(SagaProtocol.NAME)
 public final class SagaProtocol extends WorkflowProtocol<SagaConfig>
     implements Protocol<SagaConfig> {
   static final String NAME = "saga";

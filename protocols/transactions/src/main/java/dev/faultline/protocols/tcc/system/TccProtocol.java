@@ -7,6 +7,7 @@ import dev.faultline.protocols.tcc.FlawTrackingTccRules;
 import dev.faultline.protocols.tcc.TccConfig;
 import dev.faultline.protocols.tcc.TccRules;
 import dev.faultline.protocols.tcc.flawed.TccFlaw;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The protocol {@code try-confirm-cancel}. */
+@BuiltInProtocol(TccProtocol.NAME)
 public final class TccProtocol extends WorkflowProtocol<TccConfig> implements Protocol<TccConfig> {
   static final String NAME = "try-confirm-cancel";
 

@@ -8,6 +8,7 @@ import dev.faultline.protocols.threephase.ThreePhaseConfig;
 import dev.faultline.protocols.threephase.ThreePhaseRules;
 import dev.faultline.protocols.threephase.flawed.ThreePhaseFlaw;
 import dev.faultline.protocols.transactions.Translation;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.Durations;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** The protocol {@code three-phase-commit}. */
+@BuiltInProtocol(ThreePhaseProtocol.NAME)
 public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
     implements Protocol<ThreePhaseConfig> {
   static final String NAME = "three-phase-commit";

@@ -12,6 +12,7 @@ import dev.faultline.protocols.twophase.Isolation;
 import dev.faultline.protocols.twophase.TwoPhaseConfig;
 import dev.faultline.protocols.twophase.TwoPhaseRules;
 import dev.faultline.protocols.twophase.flawed.TwoPhaseFlaw;
+import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The protocol {@code two-phase-commit}. */
+@BuiltInProtocol(TwoPhaseProtocol.NAME)
 public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
     implements Protocol<TwoPhaseConfig> {
   static final String NAME = "two-phase-commit";

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
     hidden = true,
     description = "Tests one revision for 'bisect'.")
 public final class BisectStepCommand implements Callable<Integer> {
-  static final String NAME = "bisect-step";
+  public static final String NAME = "bisect-step";
 
   private final CliEnvironment environment;
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     hidden = true,
     description = "Reruns seeds for the determinism check of 'fuzz'.")
 public final class CampaignRerunCommand implements Callable<Integer> {
-  static final String NAME = "canary";
+  public static final String NAME = "canary";
 
   private final CliEnvironment environment;
 
