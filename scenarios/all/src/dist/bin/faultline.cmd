@@ -13,7 +13,7 @@ for /f "tokens=1 delims=.-+" %%M in ("%FAULTLINE_VERSION%") do set "FAULTLINE_MA
 if %FAULTLINE_MAJOR% LSS 21 goto old
 
 rem A single run needs fast startup; thousands of runs need every core and both compilers.
-set "FAULTLINE_COMPILER=-XX:TieredStopAtLevel=1"
+set "FAULTLINE_COMPILER=-XX:TieredStopAtLevel=1 -Djdk.reflect.useNativeAccessorOnly=true"
 set "FAULTLINE_COLLECTOR=-XX:+UseSerialGC"
 for %%C in (fuzz merge score shrink sweep) do if /i "%~1"=="%%C" set "FAULTLINE_COMPILER="
 if /i "%~1"=="check" set "FAULTLINE_COMPILER="

@@ -122,8 +122,28 @@ faultline_cache_is_fresh() {
   done
 }
 
-# Makes the class cache $1 of the program in $2 by running the library's first scenario once, charts
-# included, into a folder that is thrown away. Leaves nothing behind when it fails. $3: library folder.
+# Prints nothing, and writes the class cache $1 of the commands that follow, which are separated by +.
+faultline_record() {
+  if [ "$java_major" -ge 25 ]; then
+    faultline_output=-XX:AOTCacheOutput=$1
+  else
+    faultline_output=-XX:ArchiveClassesAtExit=$1
+  fi
+  shift
+  faultline_background_java "$faultline_output" "-Xbootclasspath/a:$faultline_cache.jar" \
+    "-Dfaultline.library=$faultline_library" dev.faultline.cli.ClassCacheTrainer "$@"
+}
+
+# `nice`: the command that the user is waiting for goes first.
+faultline_background_java() {
+  nice "$java_home/bin/java" $faultline_options -cp "$faultline_dist/lib/faultline-cli.jar" "$@" </dev/null >/dev/null 2>&1
+}
+
+# Makes the class caches of the program in $2, by running commands on a scenario of the library in $3:
+#   $1        for commands that simulate
+#   $1-short  for the others; it is smaller, and JDK 25 loads all classes of a cache at startup
+#   $1.jar    picocli in a format that can be cached; the boot class path puts it before the original
+# Leaves no cache behind when it fails.
 faultline_train() {
   faultline_lock=$1.lock
   # A lock older than ten minutes is stale.
@@ -134,23 +154,34 @@ faultline_train() {
   : >"$faultline_lock/began"
   faultline_cache=$1
   faultline_dist=$2
-  if [ "$java_major" -ge 25 ]; then
-    faultline_output=-XX:AOTCacheOutput=$faultline_lock/cache
-  else
-    faultline_output=-XX:ArchiveClassesAtExit=$faultline_lock/cache
-  fi
+  faultline_library=$3
   unset FAULTLINE_JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS # the cache serves every command
   faultline_set_options run
-  set -- run "$3/raft/minority-partition.yaml" --out "$faultline_lock/out"
-  [ -f "$2" ] || set -- --help
-  # `nice`: the command that the user is waiting for goes first.
-  nice "$java_home/bin/java" $faultline_options "$faultline_output" \
-    -cp "$faultline_dist/lib/faultline-cli.jar" dev.faultline.cli.Main "$@" </dev/null >/dev/null 2>&1 || true
-  # A build may have replaced the jars in the meantime.
-  if [ -s "$faultline_lock/cache" ] && faultline_cache_is_fresh "$faultline_lock/began" "$faultline_dist"; then
-    mv -f "$faultline_lock/cache" "$faultline_cache"
+  rm -f "$faultline_cache" "$faultline_cache-short" "$faultline_cache.jar"
+  if faultline_background_java dev.faultline.cli.ClassFileUpgrader "$faultline_dist"/lib/picocli-*.jar "$faultline_lock/jar"; then
+    mv -f "$faultline_lock/jar" "$faultline_cache.jar"
   fi
+  set -- raft/minority-partition
+  faultline_record "$faultline_lock/cache-short" --help + show "$1" + validate "$1" &
+  faultline_record "$faultline_lock/cache" \
+    fuzz "$1" --set system.flaw=R04 --stop-after 1 --shrink-runs 200 --likelihood-runs 200 --jobs 1 --no-canary --out "$faultline_lock/out" + \
+    run "$1" --out "$faultline_lock/out" || true
+  wait
+  for faultline_suffix in -short ''; do
+    # A build may have replaced the jars in the meantime.
+    if [ -s "$faultline_lock/cache$faultline_suffix" ] && faultline_cache_is_fresh "$faultline_lock/began" "$faultline_dist"; then
+      mv -f "$faultline_lock/cache$faultline_suffix" "$faultline_cache$faultline_suffix"
+    fi
+  done
   rm -rf "$faultline_lock"
+}
+
+# Succeeds when the command $1 runs no simulation.
+faultline_only_reads() {
+  case $1 in
+    '' | -* | validate | show | list | new | schema | generate-completion) ;;
+    *) return 1 ;;
+  esac
 }
 
 # The method profiles in the cache hinder the C2 compiler: with them a campaign takes
@@ -174,7 +205,7 @@ faultline_offer_long_run() {
     esac
   done
   faultline_options="$faultline_options -Dfaultline.longRunOptions=-XX:TieredStopAtLevel=4"
-  for faultline_word in $faultline_no_profiles; do
+  for faultline_word in $faultline_no_profiles -Djdk.reflect.useNativeAccessorOnly=false; do
     faultline_options="$faultline_options,$faultline_word"
   done
 }
@@ -278,6 +309,8 @@ faultline_set_options() {
         *-XX:TieredStopAtLevel=4* | *" --watch "*) faultline_forget_profiles ;; # a long run, or many runs
         *) faultline_options="$faultline_options -XX:TieredStopAtLevel=1" ;;
       esac
+      # Otherwise reflection generates classes for each signature, which pays off only after thousands of calls.
+      faultline_options="$faultline_options -Djdk.reflect.useNativeAccessorOnly=true"
       faultline_offer_long_run
       ;;
   esac
@@ -340,6 +373,10 @@ faultline_start() {
       fi
     fi
     if faultline_cache_is_fresh "$faultline_cache" "$faultline_dist"; then
+      faultline_boot_option=-Xbootclasspath/a:$faultline_cache.jar
+      if faultline_only_reads "${1:-}" && [ -f "$faultline_cache-short" ]; then
+        faultline_cache=$faultline_cache-short
+      fi
       if [ "$java_major" -ge 25 ]; then
         faultline_cache_option=-XX:AOTCache=$faultline_cache
       else
@@ -353,7 +390,7 @@ faultline_start() {
     faultline_interactive=true
   fi
   # FAULTLINE_JAVA_OPTS is split into words on purpose.
-  exec "$java_home/bin/java" $faultline_options ${faultline_cache_option:+"$faultline_cache_option"} \
+  exec "$java_home/bin/java" $faultline_options ${faultline_cache_option:+"$faultline_cache_option" "$faultline_boot_option"} \
     ${FAULTLINE_JAVA_OPTS:-} "-Dfaultline.library=$faultline_library" "-Dfaultline.command=$faultline_command" \
     "-Dfaultline.interactive=$faultline_interactive" \
     -cp "$faultline_dist/lib/faultline-cli.jar" dev.faultline.cli.Main "$@"

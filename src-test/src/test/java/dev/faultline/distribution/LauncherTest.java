@@ -85,8 +85,8 @@ class LauncherTest {
   }
 
   @Test
-  @DisplayName("a package that was used and then moved still knows where its jars are")
-  void moved() throws Exception {
+  @DisplayName("the class caches hold what the commands need, also after the package was moved")
+  void classCaches() throws Exception {
     Installation first = Installation.in(folder.resolve("first"));
     Done trained =
         first.script(
@@ -96,7 +96,19 @@ class LauncherTest {
             faultline_train "$PWD/cache/classes-$java_version" "$PWD" "$PWD/library"
             """);
     assertThat(trained.output()).isEmpty();
-    assertThat(first.home().resolve("cache")).isNotEmptyDirectory();
+
+    Installation logged = first.withCache().with("FAULTLINE_JAVA_OPTS", "-Xlog:class+load");
+    assertThat(logged.faultline("validate", "raft/minority-partition").output())
+        .contains(cached("picocli.CommandLine"), cached("dev.faultline.protocols.raft.RaftConfig"))
+        .doesNotContain(".jar", "ShrinkPipeline", "KafkaConfig");
+    // Training goes on if one of its commands is refused, so each must be seen to have run.
+    String[] fuzz =
+        "fuzz raft/calm --set system.flaw=R04 --stop-after 1 --shrink-runs 1".split(" ");
+    assertThat(logged.faultline(fuzz).output())
+        .contains(
+            cached("picocli.CommandLine"), cached("dev.faultline.campaign.shrink.ShrinkPipeline"));
+    assertThat(logged.faultline("run", "raft/calm", "--no-files").output())
+        .contains(cached("dev.faultline.cli.command.run.RunCommand"));
 
     Path place = folder.resolve("second");
     Done done = first.movedTo(place).withCache().faultline("new", "protocol", "my-register");
@@ -236,6 +248,10 @@ class LauncherTest {
     return here.with(
         "FAULTLINE_JAVA_OPTS",
         "-Dfaultline.longRunOptions=" + BOTH_COMPILERS + ",-XX:+PrintCommandLineFlags");
+  }
+
+  private static String cached(String className) {
+    return className + " source: shared objects file";
   }
 
   private static String optionsOf(Installation here, String command) throws Exception {

@@ -88,6 +88,10 @@ public final class Faultline {
 
   /** Also catches JVM errors such as a stack overflow, which bypass picocli's handlers. */
   private int execute(SecretVariables secrets, String... arguments) {
+    if (arguments.length == 1 && VERSION_OPTIONS.contains(arguments[0])) {
+      environment.out().println(HelpLayout.versionLine(environment.version()));
+      return ExitCode.AS_EXPECTED;
+    }
     try {
       return command(arguments)
           .setExecutionStrategy(parsed -> execute(parsed, secrets))
@@ -114,12 +118,8 @@ public final class Faultline {
 
   /** Reading the options of all commands takes longer than many of them run. */
   private List<Object> commandsFor(String... arguments) {
-    String first = arguments.length == 0 ? "" : arguments[0];
-    if (arguments.length == 1 && VERSION_OPTIONS.contains(first)) {
-      return List.of();
-    }
     Map<String, Supplier<Object>> builtIn = builtInCommands();
-    Supplier<Object> named = builtIn.get(first);
+    Supplier<Object> named = arguments.length == 0 ? null : builtIn.get(arguments[0]);
     if (named != null) {
       return List.of(named.get());
     }

@@ -45,11 +45,15 @@ final class HelpLayout {
     return groups;
   }
 
+  static String versionLine(String version) {
+    return "faultline " + version;
+  }
+
   /** Applies the layout to a command and all its subcommands. */
   static void apply(CommandLine command, String version) {
     CommandSpec spec = command.getCommandSpec();
     spec.mixinStandardHelpOptions(true);
-    spec.version("faultline " + version);
+    spec.version(versionLine(version));
     UsageMessageSpec usage = spec.usageMessage();
     usage.width(WIDTH);
     usage.sortOptions(false);

@@ -13,12 +13,19 @@ public final class Main {
   /** Runs a command and ends the process with its exit code. */
   public static void main(String[] arguments) {
     ShutdownHandler interruption = new ShutdownHandler();
+    interruption.exit(run(interruption, arguments));
+  }
+
+  static int run(ShutdownHandler interruption, String... arguments) {
+    if (arguments.length > 1) {
+      ParserPreloader.start();
+    }
     // The first JVM compares the second JVM's output with its own, character by character.
     boolean verbatim = arguments.length > 0 && arguments[0].equals(VerificationRerunCommand.NAME);
     CliEnvironment environment =
         CliEnvironment.ofProcess(Version.current().toString(), interruption, verbatim);
     // Anything that the system under test prints is debug output, so it goes to stderr.
     System.setOut(System.err);
-    interruption.exit(new Faultline(environment).run(arguments));
+    return new Faultline(environment).run(arguments);
   }
 }

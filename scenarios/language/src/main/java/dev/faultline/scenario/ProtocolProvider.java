@@ -83,7 +83,11 @@ final class ProtocolProvider {
   /** Returns the protocol, which is the same instance on every call. */
   synchronized Protocol<?> get() {
     if (protocol == null) {
-      protocol = factory.get();
+      try {
+        protocol = factory.get();
+      } catch (ServiceConfigurationError error) {
+        throw unusable(error.getMessage());
+      }
     }
     return protocol;
   }

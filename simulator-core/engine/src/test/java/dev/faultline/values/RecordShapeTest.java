@@ -2,8 +2,10 @@ package dev.faultline.values;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +64,32 @@ class RecordShapeTest {
     assertThat(shape.make(1L, 2L, "three", 4L)).isEqualTo(outer);
     assertThat(shape.name(3)).isEqualTo("value");
     assertThat(shape.read(outer, 3)).isEqualTo(4L);
+  }
+
+  @Test
+  void anInlinedRecordMayInlineAnother() {
+    record Range(String unit, int to) {}
+    record Middle(byte first, @Inline Range range) {}
+    record Outer(String name, @Inline Middle middle, short last) {}
+    RecordShape shape = RecordShape.of(Outer.class);
+    Outer outer = new Outer("a", new Middle((byte) 1, new Range("b", 2)), (short) 3);
+
+    assertThat(shape.make("a", 1L, "b", 2L, 3L)).isEqualTo(outer);
+    assertThat(IntStream.range(0, 5).mapToObj(i -> shape.read(outer, i)))
+        .containsExactly("a", 1L, "b", 2L, 3L);
+    assertThat(IntStream.range(0, 5).mapToObj(i -> shape.readAsDeclared(outer, i)))
+        .containsExactly("a", (byte) 1, "b", 2, (short) 3);
+  }
+
+  @Test
+  void onlyTheRecordItselfThrowsIllegalArgumentException() {
+    RecordShape shape = RecordShape.of(Positive.class);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> shape.make(0L))
+        .withMessage("not positive");
+    assertThatIllegalStateException().isThrownBy(() -> shape.make("one"));
+    assertThatIllegalStateException().isThrownBy(() -> shape.make(1L, 2L));
   }
 
   @Test

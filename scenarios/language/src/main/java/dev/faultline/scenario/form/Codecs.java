@@ -254,13 +254,13 @@ public final class Codecs {
 
   /** Returns the codec for a record: a mapping with a key for each component. */
   public <R extends Record> RecordCodec<R> record(Class<R> type) {
-    return new RecordCodec<>(type, this);
+    return new RecordCodec<>(type, null, this);
   }
 
   /** Returns the codec for a record whose omitted keys take their values from {@code defaults}. */
   @SuppressWarnings("unchecked") // The class of an R is a Class<R> here.
   public <R extends Record> RecordCodec<R> record(R defaults) {
-    return new RecordCodec<>((Class<R>) defaults.getClass(), this).defaults(defaults);
+    return new RecordCodec<>((Class<R>) defaults.getClass(), defaults, this);
   }
 
   /** Returns the codec for a type, or throws {@link IllegalStateException} if it has none. */

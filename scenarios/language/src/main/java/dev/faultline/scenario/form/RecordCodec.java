@@ -16,14 +16,16 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -41,54 +43,77 @@ import tools.jackson.databind.node.ObjectNode;
 public final class RecordCodec<R extends Record> implements Codec<R> {
   private static final ClassValue<Layout> LAYOUTS = ClassValues.of(Layout::of);
 
+  /** Whether a class is that of a section, which does not depend on the scenario. */
+  private static final ClassValue<Boolean> SECTIONS =
+      ClassValues.of(type ->
+          type.isRecord()
+              && RecordShape.defaults(type).isPresent()
+              && new Codecs(Path.of(""), new Roster(List.of(), List.of())).of((Type) type)
+                  instanceof RecordCodec);
+
   private final Class<R> type;
   private final RecordShape shape;
   private final Codecs codecs;
   private final Layout layout;
-  private final Map<String, Codec<?>> customCodecs = new TreeMap<>();
-  private final Map<String, Object> defaults = new TreeMap<>();
-  private final Set<String> leftOut = new TreeSet<>();
-  private final List<String> otherKeys = new ArrayList<>();
-  private final Map<String, Object> alreadyRead = new TreeMap<>();
 
-  /** The components of a record class and their keys, which are slow to find by reflection. */
-  private record Layout(
-      RenamedScenarioKeys renamed, List<RecordComponent> components, List<String> keys) {
-    static Layout of(Class<?> type) {
-      RenamedScenarioKeys renamed = RenamedScenarioKeys.of(type);
-      List<RecordComponent> components = RecordShape.of(type).components();
-      return new Layout(
-          renamed,
-          components,
-          components.stream().map(RecordShape::key).map(renamed::current).toList());
+  /** Has the defaults of the keys that are not in {@link #defaults}. */
+  private final @Nullable R usual;
+
+  private final Map<String, Codec<?>> customCodecs = new HashMap<>();
+  private final Map<String, Object> defaults = new HashMap<>();
+  private final Set<String> leftOut = new HashSet<>();
+  private final List<String> otherKeys = new ArrayList<>();
+  private final Map<String, Object> alreadyRead = new HashMap<>();
+
+  /**
+   * A component of a record class.
+   *
+   * @param index its index in the {@link RecordShape}
+   * @param key its documented key
+   * @param valueType its type, without an enclosing {@link Optional}
+   */
+  private record Component(RecordComponent declared, int index, String key, Type valueType) {
+    boolean isOptional() {
+      return declared.getType() == Optional.class;
     }
   }
 
-  RecordCodec(Class<R> type, Codecs codecs) {
+  /** The components of a record class and their keys, which are slow to find by reflection. */
+  private record Layout(
+      RenamedScenarioKeys renamed, List<Component> components, List<String> keys) {
+    static Layout of(Class<?> type) {
+      RenamedScenarioKeys renamed = RenamedScenarioKeys.of(type);
+      List<Component> components = new ArrayList<>();
+      for (RecordComponent declared : RecordShape.of(type).components()) {
+        String key = renamed.current(RecordShape.key(declared));
+        components.add(
+            new Component(
+                declared, components.size(), key, AcceptedConfigKeys.valueType(declared)));
+      }
+      return new Layout(
+          renamed, List.copyOf(components), components.stream().map(Component::key).toList());
+    }
+
+    Component component(String key) {
+      int index = keys.indexOf(key);
+      if (index < 0) {
+        throw new NoSuchElementException(key);
+      }
+      return components.get(index);
+    }
+  }
+
+  /** Creates the codec; omitted keys take their values from {@code usual}, if there is one. */
+  RecordCodec(Class<R> type, @Nullable R usual, Codecs codecs) {
     this.type = type;
+    this.usual = usual;
     this.shape = RecordShape.of(type);
     this.codecs = codecs;
     this.layout = LAYOUTS.get(type);
   }
 
-  /** Returns the documented key of a component. */
-  String key(RecordComponent component) {
-    return layout.keys().get(layout.components().indexOf(component));
-  }
-
   public RenamedScenarioKeys renamed() {
     return layout.renamed();
-  }
-
-  /** Uses the components of this record as the defaults of omitted keys. */
-  RecordCodec<R> defaults(R record) {
-    for (RecordComponent component : layout.components()) {
-      Object value = get(component, record);
-      if (value != null && !value.equals(Optional.empty())) {
-        defaults.put(key(component), value);
-      }
-    }
-    return this;
   }
 
   public RecordCodec<R> orElse(String key, Object value) {
@@ -195,7 +220,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
 
   private Optional<String> declaredHint(String key) {
     return layout.components().stream()
-        .map(RecordComponent::getDeclaringRecord)
+        .map(component -> component.declared().getDeclaringRecord())
         .distinct()
         .flatMap(declaring -> Stream.of(declaring.getAnnotationsByType(UnknownKeyHint.class)))
         .filter(hint -> List.of(hint.keys()).contains(key))
@@ -207,28 +232,39 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   public R read(Value value) {
     Keys keys = keys(value);
     List<Object> components = new ArrayList<>();
-    for (RecordComponent component : layout.components()) {
+    for (Component component : layout.components()) {
       components.add(read(component, keys));
     }
     return keys.mapping().checked(() -> make(components.toArray()));
   }
 
-  private Object read(RecordComponent component, Keys keys) {
-    String key = key(component);
+  private Object read(Component component, Keys keys) {
+    String key = component.key();
     Object known = alreadyRead.get(key);
     if (known != null) {
       return known;
     }
     Codec<Object> codec = codec(component);
-    refuseList(component, keys.mapping().get(key));
+    refuseList(component.declared(), keys.mapping().get(key));
     Optional<Object> given = keys.read(key, codec);
-    Object otherwise = defaults.get(key);
-    if (isOptional(component) && !(given.isPresent() && isSection(component))) {
-      return given.isPresent() || otherwise == null ? given : otherwise;
+    if (given.isPresent()) {
+      return component.isOptional() && !isSection(component) ? given : given.get();
     }
-    return given
-        .or(() -> Optional.ofNullable(otherwise))
-        .orElseThrow(() -> keys.missing(key, codec.what()));
+    Object otherwise = defaultValue(component);
+    if (otherwise == null && !component.isOptional()) {
+      throw keys.missing(key, codec.what());
+    }
+    return otherwise == null ? Optional.empty() : otherwise;
+  }
+
+  /** Returns the value of an omitted key; null if there is none, or it is an empty optional. */
+  private @Nullable Object defaultValue(Component component) {
+    Object stated = defaults.get(component.key());
+    if (stated != null || usual == null) {
+      return stated;
+    }
+    Object value = get(component, usual);
+    return Optional.empty().equals(value) ? null : value;
   }
 
   private static void refuseList(RecordComponent component, Optional<Value> given) {
@@ -245,12 +281,12 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   @Override
   public Tree write(R record) {
     List<Entry> entries = new ArrayList<>();
-    for (RecordComponent component : layout.components()) {
+    for (Component component : layout.components()) {
       Object value = get(component, record);
       Object given = isSection(component) ? value : unwrap(value);
-      String key = key(component);
-      if (given != null && !(List.of().equals(value) && List.of().equals(defaults.get(key)))) {
-        entries.add(Tree.entry(key, codec(component).write(given)));
+      if (given != null
+          && !(List.of().equals(value) && List.of().equals(defaultValue(component)))) {
+        entries.add(Tree.entry(component.key(), codec(component).write(given)));
       }
     }
     return Tree.mapping(entries);
@@ -266,7 +302,9 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   }
 
   boolean isRequired(String key) {
-    return !isOptional(component(key)) && !defaults.containsKey(key) && !leftOut.contains(key);
+    return !component(key).isOptional()
+        && defaultValue(component(key)) == null
+        && !leftOut.contains(key);
   }
 
   /** Returns the codec of a key, without the {@link Optional} unless the key is a section. */
@@ -276,9 +314,9 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
 
   /** Returns the codec of a nested section; empty if the key is not a section. */
   public Optional<RecordCodec<?>> section(String key) {
-    RecordComponent component = component(key);
+    Component component = component(key);
     return isSection(component)
-        ? Optional.of((RecordCodec<?>) codecs.of(AcceptedConfigKeys.valueType(component)))
+        ? Optional.of((RecordCodec<?>) codecs.of(component.valueType()))
         : Optional.empty();
   }
 
@@ -298,7 +336,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
 
   /** Returns the class of a key's values; for an {@link Optional}, the wrapped class. */
   public Class<?> valueClass(String key) {
-    return valueClass(component(key));
+    return valueClass(declaration(key));
   }
 
   static Class<?> valueClass(RecordComponent component) {
@@ -308,16 +346,17 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   }
 
   Optional<Tree> defaultOf(String key) {
-    Object value = defaults.get(key);
+    Object value = defaultValue(component(key));
     return Optional.ofNullable(isSection(component(key)) ? value : unwrap(value))
         .map(codec(key)::write);
   }
 
-  RecordComponent component(String key) {
-    return layout.components().stream()
-        .filter(component -> key(component).equals(key))
-        .findFirst()
-        .orElseThrow();
+  RecordComponent declaration(String key) {
+    return component(key).declared();
+  }
+
+  private Component component(String key) {
+    return layout.component(key);
   }
 
   public List<String> names() {
@@ -326,8 +365,8 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
 
   // The cast is safe, because a component's codec handles values of the component's type.
   @SuppressWarnings("unchecked")
-  private Codec<Object> codec(RecordComponent component) {
-    Codec<?> own = customCodecs.get(key(component));
+  private Codec<Object> codec(Component component) {
+    Codec<?> own = customCodecs.get(component.key());
     return (Codec<Object>) (own != null ? own : defaultCodec(component));
   }
 
@@ -339,46 +378,45 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
         .orElse(own);
   }
 
-  private Codec<?> defaultCodec(RecordComponent component) {
-    if (component.isAnnotationPresent(OneOrMany.class)) {
-      Type item = ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0];
+  private Codec<?> defaultCodec(Component component) {
+    RecordComponent declared = component.declared();
+    if (declared.isAnnotationPresent(OneOrMany.class)) {
+      Type item = ((ParameterizedType) declared.getGenericType()).getActualTypeArguments()[0];
       return Codecs.anyNumberOf(codecs.of(item));
     }
-    Codec<?> codec = codecs.of(AcceptedConfigKeys.valueType(component));
+    Codec<?> codec = codecs.of(component.valueType());
     if (!isSection(component)) {
       if (isPropertySection()) {
-        return propertyCodec(component, codec);
+        return propertyCodec(declared, codec);
       }
-      PlainUnit unit = component.getAnnotation(PlainUnit.class);
+      PlainUnit unit = declared.getAnnotation(PlainUnit.class);
       return unit == null
           ? codec
-          : new DefaultUnitCodec<>(codec, valueClass(component) == Duration.class, unit.value());
+          : new DefaultUnitCodec<>(codec, valueClass(declared) == Duration.class, unit.value());
     }
     RecordCodec<?> keys =
-        unwrap(defaults.get(key(component))) instanceof Record inherited
+        unwrap(defaultValue(component)) instanceof Record inherited
             ? codecs.record(inherited)
             : (RecordCodec<?>) codec;
-    return isOptional(component) ? new OptionalSectionCodec<>(keys) : keys;
+    return component.isOptional() ? new OptionalSectionCodec<>(keys) : keys;
   }
 
-  private boolean isSection(RecordComponent component) {
-    return !customCodecs.containsKey(key(component))
-        && AcceptedConfigKeys.valueType(component) instanceof Class<?> raw
-        && raw.isRecord()
-        && RecordShape.defaults(raw).isPresent()
-        && codecs.of(raw) instanceof RecordCodec;
+  private boolean isSection(Component component) {
+    return !customCodecs.containsKey(component.key())
+        && component.valueType() instanceof Class<?> raw
+        && SECTIONS.get(raw);
   }
 
   private static @Nullable Object unwrap(@Nullable Object value) {
     return value instanceof Optional<?> optional ? optional.orElse(null) : value;
   }
 
-  private static boolean isOptional(RecordComponent component) {
-    return component.getType() == Optional.class;
+  @Nullable Object get(String key, Record record) {
+    return get(component(key), record);
   }
 
-  @Nullable Object get(RecordComponent component, Record record) {
-    return shape.readAsDeclared(record, layout.components().indexOf(component));
+  private @Nullable Object get(Component component, Record record) {
+    return shape.readAsDeclared(record, component.index());
   }
 
   /** Creates the record. Only an {@link IllegalArgumentException} means that a value is invalid. */

@@ -167,7 +167,7 @@ public final class Schemas {
 
   private ObjectNode property(RecordCodec<?> record, String key) {
     ObjectNode schema = record.codec(key).schema(this);
-    About about = record.component(key).getAnnotation(About.class);
+    About about = record.declaration(key).getAnnotation(About.class);
     ObjectNode described = about == null ? schema : described(about.value(), schema);
     record
         .defaultOf(key)

@@ -4,7 +4,6 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.values.About;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,12 +56,10 @@ record SealedTypeCodec<T>(String name, EnumCodec<T> words, OneOfCodec<T> mapping
 
   /** Returns the codec that writes a one-component record as just that component. */
   private static <R extends Record> Codec<R> only(RecordCodec<R> record) {
-    RecordComponent component = record.component(record.names().getFirst());
+    String key = record.names().getFirst();
     return record
-        .codec(record.names().getFirst())
-        .as(
-            value -> record.make(value),
-            made -> Objects.requireNonNull(record.get(component, made)));
+        .codec(key)
+        .as(value -> record.make(value), made -> Objects.requireNonNull(record.get(key, made)));
   }
 
   @Override
