@@ -122,7 +122,7 @@ faultline_cache_is_fresh() {
   done
 }
 
-# Prints nothing, and writes the class cache $1 of the commands that follow, which are separated by +.
+# Writes the class cache $1 of the commands that follow, which are separated by +.
 faultline_record() {
   if [ "$java_major" -ge 25 ]; then
     faultline_output=-XX:AOTCacheOutput=$1
@@ -164,7 +164,8 @@ faultline_train() {
   set -- raft/minority-partition
   faultline_record "$faultline_lock/cache-short" --help + show "$1" + validate "$1" &
   faultline_record "$faultline_lock/cache" \
-    fuzz "$1" --set system.flaw=R04 --stop-after 1 --shrink-runs 200 --likelihood-runs 200 --jobs 1 --no-canary --out "$faultline_lock/out" + \
+    fuzz "$1" --set system.flaw=R04 --seeds 2..20 --stop-after 1 --shrink-runs 50 --no-likelihood --no-canary \
+    --jobs 1 --out "$faultline_lock/out" + \
     run "$1" --out "$faultline_lock/out" || true
   wait
   for faultline_suffix in -short ''; do
@@ -189,6 +190,9 @@ faultline_only_reads() {
 # diagnostic option, and would then refuse to start.
 faultline_no_profiles='-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining'
 
+# Otherwise reflection generates classes for what it calls, which pays off only after many thousands of calls.
+faultline_native_reflection=-Djdk.reflect.useNativeAccessorOnly
+
 faultline_forget_profiles() {
   if [ "${java_major:-0}" -ge 25 ]; then
     faultline_options="$faultline_options $faultline_no_profiles"
@@ -205,7 +209,7 @@ faultline_offer_long_run() {
     esac
   done
   faultline_options="$faultline_options -Dfaultline.longRunOptions=-XX:TieredStopAtLevel=4"
-  for faultline_word in $faultline_no_profiles -Djdk.reflect.useNativeAccessorOnly=false; do
+  for faultline_word in $faultline_no_profiles "$faultline_native_reflection=false"; do
     faultline_options="$faultline_options,$faultline_word"
   done
 }
@@ -260,6 +264,7 @@ faultline_tune_campaign() {
   if [ "$1" != score ] && faultline_is_short "$@"; then
     faultline_options="$faultline_options -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=500 -XX:FreqInlineSize=60"
     faultline_options="$faultline_options -XX:MaxInlineLevel=6 -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0"
+    faultline_options="$faultline_options $faultline_native_reflection=true"
     # Workers do most of the work of programs, so the C2 compiler would cost this JVM more than it saves.
     if faultline_runs_programs "$@"; then
       faultline_options="$faultline_options -XX:TieredStopAtLevel=1"
@@ -309,8 +314,7 @@ faultline_set_options() {
         *-XX:TieredStopAtLevel=4* | *" --watch "*) faultline_forget_profiles ;; # a long run, or many runs
         *) faultline_options="$faultline_options -XX:TieredStopAtLevel=1" ;;
       esac
-      # Otherwise reflection generates classes for each signature, which pays off only after thousands of calls.
-      faultline_options="$faultline_options -Djdk.reflect.useNativeAccessorOnly=true"
+      faultline_options="$faultline_options $faultline_native_reflection=true"
       faultline_offer_long_run
       ;;
   esac
