@@ -1,8 +1,18 @@
 package dev.faultline.cli;
 
+import dev.faultline.metrics.MetricThresholdAlias;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.YamlReader;
+import dev.faultline.service.Service;
+import dev.faultline.simulation.Protocol;
 import dev.faultline.values.AcceptedConfigKeys;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Initializes what reading any scenario needs on a second core, while the command line is parsed.
@@ -13,6 +23,8 @@ import dev.faultline.values.AcceptedConfigKeys;
  * cycle of static initializers at different classes deadlock.
  */
 final class ParserPreloader {
+  private static final String SAMPLE = "a: 1\nb: [{ c: 1s }]";
+
   private ParserPreloader() {}
 
   static void start() {
@@ -22,7 +34,18 @@ final class ParserPreloader {
   }
 
   private static void preload() {
-    var unused = YamlReader.file("", "a: 1\nb: [{ c: 1s }]").hashCode();
+    // The set calls hashCode and equals.
+    Set<Optional<Tree>> trees = new HashSet<>();
+    trees.add(YamlReader.file("", SAMPLE));
+    try {
+      // Opens the jars and links the providers, but initializes none.
+      Stream.of(Protocol.class, Service.class, MetricThresholdAlias.class)
+          .flatMap(service -> ServiceLoader.load(service).stream())
+          .forEach(provider -> provider.type().getAnnotations());
+    } catch (ServiceConfigurationError | LinkageError broken) {
+      // The command reports it, if it needs them.
+    }
     AcceptedConfigKeys.of(Scenario.class);
+    trees.add(YamlReader.file("", SAMPLE));
   }
 }

@@ -44,6 +44,7 @@ final class ProtocolProvider {
    *
    * @throws ServiceConfigurationError when a declared provider cannot be instantiated
    */
+  @SuppressWarnings("rawtypes") // A class literal has no type arguments.
   static List<ProtocolProvider> visibleTo(ClassLoader loader) {
     return ServiceLoader.load(Protocol.class, loader).stream()
         .map(declared -> declaredAs(declared, loader))
@@ -51,12 +52,10 @@ final class ProtocolProvider {
         .toList();
   }
 
-  // The raw type is unavoidable, because a class literal has no type arguments.
-  @SuppressWarnings("rawtypes")
   private static ProtocolProvider declaredAs(
-      ServiceLoader.Provider<Protocol> declared, ClassLoader loader) {
+      ServiceLoader.Provider<?> declared, ClassLoader loader) {
     Class<?> type = declared.type();
-    Supplier<Protocol<?>> factory = () -> extended(declared.get(), loader);
+    Supplier<Protocol<?>> factory = () -> extended((Protocol<?>) declared.get(), loader);
     BuiltInProtocol builtIn = type.getAnnotation(BuiltInProtocol.class);
     boolean takesUsersCode =
         type.getClassLoader() != loader
