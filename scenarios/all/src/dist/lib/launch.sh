@@ -122,15 +122,16 @@ faultline_cache_is_fresh() {
   done
 }
 
-# Writes the class cache $1 of the commands that follow, which are separated by +.
+# Writes the class cache $1. $2: further JVM options; then commands, separated by +.
 faultline_record() {
   if [ "$java_major" -ge 25 ]; then
     faultline_output=-XX:AOTCacheOutput=$1
   else
     faultline_output=-XX:ArchiveClassesAtExit=$1
   fi
-  shift
-  faultline_background_java "$faultline_output" "-Xbootclasspath/a:$faultline_cache.jar" \
+  faultline_word=$2
+  shift 2
+  faultline_background_java $faultline_word "$faultline_output" "-Xbootclasspath/a:$faultline_cache.jar" \
     "-Dfaultline.library=$faultline_library" dev.faultline.cli.ClassCacheTrainer "$@"
 }
 
@@ -162,8 +163,10 @@ faultline_train() {
     mv -f "$faultline_lock/jar" "$faultline_cache.jar"
   fi
   set -- raft/minority-partition
-  faultline_record "$faultline_lock/cache-short" --help + show "$1" + validate "$1" &
-  faultline_record "$faultline_lock/cache" \
+  # With method profiles, the JVM would begin by compiling methods that a short command hardly calls.
+  faultline_record "$faultline_lock/cache-short" "$faultline_diagnostic -XX:-AOTRecordTraining" \
+    --help + show "$1" + validate "$1" &
+  faultline_record "$faultline_lock/cache" '' \
     fuzz "$1" --set system.flaw=R04 --seeds 2..20 --stop-after 1 --shrink-runs 50 --no-likelihood --no-canary \
     --jobs 1 --out "$faultline_lock/out" + \
     run "$1" --out "$faultline_lock/out" || true
@@ -185,10 +188,12 @@ faultline_only_reads() {
   esac
 }
 
+# Any release of the JVM may drop a diagnostic option, and would then refuse to start.
+faultline_diagnostic='-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions'
+
 # The method profiles in the cache hinder the C2 compiler: with them a campaign takes
-# more than twice as long. The classes in the cache still help. Any release of the JVM may drop a
-# diagnostic option, and would then refuse to start.
-faultline_no_profiles='-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining'
+# more than twice as long. The classes in the cache still help.
+faultline_no_profiles="$faultline_diagnostic -XX:-AOTReplayTraining"
 
 # Otherwise reflection generates classes for what it calls, which pays off only after many thousands of calls.
 faultline_native_reflection=-Djdk.reflect.useNativeAccessorOnly
@@ -315,6 +320,10 @@ faultline_set_options() {
         *) faultline_options="$faultline_options -XX:TieredStopAtLevel=1" ;;
       esac
       faultline_options="$faultline_options $faultline_native_reflection=true"
+      if faultline_only_reads "${1:-}"; then
+        # It ends before most compiled methods would be called again.
+        faultline_options="$faultline_options -XX:CompileThresholdScaling=4"
+      fi
       faultline_offer_long_run
       ;;
   esac

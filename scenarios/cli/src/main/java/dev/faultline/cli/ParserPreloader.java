@@ -7,7 +7,7 @@ import dev.faultline.scenario.tree.YamlReader;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.AcceptedConfigKeys;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
@@ -34,18 +34,19 @@ final class ParserPreloader {
   }
 
   private static void preload() {
-    // The set calls hashCode and equals.
-    Set<Optional<Tree>> trees = new HashSet<>();
-    trees.add(YamlReader.file("", SAMPLE));
+    Optional<Tree> sample = YamlReader.file("", SAMPLE);
     try {
       // Opens the jars and links the providers, but initializes none.
-      Stream.of(Protocol.class, Service.class, MetricThresholdAlias.class)
-          .flatMap(service -> ServiceLoader.load(service).stream())
-          .forEach(provider -> provider.type().getAnnotations());
+      var unusedAnnotations =
+          Stream.of(Protocol.class, Service.class, MetricThresholdAlias.class)
+              .flatMap(service -> ServiceLoader.load(service).stream())
+              .map(provider -> provider.type().getAnnotations())
+              .toList();
     } catch (ServiceConfigurationError | LinkageError broken) {
       // The command reports it, if it needs them.
     }
     AcceptedConfigKeys.of(Scenario.class);
-    trees.add(YamlReader.file("", SAMPLE));
+    // Calls hashCode and equals.
+    var unusedSet = Set.copyOf(List.of(sample, YamlReader.file("", SAMPLE)));
   }
 }
