@@ -9,13 +9,15 @@ import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.Capacity;
+import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
-import org.jspecify.annotations.Nullable;
 
 /** Ejects hosts based on the results of their requests. Source: Envoy, "Outlier detection". */
 public final class OutlierDetector {
@@ -26,10 +28,11 @@ public final class OutlierDetector {
   private final OutlierSettings settings;
   private final Limits limits;
   private final Listener listener;
-  private List<Monitor> monitors = List.of();
+  private List<Host> hosts = List.of();
+  private final BitSet indexes = new BitSet();
 
-  /** By the index of the host; null for one that is not monitored. */
-  private final List<@Nullable Monitor> byIndex = new ArrayList<>();
+  /** Only of the hosts that have a history; the order of iteration has no effect. */
+  private final Map<NodeId, Monitor> monitors = new HashMap<>();
 
   private final Timer interval;
 
@@ -69,6 +72,11 @@ public final class OutlierDetector {
       this.host = host;
     }
 
+    /** Returns whether it is like a new one. */
+    boolean isBlank() {
+      return !isEjected && requests + consecutiveFailures + gatewayFailures + multiplier == 0;
+    }
+
     double successRate() {
       return 1 - (double) failed / requests;
     }
@@ -85,31 +93,24 @@ public final class OutlierDetector {
   }
 
   /**
-   * Sets the hosts to monitor. One that leaves loses its history, and returns as a healthy host.
+   * Sets the hosts, an immutable list. One that leaves loses its history, and returns as a healthy
+   * host.
    */
   public void setHosts(List<Host> hosts) {
-    List<Monitor> before = monitors;
-    monitors =
-        hosts.stream()
-            .map(host -> Objects.requireNonNullElseGet(monitor(host), () -> new Monitor(host)))
-            .toList();
-    byIndex.clear();
-    for (Monitor each : monitors) {
-      while (byIndex.size() <= each.host.index()) {
-        byIndex.add(null);
+    this.hosts = hosts;
+    indexes.clear();
+    hosts.forEach(host -> indexes.set(host.index()));
+    for (Monitor each : List.copyOf(monitors.values())) {
+      if (!indexes.get(each.host.index())) {
+        monitors.remove(each.host.id());
+        readmissions.cancel(each);
+        ejected -= each.isEjected ? 1 : 0;
       }
-      byIndex.set(each.host.index(), each);
     }
-    before.stream().filter(each -> monitor(each.host) == null).forEach(readmissions::cancel);
-    ejected = (int) monitors.stream().filter(each -> each.isEjected).count();
-  }
-
-  private @Nullable Monitor monitor(Host host) {
-    return host.index() < byIndex.size() ? byIndex.get(host.index()) : null;
   }
 
   public boolean isEjected(Host host) {
-    Monitor monitor = monitor(host);
+    Monitor monitor = monitors.get(host.id());
     return monitor != null && monitor.isEjected;
   }
 
@@ -118,7 +119,11 @@ public final class OutlierDetector {
   }
 
   public void ended(Host host, Status status, long now) {
-    Monitor monitor = monitor(host);
+    Monitor monitor = monitors.get(host.id());
+    if (monitor == null && leavesHistory(status) && indexes.get(host.index())) {
+      monitor = new Monitor(host);
+      monitors.put(host.id(), monitor);
+    }
     if (monitor == null || monitor.isEjected) {
       return;
     }
@@ -144,10 +149,18 @@ public final class OutlierDetector {
     }
   }
 
+  private boolean leavesHistory(Status status) {
+    return status != Status.OK || !settings.successRate().requestVolume().isUnlimited();
+  }
+
   private void endInterval() {
     long now = context.nanoTime();
-    ejectBySuccessRate(now);
-    for (Monitor each : monitors) {
+    List<Monitor> inOrder =
+        monitors.isEmpty()
+            ? List.of()
+            : hosts.stream().map(host -> monitors.get(host.id())).filter(Objects::nonNull).toList();
+    ejectBySuccessRate(inOrder, now);
+    for (Monitor each : inOrder) {
       each.requests = 0;
       each.failed = 0;
       if (!each.isEjected) {
@@ -156,13 +169,14 @@ public final class OutlierDetector {
         readmit(each);
       }
     }
+    monitors.values().removeIf(Monitor::isBlank);
     interval.restart(settings.interval());
   }
 
-  private void ejectBySuccessRate(long now) {
+  private void ejectBySuccessRate(List<Monitor> inOrder, long now) {
     OutlierSettings.SuccessRate rule = settings.successRate();
     List<Monitor> compared =
-        monitors.stream()
+        inOrder.stream()
             .filter(each -> !each.isEjected && each.requests >= rule.requestVolume().most())
             .toList();
     if (compared.size() < rule.minimumHosts()) {
@@ -185,8 +199,8 @@ public final class OutlierDetector {
 
   private boolean mayEjectAnother() {
     return limits.alwaysEjectsOneHost()
-        ? settings.allows(ejected + 1, monitors.size())
-        : (double) (ejected + 1) / monitors.size() <= settings.maxShare().value();
+        ? settings.allows(ejected + 1, hosts.size())
+        : (double) (ejected + 1) / hosts.size() <= settings.maxShare().value();
   }
 
   private void eject(Monitor monitor, String why, long now) {

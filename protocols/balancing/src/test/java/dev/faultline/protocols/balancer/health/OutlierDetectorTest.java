@@ -3,9 +3,16 @@ package dev.faultline.protocols.balancer.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.faultline.protocols.balancer.BalancerRules;
+import dev.faultline.protocols.balancer.UpstreamPool;
+import dev.faultline.protocols.balancer.policy.Host;
+import dev.faultline.protocols.balancer.policy.Status;
+import dev.faultline.testkit.FakeContext;
 import dev.faultline.values.Capacity;
+import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -43,6 +50,36 @@ class OutlierDetectorTest {
     Fleet fleet = fleet(2, 0.5);
     assertThat(fleet.served(0, "----+----").offered()).isEqualTo("++");
     assertThat(fleet.served(0, "-").offered()).isEqualTo("-+");
+  }
+
+  @Test
+  void aHostThatLeavesLosesItsHistoryAndItsPlaceAmongTheEjected() {
+    UpstreamPool pool = new UpstreamPool(new BalancerRules());
+    Host leaving = pool.host(NodeId.of("s1"));
+    Host staying = pool.host(NodeId.of("s2"));
+    OutlierDetector detector =
+        new OutlierDetector(
+            new FakeContext<>("b1"),
+            OutlierSettings.DEFAULT,
+            OutlierDetector.Limits.OF_BALANCER,
+            (host, isEjected) -> {});
+    detector.setHosts(List.of(leaving, staying));
+    fail(detector, leaving, 5);
+    fail(detector, staying, 4);
+    assertThat(detector.isEjected(leaving)).isTrue();
+
+    detector.setHosts(List.of(staying, pool.host(NodeId.of("s3"))));
+    fail(detector, leaving, 5);
+    fail(detector, staying, 1);
+
+    assertThat(detector.isEjected(leaving)).isFalse();
+    assertThat(detector.isEjected(staying)).isTrue();
+  }
+
+  private static void fail(OutlierDetector detector, Host host, int times) {
+    for (int i = 0; i < times; i++) {
+      detector.ended(host, Status.ERROR, 0);
+    }
   }
 
   @Test

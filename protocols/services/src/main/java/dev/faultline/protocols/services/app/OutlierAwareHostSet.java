@@ -3,11 +3,13 @@ package dev.faultline.protocols.services.app;
 import dev.faultline.callgraph.ClusterEvent;
 import dev.faultline.callgraph.Telemetry;
 import dev.faultline.node.Context;
+import dev.faultline.protocols.balancer.Upstreams;
 import dev.faultline.protocols.balancer.health.OutlierDetector;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.protocols.services.config.OutlierDetection;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
+import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -23,9 +25,10 @@ final class OutlierAwareHostSet {
   private final Context<?> context;
   private final ResolvedCallEdge edge;
   private final OutlierDetection settings;
-  private final Predicate<Host> isPreferred;
+  private final Upstreams upstreams;
+  private final Predicate<NodeId> isPreferred;
   private final OutlierDetector detector;
-  private List<Host> all = List.of();
+  private List<NodeId> all = List.of();
   private List<Host> preferred = List.of();
   private List<Host> others = List.of();
   private double preferredShare;
@@ -34,7 +37,9 @@ final class OutlierAwareHostSet {
       Context<?> context,
       ResolvedCallEdge edge,
       OutlierDetection settings,
-      Predicate<Host> isPreferred) {
+      Upstreams upstreams,
+      Predicate<NodeId> isPreferred) {
+    this.upstreams = upstreams;
     this.edge = edge;
     this.context = context;
     this.settings = settings;
@@ -48,9 +53,9 @@ final class OutlierAwareHostSet {
     detector.start();
   }
 
-  void setHosts(List<Host> hosts) {
-    all = List.copyOf(hosts);
-    detector.setHosts(all);
+  void setPods(List<NodeId> pods) {
+    all = pods;
+    detector.setHosts(upstreams.hosts(pods));
     refresh();
   }
 
@@ -66,15 +71,21 @@ final class OutlierAwareHostSet {
   }
 
   private void refresh() {
-    List<Host> healthy = all.stream().filter(host -> !detector.isEjected(host)).toList();
+    List<NodeId> healthy = select(all, pod -> !detector.isEjected(upstreams.host(pod)));
     boolean panics = 100 * healthy.size() < settings.minHealthPercent() * all.size();
-    List<Host> usable = panics ? all : healthy;
-    preferred = usable.stream().filter(isPreferred).toList();
-    others = usable.stream().filter(isPreferred.negate()).toList();
+    List<NodeId> usable = panics ? all : healthy;
+    preferred = upstreams.hosts(select(usable, isPreferred));
+    others = upstreams.hosts(select(usable, isPreferred.negate()));
     long total = all.stream().filter(isPreferred).count();
     double health = health(preferred, total);
     preferredShare =
         health == 0 ? 0 : health / Math.min(1, health + health(others, all.size() - total));
+  }
+
+  /** Returns the list itself if all pods match, as all callers share that instance. */
+  private static List<NodeId> select(List<NodeId> pods, Predicate<NodeId> condition) {
+    List<NodeId> selected = pods.stream().filter(condition).toList();
+    return selected.size() == pods.size() ? pods : selected;
   }
 
   private static double health(List<Host> usable, long total) {

@@ -82,7 +82,7 @@ final class PodSelector implements HostSet {
             .outlierDetection()
             .map(own ->
                 new OutlierAwareHostSet(
-                    context, edge, own, host -> !prefersZone || isInOwnZone(host)))
+                    context, edge, own, upstreams, pod -> !prefersZone || isInOwnZone(pod)))
             .orElse(null);
     this.connectTimeouts =
         mesh.map(own ->
@@ -98,9 +98,9 @@ final class PodSelector implements HostSet {
             .orElse(null);
   }
 
-  private boolean isInOwnZone(Host pod) {
+  private boolean isInOwnZone(NodeId pod) {
     Locality own = context.topology().locality(context.self());
-    Locality other = context.topology().locality(endpoints.hostOf(pod.id()));
+    Locality other = context.topology().locality(endpoints.hostOf(pod));
     return own.region().equals(other.region()) && own.zone().equals(other.zone());
   }
 
@@ -129,7 +129,7 @@ final class PodSelector implements HostSet {
       pods = current;
       hosts = upstreams.hosts(current);
       if (outliers != null) {
-        outliers.setHosts(hosts);
+        outliers.setPods(current);
       }
     }
     List<Host> offered = offer();
