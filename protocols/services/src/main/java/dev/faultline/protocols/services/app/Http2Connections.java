@@ -14,7 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP/2 connections of one edge of one process, after gRPC. A connection stays on its pod
@@ -42,7 +45,10 @@ final class Http2Connections {
   private final SequencedMap<NodeId, Connection> open = new LinkedHashMap<>();
   private final TimerQueue<NodeId> timeouts;
   private final TimerQueue<NodeId> ages;
-  private List<Host> usable = List.of();
+
+  /** Null if the connections have changed since the last attempt. */
+  private @Nullable List<Host> usable;
+
   private List<Host> resolved = List.of();
   private long nextResolutionNanos = Long.MIN_VALUE;
   private boolean mustResolve = true;
@@ -90,6 +96,9 @@ final class Http2Connections {
         context.report(new RunNoteFact.ResolutionDelayed(context.self()));
       }
     }
+    if (usable == null) {
+      usable = findUsable();
+    }
     return usable;
   }
 
@@ -101,11 +110,8 @@ final class Http2Connections {
     }
     resolved =
         isSingle ? List.of(endpoints.get(context.random().nextInt(endpoints.size()))) : endpoints;
-    open.values().stream()
-        .map(each -> each.host)
-        .filter(host -> !resolved.contains(host))
-        .toList()
-        .forEach(host -> close(host.id()));
+    Set<NodeId> names = resolved.stream().map(Host::id).collect(Collectors.toSet());
+    open.keySet().stream().filter(pod -> !names.contains(pod)).toList().forEach(this::close);
     mustResolve = false;
     connectAll();
   }
@@ -113,7 +119,7 @@ final class Http2Connections {
   private void connectAll() {
     resolved.stream().filter(host -> !open.containsKey(host.id())).forEach(this::connect);
     mustConnect = false;
-    refresh();
+    usable = null;
   }
 
   private void connect(Host host) {
@@ -133,13 +139,12 @@ final class Http2Connections {
   }
 
   /** Calls use a connection that is still being opened only while there is no other. */
-  private void refresh() {
+  private List<Host> findUsable() {
     boolean anyEstablished = open.values().stream().anyMatch(each -> each.isEstablished);
-    usable =
-        open.values().stream()
-            .filter(each -> each.isEstablished || !anyEstablished)
-            .map(each -> each.host)
-            .toList();
+    return open.values().stream()
+        .filter(each -> each.isEstablished || !anyEstablished)
+        .map(each -> each.host)
+        .toList();
   }
 
   /**
@@ -165,7 +170,7 @@ final class Http2Connections {
       close(pod);
     } else if (!connection.isEstablished) {
       connection.isEstablished = true;
-      refresh();
+      usable = null;
     }
   }
 
@@ -189,7 +194,7 @@ final class Http2Connections {
       ages.cancel(pod);
       mustResolve = true;
       mustConnect = true;
-      refresh();
+      usable = null;
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.services.ApiObject;
 import dev.faultline.protocols.services.ApiObject.Lifecycle;
 import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.ApiObject.PodStatus;
 import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.ServicesMessage;
@@ -171,13 +172,14 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
   private void report(PodWorker worker) {
     Pod stored = pods.get(worker.name());
     if (stored != null) {
-      Pod actual = stored.with(worker.status());
+      PodStatus status = worker.status();
       // Until the API server has stored its termination, a pod may have to run after a reboot.
       if (worker.hasTerminated() && !stored.isActive()) {
         worker.removeContainer();
-        actual = actual.deleted();
+        watch.write(List.of(stored.with(status).deleted()));
+      } else if (!status.equals(stored.status())) {
+        watch.write(List.of(stored.with(status)));
       }
-      watch.write(actual.equals(stored) ? List.of() : List.of(actual));
     } else if (worker.hasTerminated() && workers.remove(worker.name()) != null) {
       // The container of a force-deleted pod outlives its object.
       worker.removeContainer();

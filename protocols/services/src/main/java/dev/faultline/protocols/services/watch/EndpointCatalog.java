@@ -33,11 +33,28 @@ public final class EndpointCatalog {
   private record Entry(Pod pod, int index) {}
 
   /** A list and the pod that joins or leaves it. Comparing lists by content would read them. */
-  private record Change(List<NodeId> before, NodeId pod) {
+  private record Change(List<NodeId> before, NodeId pod, boolean isMember) {
+    List<NodeId> apply() {
+      int position = Collections.binarySearch(before, pod);
+      if (isMember == position >= 0) {
+        return before;
+      }
+      List<NodeId> after = new ArrayList<>(before);
+      if (isMember) {
+        after.add(-position - 1, pod);
+      } else {
+        after.remove(position);
+      }
+      return List.copyOf(after);
+    }
+
     @Override
     @SuppressWarnings("ReferenceEquality")
     public boolean equals(@Nullable Object other) {
-      return other instanceof Change change && before == change.before && pod.equals(change.pod);
+      return other instanceof Change change
+          && before == change.before
+          && pod.equals(change.pod)
+          && isMember == change.isMember;
     }
 
     @Override
@@ -73,25 +90,13 @@ public final class EndpointCatalog {
 
   /** Returns a sorted list with or without a pod; the same instance if that changes nothing. */
   List<NodeId> with(List<NodeId> before, NodeId pod, boolean isMember) {
-    int position = Collections.binarySearch(before, pod);
-    if (isMember == position >= 0) {
+    if (before.isEmpty() && !isMember) {
       return before;
     }
-    List<NodeId> after =
-        results.computeIfAbsent(new Change(before, pod), first -> changed(before, pod, position));
+    List<NodeId> after = results.computeIfAbsent(new Change(before, pod, isMember), Change::apply);
     if (results.size() > MAX_CHANGES) {
       results.pollFirstEntry();
     }
     return after;
-  }
-
-  private static List<NodeId> changed(List<NodeId> before, NodeId pod, int position) {
-    List<NodeId> after = new ArrayList<>(before);
-    if (position < 0) {
-      after.add(-position - 1, pod);
-    } else {
-      after.remove(position);
-    }
-    return List.copyOf(after);
   }
 }
