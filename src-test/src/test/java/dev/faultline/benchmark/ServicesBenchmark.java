@@ -8,15 +8,18 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import java.lang.ref.Reference;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Prints what a call between services costs, beside a request through {@code balancer} with as many
  * servers as there are pods, and how time and memory grow with the size of the system. Setting up
- * and all checks count.
+ * and all checks count. Ten small systems that run in turns show what the CPU cache alone adds:
+ * they do exactly ten times the work on ten times the memory.
  */
 public final class ServicesBenchmark {
   private static final Path BALANCER = Path.of("scenarios/library/balancer/hundred-servers.yaml");
@@ -39,10 +42,11 @@ public final class ServicesBenchmark {
     Meter.printRatio("one service / 100 servers", nanos[1], nanos[0]);
     Meter.printRatio("50 services / 1 000 servers", nanos[3], nanos[2]);
     Meter.printRatio("50 services / 100 servers", nanos[3], nanos[0]);
-    Cost base = cost(graph);
+    Cost base = cost(graph, 1);
     Meter.print("live heap, 50 services", base.megabytes(), "MB");
-    printGrowth("500 services", cost(graph(500, 20)), base);
-    printGrowth("200 replicas", cost(graph(50, 200)), base);
+    printGrowth("ten systems in turns", cost(graph, 10), base);
+    printGrowth("500 services", cost(graph(500, 20), 1), base);
+    printGrowth("200 replicas", cost(graph(50, 200), 1), base);
   }
 
   private record Cost(long cpuNanos, double megabytes) {}
@@ -52,14 +56,21 @@ public final class ServicesBenchmark {
     Meter.print("live heap, " + what, large.megabytes() / base.megabytes(), "times");
   }
 
-  /** Measures the fault phase, and the heap that the run holds at its end. */
-  private static Cost cost(Scenario scenario) {
+  /** Measures the fault phase, and the heap that the runs hold at its end. */
+  private static Cost cost(Scenario scenario, int systems) {
     double megabytesBefore = Meter.liveMegabytes();
     long start = Meter.cpuNanos();
-    Simulation simulation = RaftBenchmark.simulation(scenario.prepare(PROTOCOLS));
-    simulation.runUntil(scenario.duration());
+    List<Simulation> simulations =
+        IntStream.rangeClosed(1, systems)
+            .mapToObj(seed -> RaftBenchmark.simulation(scenario.withSeed(seed).prepare(PROTOCOLS)))
+            .toList();
+    for (long millis = 1; millis <= scenario.duration().toMillis(); millis++) {
+      for (Simulation simulation : simulations) {
+        simulation.runUntil(Duration.ofMillis(millis));
+      }
+    }
     Cost cost = new Cost(Meter.cpuNanos() - start, Meter.liveMegabytes() - megabytesBefore);
-    Reference.reachabilityFence(simulation);
+    Reference.reachabilityFence(simulations);
     return cost;
   }
 
