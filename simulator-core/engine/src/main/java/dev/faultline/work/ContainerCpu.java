@@ -6,6 +6,7 @@ import dev.faultline.engine.Receiver;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.Require;
 import java.util.PriorityQueue;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,10 +21,16 @@ public final class ContainerCpu implements Receiver {
   private final WorkHost machine;
   private final Engine engine;
   private final HostCpu host;
-  private final CpuLimits limits;
+  private final double weight;
+  private final int parallelism;
   private final CpuUsageAccumulator meter;
   private final double quotaNanos;
-  private final PriorityQueue<Job> jobs = new PriorityQueue<>();
+
+  /** The job that completes first. It is kept outside the queue, as it is usually the only one. */
+  private @Nullable Job first;
+
+  private final PriorityQueue<Job> later = new PriorityQueue<>(1);
+  private int jobs;
 
   /** The work that a job would have received by {@code since} if it had always been running. */
   private double progress;
@@ -61,7 +68,8 @@ public final class ContainerCpu implements Receiver {
     this.machine = machine;
     this.engine = engine;
     this.host = host;
-    this.limits = limits;
+    this.weight = limits.weight();
+    this.parallelism = limits.parallelism();
     this.meter = meter;
     this.quotaNanos =
         limits.limitCores() < limits.parallelism()
@@ -78,8 +86,20 @@ public final class ContainerCpu implements Receiver {
       machine.workScheduled();
     }
     settle();
-    jobs.add(new Job(progress + (double) nanos, submitted++, machine.currentEvent(), done));
+    add(new Job(progress + (double) nanos, submitted++, machine.currentEvent(), done));
     updateDemand();
+  }
+
+  private void add(Job job) {
+    if (first == null) {
+      first = job;
+    } else if (job.compareTo(first) < 0) {
+      later.add(first);
+      first = job;
+    } else {
+      later.add(job);
+    }
+    jobs++;
   }
 
   /** Returns the CPU time that the container has used so far. */
@@ -89,18 +109,20 @@ public final class ContainerCpu implements Receiver {
 
   /** Returns by how many the jobs in progress outnumber the cores that they share. */
   public int excessJobs() {
-    return Math.max(0, jobs.size() - (int) Math.ceil(cores));
+    return Math.max(0, jobs - (int) Math.ceil(cores));
   }
 
   /** Estimates the CPU time that the jobs in progress still need. */
   public long backlogNanos() {
     double done = progress + workPerNano * (double) (engine.now() - since);
-    return jobs.stream().mapToLong(job -> (long) Math.max(0, job.finish() - done)).sum();
+    return Stream.concat(Stream.ofNullable(first), later.stream())
+        .mapToLong(job -> (long) Math.max(0, job.finish() - done))
+        .sum();
   }
 
   /** Applies a change of the machine's speed, a pause or the end of a pause. */
   public void paceChanged() {
-    if (!jobs.isEmpty()) {
+    if (jobs > 0) {
       machine.workScheduled();
     }
     settle();
@@ -110,7 +132,9 @@ public final class ContainerCpu implements Receiver {
   /** Discards all jobs, because the process has ended. */
   public void clear() {
     settle();
-    jobs.clear();
+    first = null;
+    later.clear();
+    jobs = 0;
     updateDemand();
   }
 
@@ -118,8 +142,10 @@ public final class ContainerCpu implements Receiver {
   public void fire(Event event) {
     next = null;
     settle();
-    Job first = jobs.peek();
-    Job done = first != null && first.finish() - progress < 1 ? jobs.poll() : null;
+    Job done = first != null && first.finish() - progress < 1 ? first : null;
+    if (done != null) {
+      first = --jobs == 0 ? null : later.remove();
+    }
     updateDemand();
     if (done != null) {
       event.cause = done.cause();
@@ -130,7 +156,7 @@ public final class ContainerCpu implements Receiver {
   /** Accounts for the time since the last change, during which all rates were constant. */
   private void settle() {
     long now = engine.now();
-    if (!jobs.isEmpty()) {
+    if (jobs > 0) {
       double elapsed = (double) (now - since);
       progress += elapsed * workPerNano;
       usedNanos += elapsed * cores;
@@ -149,7 +175,7 @@ public final class ContainerCpu implements Receiver {
   private void updateDemand() {
     int before = demand;
     isThrottled = quotaLeft < 1;
-    demand = isThrottled || machine.isPaused() ? 0 : Math.min(jobs.size(), limits.parallelism());
+    demand = isThrottled || machine.isPaused() ? 0 : Math.min(jobs, parallelism);
     host.demandChanged(this, before);
   }
 
@@ -157,20 +183,19 @@ public final class ContainerCpu implements Receiver {
   void allot(double allotted) {
     settle();
     cores = allotted;
-    workPerNano = jobs.isEmpty() ? 0 : allotted / jobs.size() / machine.slowness();
+    workPerNano = jobs == 0 ? 0 : allotted / jobs / machine.slowness();
     if (next != null) {
       Engine.defuse(next);
       next = null;
     }
-    Job first = jobs.peek();
     if (first != null && !machine.isPaused()) {
       next = engine.schedule(since + nanosToNextChange(first), this);
     }
   }
 
   /** Returns the time until the first job completes, the quota is used up or the period ends. */
-  private long nanosToNextChange(Job first) {
-    double work = first.finish() - progress;
+  private long nanosToNextChange(Job job) {
+    double work = job.finish() - progress;
     double wait = work < 1 ? 0 : Math.min(work / workPerNano, (double) Distribution.MAX_NANOS);
     if (Double.isFinite(quotaNanos)) {
       wait = Math.min(wait, (double) (periodEnd - since));
@@ -184,7 +209,7 @@ public final class ContainerCpu implements Receiver {
   }
 
   double weight() {
-    return limits.weight();
+    return weight;
   }
 
   double cores() {

@@ -21,7 +21,9 @@ final class AttemptDeadlineTracker {
   /** Holds deadlines that belong far from the list's end, such as those of late retries. */
   private final TimerQueue<RequestAttempt> outOfOrder;
 
-  private long firesNanos;
+  /** When the timer fires; {@link Long#MAX_VALUE} while it is not running. */
+  private long firesNanos = Long.MAX_VALUE;
+
   private @Nullable RequestAttempt first;
   private @Nullable RequestAttempt last;
 
@@ -44,7 +46,7 @@ final class AttemptDeadlineTracker {
     link(attempt, previous == null ? first : previous.next);
     link(previous, attempt);
     attempt.isListed = true;
-    if (!timer.isRunning() || attempt.deadlineNanos < firesNanos) {
+    if (attempt.deadlineNanos < firesNanos) {
       armTimer(attempt);
     }
   }
@@ -73,6 +75,7 @@ final class AttemptDeadlineTracker {
   }
 
   private void expire() {
+    firesNanos = Long.MAX_VALUE;
     while (first != null && first.deadlineNanos <= context.nanoTime()) {
       RequestAttempt late = first;
       remove(late);

@@ -16,7 +16,7 @@ public interface AttemptTransport<R> {
   /**
    * Sends an attempt.
    *
-   * @param sequence numbers this sender's attempts to the host, from 1
+   * @param sequence differs from that of this sender's earlier attempts to the host
    * @param number identifies the attempt within its request
    */
   void send(NodeId to, R request, long sequence, int number, long timeoutNanos);

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the policy to pick one of the hosts that are eligible for a request. */
-final class HostPicker implements Pick {
+final class HostPicker implements Pick, Function<List<Host>, Host> {
   /** The maximum number of extra picks to find a host that the request has not tried. */
   private static final int MAX_REPICKS = 5;
 
@@ -22,7 +22,6 @@ final class HostPicker implements Pick {
   private final HostSet hostSet;
   private final Upstreams known;
   private @Nullable Consumer<Host> onPick;
-  private final Function<List<Host>, Host> policyPick = this::askPolicy;
 
   // The inputs of the current pick.
   private List<Host> offered = List.of();
@@ -47,7 +46,7 @@ final class HostPicker implements Pick {
     key = requestKey;
     for (int repicks = 0; ; repicks++) {
       attempt = number + repicks;
-      Upstream picked = (Upstream) hostSet.pick(key, policyPick);
+      Upstream picked = (Upstream) hostSet.pick(key, this);
       boolean isOnlyHost = known.hasOneHost() && offered.size() <= 1;
       if (picked == null || earlier == null || !earlier.hasTried(picked) || isOnlyHost) {
         return picked;
@@ -71,7 +70,9 @@ final class HostPicker implements Pick {
         hostSet.elsewhere(host -> earlier.hasTried((Upstream) host)).orElse(otherwise);
   }
 
-  private Host askPolicy(List<Host> hosts) {
+  /** Asks the policy to pick one of the hosts that the host set offers. */
+  @Override
+  public Host apply(List<Host> hosts) {
     offered = hosts;
     Host picked = requireKnown(policy.pick(this));
     if (onPick != null) {

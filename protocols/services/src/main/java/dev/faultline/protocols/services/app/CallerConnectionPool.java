@@ -9,10 +9,9 @@ import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.LostCallFact;
 import dev.faultline.protocols.services.TrafficFact;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
 
 /** An application's pool for one edge: a call holds a connection or waits for one. */
 final class CallerConnectionPool {
@@ -28,8 +27,12 @@ final class CallerConnectionPool {
 
   private final TimerQueue<OutboundCall> waitTimeouts;
 
-  /** The oldest call that has not ended, and all later calls. */
-  private final Deque<OutboundCall> sinceOldestOpen = new ArrayDeque<>();
+  // The ends of the list of the oldest call that has not ended, and all later calls.
+  private @Nullable OutboundCall oldest;
+  private @Nullable OutboundCall newest;
+
+  /** The size of {@link #waiting}, which most calls then need not read. */
+  private int waiters;
 
   private int connectionsInUse;
   private boolean isServingWaiters;
@@ -45,11 +48,17 @@ final class CallerConnectionPool {
   }
 
   void call(OutboundCall call) {
-    sinceOldestOpen.add(call);
-    if (waiting.isEmpty() && hasFreeConnection()) {
+    if (newest == null) {
+      oldest = call;
+    } else {
+      newest.next = call;
+    }
+    newest = call;
+    if (waiters == 0 && hasFreeConnection()) {
       begin(call);
     } else {
       waiting.add(call);
+      waiters++;
       waitTimeouts.set(call, Duration.ofNanos(call.deadlineNanos - call.startNanos));
     }
   }
@@ -76,8 +85,9 @@ final class CallerConnectionPool {
       return;
     }
     isServingWaiters = true;
-    while (!waiting.isEmpty() && hasFreeConnection()) {
+    while (waiters > 0 && hasFreeConnection()) {
       OutboundCall next = waiting.removeFirst();
+      waiters--;
       waitTimeouts.cancel(next);
       begin(next);
     }
@@ -86,6 +96,7 @@ final class CallerConnectionPool {
 
   private void stopWaiting(OutboundCall call) {
     waiting.remove(call);
+    waiters--;
     end(call, Answer.NONE);
   }
 
@@ -111,11 +122,14 @@ final class CallerConnectionPool {
    */
   private void trackOldestOpen(OutboundCall ended, Answer answer) {
     ended.hasEnded = true;
-    while (!sinceOldestOpen.isEmpty() && sinceOldestOpen.getFirst().hasEnded) {
-      sinceOldestOpen.removeFirst();
+    while (oldest != null && oldest.hasEnded) {
+      OutboundCall next = oldest.next;
+      oldest.next = null; // Otherwise one call in the old generation keeps all later ones alive.
+      oldest = next;
     }
-    OutboundCall oldest = sinceOldestOpen.peek();
-    if (answer == Answer.SERVED && oldest != null && oldest.deadlineNanos < ended.startNanos) {
+    if (oldest == null) {
+      newest = null;
+    } else if (answer == Answer.SERVED && oldest.deadlineNanos < ended.startNanos) {
       context.report(
           new TrafficFact.CallOverdue(oldest.graphEdge, ended.startNanos - oldest.deadlineNanos));
     }

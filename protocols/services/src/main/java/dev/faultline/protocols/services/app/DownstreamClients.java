@@ -117,7 +117,7 @@ final class DownstreamClients {
 
   private boolean goesToCanary(ResolvedCallEdge edge) {
     Optional<TrafficSplit> split =
-        edge.backends().size() == 1
+        edge.hasTrafficRouter()
             ? endpoints.split(edge.backends().getFirst().service())
             : Optional.empty();
     return split.isPresent()

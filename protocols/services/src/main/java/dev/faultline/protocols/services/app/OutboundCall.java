@@ -7,6 +7,7 @@ import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.services.config.CallEdgeSettings;
 import dev.faultline.protocols.services.plan.ResolvedCall;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** One call of a process, with all its attempts. */
 final class OutboundCall {
@@ -22,6 +23,9 @@ final class OutboundCall {
   int graphEdge;
 
   boolean hasEnded;
+
+  /** The next call in the list of its {@link CallerConnectionPool}. */
+  @Nullable OutboundCall next;
 
   OutboundCall(
       ResolvedCall plan,

@@ -62,9 +62,11 @@ public final class PodApplication
   private final boolean reportsRefusedScrapes;
   private final DownstreamClients callers;
   private final ThreadPool threads;
-  private final RequestCounters counters;
   private final RequestHandlerContext handlers;
   private final Optional<DatabaseConnectionLimiter> connections;
+
+  /** Null in a system without monitoring. */
+  private final @Nullable RequestCounters counters;
 
   /** Null from semantics 7 on, where a caller does not number the requests to each pod. */
   private final @Nullable DuplicateFilter duplicates;
@@ -112,7 +114,10 @@ public final class PodApplication
     this.callers =
         new DownstreamClients(context, service.edges(), environment.endpoints(), tracer, rules);
     this.threads = new ThreadPool(context, service.spec().process());
-    this.counters = new RequestCounters(environment.plan().latencyBounds(), isWarm);
+    this.counters =
+        environment.plan().config().monitoring().isPresent()
+            ? new RequestCounters(environment.plan().latencyBounds(), isWarm)
+            : null;
     this.connections = service.spec().database().map(DatabaseConnectionLimiter::new);
     this.handlers =
         new RequestHandlerContext(
@@ -178,7 +183,7 @@ public final class PodApplication
       case OpenConnections(int count) when state == State.SERVING -> openConnections(from, count);
       case ProbeRequest probe -> onProbe(from, probe);
       case Scrape scrape when state == State.SERVING ->
-          context.send(from, counters.metrics(scrape));
+          context.send(from, Objects.requireNonNull(counters).metrics(scrape));
       case Scrape(long number) when reportsRefusedScrapes ->
           context.send(from, new ScrapeRefused(number));
       case Ping ping when state == State.SERVING -> context.send(from, new Pong());
@@ -209,10 +214,12 @@ public final class PodApplication
       keptAlive.add(from);
     }
     long arrived = context.nanoTime();
-    counters.arrived(arrived);
+    if (counters != null) {
+      counters.arrived(arrived);
+    }
     if (connections.isPresent() && !connections.get().acquire(from, arrived)) {
       context.report(new RunNoteFact.ConnectionsExhausted(service.index()));
-      counters.add(false, 0);
+      count(false, 0);
       context.send(from, request.response(Answer.QUEUE_FULL));
       return;
     }
@@ -231,12 +238,18 @@ public final class PodApplication
     if (answer == Answer.GAVE_UP) {
       return; // A cancelled hedge is no error of this pod.
     }
-    counters.add(answer == Answer.SERVED, now - arrived);
+    count(answer == Answer.SERVED, now - arrived);
     if (answer == Answer.SERVED) {
       context.report(new TrafficFact.RequestServed(request.edge()));
     }
     if (answer != Answer.NONE) {
       context.send(to, request.response(answer));
+    }
+  }
+
+  private void count(boolean succeeded, long latencyNanos) {
+    if (counters != null) {
+      counters.add(succeeded, latencyNanos);
     }
   }
 

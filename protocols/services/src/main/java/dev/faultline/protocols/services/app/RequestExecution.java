@@ -32,7 +32,9 @@ final class RequestExecution {
   /** When it entered the queue, if it had to wait for a thread. */
   long queuedNanos;
 
-  private Runnable releaseThread = () -> {};
+  /** The pool whose thread it holds, if any. */
+  private @Nullable ThreadPool threads;
+
   private boolean fillsCache;
   private int step;
   private int repetition;
@@ -93,9 +95,9 @@ final class RequestExecution {
     return context.timeoutNanos(shared.context().nanoTime(), 1) <= 0;
   }
 
-  /** Runs on a thread, which {@code release} gives back after the response. */
-  void runOn(Runnable release) {
-    releaseThread = release;
+  /** Runs on a thread of a pool, and gives it back after the response. */
+  void runOn(ThreadPool pool) {
+    threads = pool;
     run();
   }
 
@@ -225,6 +227,8 @@ final class RequestExecution {
     if (fillsCache) {
       shared.cache().orElseThrow().filled(cacheKey(), answer == Answer.SERVED);
     }
-    releaseThread.run();
+    if (threads != null) {
+      threads.release();
+    }
   }
 }

@@ -23,7 +23,6 @@ final class ThreadPool {
   private final int size;
   private final int queueLimit;
   private final Deque<RequestExecution> queue = new ArrayDeque<>();
-  private final Runnable release = this::release;
   private int busy;
   private Runnable whenIdle = () -> {};
 
@@ -44,7 +43,7 @@ final class ThreadPool {
   void submit(RequestExecution request) {
     if (busy < size) {
       addBusy(1);
-      request.runOn(release);
+      request.runOn(this);
     } else if (queue.size() < queueLimit) {
       request.queuedNanos = context.nanoTime();
       queue.add(request);
@@ -54,10 +53,12 @@ final class ThreadPool {
   }
 
   /** Passes a thread to the next request whose propagated deadline has not passed. */
-  private void release() {
-    for (RequestExecution next = queue.poll(); next != null; next = queue.poll()) {
+  void release() {
+    // Requests wait only while all threads are busy.
+    while (busy == size && !queue.isEmpty()) {
+      RequestExecution next = queue.remove();
       if (!next.hasExpired()) {
-        next.runOn(release);
+        next.runOn(this);
         return;
       }
       next.finish(Answer.NONE);
