@@ -14,6 +14,7 @@ import dev.faultline.protocols.multipaxos.system.MultiPaxosProtocol;
 import dev.faultline.protocols.raft.RaftClientCodec;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.raft.RaftMessage;
+import dev.faultline.protocols.raft.RaftNode;
 import dev.faultline.protocols.raft.RaftView;
 import dev.faultline.protocols.raft.system.RaftLostWritesCollector;
 import dev.faultline.protocols.raft.system.RaftProtocol;
@@ -35,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /** An embedded replicated log, for a system that can run on either Raft or Multi-Paxos. */
 public final class InnerLog {
-  private static final String NAME = "log";
+  /** The prefix of the names of its timers, cells and journals. */
+  public static final String NAME = "log";
 
   /**
    * The largest factor by which a client's retry timeout grows. Retries at a fixed rate would keep
@@ -173,13 +175,24 @@ public final class InnerLog {
     return binding.server(context, machine, program);
   }
 
+  /** Like {@link #server} for a Raft log, but the context has to apply {@link #NAME} itself. */
+  @SuppressWarnings("unchecked") // The cast of the result checks that the log is Raft's.
+  public RaftNode raftServer(
+      Context<RaftMessage> context, StateMachine<?, ?> machine, LeaderProgram program) {
+    return (RaftNode) ((ReplicatedLog<RaftMessage>) system()).server(context, machine, program);
+  }
+
   /** Makes a follower of a Raft log campaign without waiting for its election timeout. */
   public static void campaign(LogServer<LogMessage> server, NodeId self) {
-    RaftView view = (RaftView) server.view();
-    view.members()
-        .member(self)
-        .map(member -> new RaftMessage.TimeoutNow(view.term(), member.disk()))
+    campaignOrder((RaftView) server.view(), self)
         .ifPresent(message -> server.receive(self, new OfRaft(message)));
+  }
+
+  /** Returns the message that makes a follower campaign; empty if it is not a member. */
+  public static Optional<RaftMessage> campaignOrder(RaftView view, NodeId self) {
+    return view.members()
+        .member(self)
+        .map(member -> new RaftMessage.TimeoutNow(view.term(), member.disk()));
   }
 
   /** Asks the leader of a Raft log to hand over. It sends the outcome to itself, and ignores it. */

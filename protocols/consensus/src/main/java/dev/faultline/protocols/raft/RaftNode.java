@@ -398,6 +398,18 @@ public final class RaftNode implements LogServer<RaftMessage> {
     return state.leads() && rules.mayCountAnswer(answerTerm, state.term());
   }
 
+  public long term() {
+    return state.term();
+  }
+
+  public long lastIndex() {
+    return storage.log().lastIndex();
+  }
+
+  public long commitIndex() {
+    return state.commitIndex();
+  }
+
   @Override
   public RaftView view() {
     RaftLog log = storage.log();

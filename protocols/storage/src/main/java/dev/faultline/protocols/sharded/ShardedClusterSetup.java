@@ -8,11 +8,11 @@ import dev.faultline.protocols.replicated.ReadMode;
 import dev.faultline.protocols.sharded.ShardAudit.ServerStarted;
 import dev.faultline.protocols.sharded.config.ScheduledShardChange;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
+import dev.faultline.protocols.sharded.placement.InitialRoutes;
 import dev.faultline.protocols.sharded.placement.Interval;
 import dev.faultline.protocols.sharded.placement.Partitioner;
 import dev.faultline.protocols.sharded.placement.Position;
 import dev.faultline.protocols.sharded.placement.Shard;
-import dev.faultline.protocols.sharded.placement.ShardMap;
 import dev.faultline.protocols.sharded.table.PreloadedRows;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Tier;
@@ -51,7 +51,7 @@ public final class ShardedClusterSetup {
   private record Layout(
       Topology topology,
       List<Shard> shards,
-      ShardMap routes,
+      InitialRoutes routes,
       Map<List<NodeId>, List<Shard>> byReplicas) {}
 
   public ShardedClusterSetup(ShardedConfig config, List<NodeId> nodes, ShardOwnershipRules rules) {
@@ -141,8 +141,8 @@ public final class ShardedClusterSetup {
     return layout(topology).shards();
   }
 
-  /** Returns the initial routing table, which callers must not change. */
-  public ShardMap initialRoutes(Topology topology) {
+  /** Returns the initial routing table. */
+  public InitialRoutes initialRoutes(Topology topology) {
     return layout(topology).routes();
   }
 
@@ -159,7 +159,7 @@ public final class ShardedClusterSetup {
           new Layout(
               topology,
               shards,
-              new ShardMap(shards),
+              new InitialRoutes(shards),
               shards.stream()
                   .collect(
                       Collectors.groupingBy(

@@ -17,7 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.function.Consumer;
 
 /** An operation that waits for shards, and the cells that it has gathered. */
@@ -30,7 +30,7 @@ final class PendingTableOperation {
 
   final OperationLabels labels;
   final Consumer<Outcome<TableResult>> done;
-  final Set<ShardRequestAttempts> calls = new LinkedHashSet<>();
+  final SequencedSet<ShardRequestAttempts> calls = LinkedHashSet.newLinkedHashSet(1);
 
   private final ShardedConfig config;
   private final List<CellValue> cells = new ArrayList<>();

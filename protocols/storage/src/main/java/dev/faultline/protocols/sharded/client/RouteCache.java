@@ -1,9 +1,9 @@
 package dev.faultline.protocols.sharded.client;
 
+import dev.faultline.protocols.sharded.placement.InitialRoutes;
 import dev.faultline.protocols.sharded.placement.Interval;
 import dev.faultline.protocols.sharded.placement.Position;
 import dev.faultline.protocols.sharded.placement.Shard;
-import dev.faultline.protocols.sharded.placement.ShardMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ final class RouteCache {
   record Route(Shard shard, Interval interval) {}
 
   /** Shared by all clients and never changed, so that memory grows only with what each learns. */
-  private final ShardMap initial;
+  private final InitialRoutes initial;
 
   /**
    * For each column group, the shard that holds the positions up to the next entry; empty where the
@@ -27,16 +27,20 @@ final class RouteCache {
    */
   private final Map<Integer, NavigableMap<Position, Optional<Shard>>> learned = new HashMap<>();
 
-  RouteCache(ShardMap initial) {
+  RouteCache(InitialRoutes initial) {
     this.initial = initial;
   }
 
   Route find(int group, Position position) {
-    NavigableMap<Position, Optional<Shard>> starts = starts(group);
+    NavigableMap<Position, Optional<Shard>> starts = learned.get(group);
+    if (starts == null) {
+      Shard shard = initial.find(group, position);
+      return new Route(shard, shard.interval());
+    }
     Map.Entry<Position, Optional<Shard>> entry =
         Objects.requireNonNull(starts.floorEntry(position));
     Position end = Objects.requireNonNullElse(starts.higherKey(position), Position.MAX);
-    Shard shard = entry.getValue().or(() -> initial.find(group, position)).orElseThrow();
+    Shard shard = entry.getValue().orElseGet(() -> initial.find(group, position));
     return new Route(shard, shard.interval().intersection(new Interval(entry.getKey(), end)));
   }
 
@@ -59,14 +63,11 @@ final class RouteCache {
         .anyMatch(known -> known.shard().version() > shard.version())) {
       return;
     }
-    NavigableMap<Position, Optional<Shard>> starts = starts(shard.group());
+    NavigableMap<Position, Optional<Shard>> starts =
+        learned.computeIfAbsent(
+            shard.group(), any -> new TreeMap<>(Map.of(Position.MIN, Optional.empty())));
     starts.put(interval.to(), Objects.requireNonNull(starts.floorEntry(interval.to())).getValue());
     starts.subMap(interval.from(), interval.to()).clear();
     starts.put(interval.from(), Optional.of(shard));
-  }
-
-  private NavigableMap<Position, Optional<Shard>> starts(int group) {
-    return learned.computeIfAbsent(
-        group, any -> new TreeMap<>(Map.of(Position.MIN, Optional.empty())));
   }
 }

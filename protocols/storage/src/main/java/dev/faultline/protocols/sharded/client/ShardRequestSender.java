@@ -1,6 +1,5 @@
 package dev.faultline.protocols.sharded.client;
 
-import dev.faultline.figures.MetricSubject;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kit.RequestId;
@@ -14,9 +13,9 @@ import dev.faultline.protocols.sharded.ShardMessage.WrongShard;
 import dev.faultline.protocols.sharded.client.ClientFact.HedgeSent;
 import dev.faultline.protocols.sharded.client.Router.Part;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
+import dev.faultline.protocols.sharded.placement.InitialRoutes;
 import dev.faultline.protocols.sharded.placement.Partitioner;
 import dev.faultline.protocols.sharded.placement.Shard;
-import dev.faultline.protocols.sharded.placement.ShardMap;
 import dev.faultline.protocols.sharded.table.TableOperation;
 import dev.faultline.protocols.sharded.table.TableOperation.CompareAndSet;
 import dev.faultline.protocols.sharded.table.TableOperation.Put;
@@ -34,6 +33,7 @@ final class ShardRequestSender {
   private final Context<ShardMessage> context;
   private final ShardedConfig config;
   private final List<NodeId> directory;
+  private final InitialRoutes initial;
   private final RouteCache routes;
   private final Router router;
   private final RequestIdAllocator ids;
@@ -44,20 +44,20 @@ final class ShardRequestSender {
 
   private final Map<RequestId, ShardRequestAttempts> calls = new LinkedHashMap<>();
 
-  // Neither of these maps is iterated.
+  /** Never iterated. */
   private final Map<List<NodeId>, NodeId> leaders = new HashMap<>();
-  private final Map<Integer, MetricSubject> subjects = new HashMap<>();
 
   ShardRequestSender(
       Context<ShardMessage> context,
       ShardedConfig config,
       List<NodeId> directory,
-      ShardMap shards,
+      InitialRoutes shards,
       RequestIdAllocator ids,
       BiConsumer<ShardRequestAttempts, TableResult> answered) {
     this.context = context;
     this.config = config;
     this.directory = directory;
+    this.initial = shards;
     this.routes = new RouteCache(shards);
     this.router = new Router(new Partitioner(config), routes);
     this.ids = ids;
@@ -133,8 +133,7 @@ final class ShardRequestSender {
   }
 
   private void label(PendingTableOperation operation, Shard shard) {
-    operation.labels.subject(
-        subjects.computeIfAbsent(shard.id(), id -> MetricSubject.of("shard", id.toString())));
+    operation.labels.subject(initial.subject(shard));
   }
 
   private void start(Part part, PendingTableOperation parent) {

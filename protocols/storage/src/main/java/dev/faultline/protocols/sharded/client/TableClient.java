@@ -10,7 +10,7 @@ import dev.faultline.protocols.sharded.ShardMessage.Routes;
 import dev.faultline.protocols.sharded.client.ClientFact.QueryAnswered;
 import dev.faultline.protocols.sharded.client.ClientFact.ReadStarted;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
-import dev.faultline.protocols.sharded.placement.ShardMap;
+import dev.faultline.protocols.sharded.placement.InitialRoutes;
 import dev.faultline.protocols.sharded.table.TableOperation;
 import dev.faultline.protocols.sharded.table.TableOperation.Point;
 import dev.faultline.protocols.sharded.table.TableOperation.Write;
@@ -41,7 +41,7 @@ public sealed class TableClient implements Client<ShardMessage, TableOperation, 
       Context<ShardMessage> context,
       ShardedConfig config,
       List<NodeId> directory,
-      ShardMap initialShards) {
+      InitialRoutes initialShards) {
     this.context = context;
     this.config = config;
     this.ids = new RequestIdAllocator(context);
@@ -56,7 +56,7 @@ public sealed class TableClient implements Client<ShardMessage, TableOperation, 
       Context<ShardMessage> context,
       ShardedConfig config,
       List<NodeId> directory,
-      ShardMap initialShards) {
+      InitialRoutes initialShards) {
     return context.semantics().isAtLeast(Semantics.V7)
         ? new Connected(context, config, directory, initialShards)
         : new TableClient(context, config, directory, initialShards);
@@ -69,7 +69,7 @@ public sealed class TableClient implements Client<ShardMessage, TableOperation, 
         Context<ShardMessage> context,
         ShardedConfig config,
         List<NodeId> directory,
-        ShardMap initialShards) {
+        InitialRoutes initialShards) {
       super(context, config, directory, initialShards);
     }
 
@@ -167,7 +167,9 @@ public sealed class TableClient implements Client<ShardMessage, TableOperation, 
 
   private void close(PendingTableOperation open) {
     openOperations--;
-    List.copyOf(open.calls).forEach(caller::close);
+    while (!open.calls.isEmpty()) {
+      caller.close(open.calls.getFirst());
+    }
     timeouts.cancel(open);
     partialDeadlines.cancel(open);
     open.writeId.ifPresent(ids::release);

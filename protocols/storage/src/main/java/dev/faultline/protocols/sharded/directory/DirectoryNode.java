@@ -16,9 +16,9 @@ import dev.faultline.protocols.sharded.ShardMessage.Routes;
 import dev.faultline.protocols.sharded.ShardMessage.RunPhase;
 import dev.faultline.protocols.sharded.ShardMessage.ToDirectory;
 import dev.faultline.protocols.sharded.ShardedClusterSetup;
-import dev.faultline.protocols.sharded.log.EmbeddedRaftContext;
 import dev.faultline.protocols.sharded.log.EmbeddedRaftLog;
 import dev.faultline.protocols.sharded.placement.Interval;
+import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
@@ -41,14 +41,14 @@ public final class DirectoryNode implements Node<ShardMessage>, LeaderProgram {
     directory =
         new ShardDirectoryStateMachine(
             cluster, ShardedClusterSetup.topology(context), context::report, this::drive);
-    EmbeddedRaftContext inner =
-        new EmbeddedRaftContext(
+    log =
+        new EmbeddedRaftLog<>(
             context,
             context.disk(),
-            (to, message) -> context.send(to, new OfDirectoryLog(message)),
-            context::timer,
-            context::report);
-    log = new EmbeddedRaftLog<>(inner, cluster.log(cluster.directory()), directory, this);
+            new LogHost(context),
+            cluster.log(cluster.directory()),
+            directory,
+            this);
     retry = context.timer("repeat phases", this::driveAll);
   }
 
@@ -107,6 +107,23 @@ public final class DirectoryNode implements Node<ShardMessage>, LeaderProgram {
   /** Sends to all replicas, which finds the leader and wakes the others if it has failed. */
   private void send(List<NodeId> replicas, Change change) {
     replicas.forEach(node -> context.send(node, new RunPhase(replicas, change)));
+  }
+
+  private record LogHost(Context<ShardMessage> context) implements EmbeddedRaftLog.Host {
+    @Override
+    public void send(NodeId to, RaftMessage message) {
+      context.send(to, new OfDirectoryLog(message));
+    }
+
+    @Override
+    public Timer timer(String name, Runnable action) {
+      return context.timer(name, action);
+    }
+
+    @Override
+    public void report(Fact fact) {
+      context.report(fact);
+    }
   }
 
   private record View(Role role, long term, List<NodeId> members, List<Change> changes) {}

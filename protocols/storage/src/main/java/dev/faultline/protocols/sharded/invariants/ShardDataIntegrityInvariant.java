@@ -41,9 +41,12 @@ final class ShardDataIntegrityInvariant extends NamedInvariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    if (fact instanceof WriteApplied write && write.count() == times(write.shard()).size()) {
-      reference.apply(write);
-      times(write.shard()).add(reference.time());
+    if (fact instanceof WriteApplied write) {
+      List<Integer> known = times(write.shard());
+      if (write.count() == known.size()) {
+        reference.apply(write);
+        known.add(reference.time());
+      }
     } else if (fact instanceof ShardContents contents) {
       int time = times(contents.shard()).get(contents.writes());
       checkValues(contents, time, node, verdicts);

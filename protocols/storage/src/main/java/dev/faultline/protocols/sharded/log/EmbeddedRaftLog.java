@@ -1,14 +1,18 @@
 package dev.faultline.protocols.sharded.log;
 
+import dev.faultline.disk.Disk;
+import dev.faultline.disk.NamedDisk;
+import dev.faultline.node.Context;
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.kit.ForwardingContext;
 import dev.faultline.protocols.logs.InnerLog;
-import dev.faultline.protocols.logs.LogMessage;
-import dev.faultline.protocols.logs.LogMessage.OfRaft;
 import dev.faultline.protocols.raft.RaftMessage;
+import dev.faultline.protocols.raft.RaftNode;
 import dev.faultline.protocols.raft.RaftView;
 import dev.faultline.protocols.replicated.LeaderProgram;
-import dev.faultline.protocols.replicated.LogServer;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.replicated.StateMachine;
+import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,8 +26,17 @@ import java.util.function.Consumer;
  * @param <R> their results
  */
 public final class EmbeddedRaftLog<O, R> {
-  private final EmbeddedRaftContext context;
-  private final LogServer<LogMessage> server;
+  /** Intercepts the messages, timers and facts of a log. */
+  public interface Host {
+    void send(NodeId to, RaftMessage message);
+
+    Timer timer(String name, Runnable action);
+
+    void report(Fact fact);
+  }
+
+  private final NodeId self;
+  private final RaftNode server;
   private final Session session;
   private final Map<Long, Callbacks<R>> pending = new HashMap<>();
   private long sequence;
@@ -32,13 +45,15 @@ public final class EmbeddedRaftLog<O, R> {
 
   /** Creates the server; call it from a handler. */
   public EmbeddedRaftLog(
-      EmbeddedRaftContext context,
+      Context<?> node,
+      Disk disk,
+      Host host,
       InnerLog log,
       StateMachine<O, R> machine,
       LeaderProgram program) {
-    this.context = context;
-    this.session = new Session(context.self(), context.random().nextLong());
-    this.server = log.server(context.sendingTo(this::send), machine, program);
+    this.self = node.self();
+    this.session = new Session(self, node.random().nextLong());
+    this.server = log.raftServer(new LogContext(node, disk, host), machine, program);
   }
 
   public void start() {
@@ -46,7 +61,7 @@ public final class EmbeddedRaftLog<O, R> {
   }
 
   public void receive(NodeId from, RaftMessage message) {
-    server.receive(from, new OfRaft(message));
+    server.receive(from, message);
   }
 
   /**
@@ -56,7 +71,7 @@ public final class EmbeddedRaftLog<O, R> {
    */
   public void submit(O operation, Consumer<R> done, Runnable refused) {
     pending.put(++sequence, new Callbacks<>(done, refused));
-    receive(context.self(), new RaftMessage.ClientRequest(session, sequence, operation));
+    receive(self, new RaftMessage.ClientRequest(session, sequence, operation));
   }
 
   boolean hasPending() {
@@ -64,23 +79,19 @@ public final class EmbeddedRaftLog<O, R> {
   }
 
   void campaign() {
-    InnerLog.campaign(server, context.self());
+    InnerLog.campaignOrder(view(), self).ifPresent(order -> receive(self, order));
   }
 
   void transferLeadership(NodeId to) {
-    receive(context.self(), new RaftMessage.TransferLead(++sequence, to));
+    receive(self, new RaftMessage.TransferLead(++sequence, to));
   }
 
   public RaftView view() {
-    return (RaftView) server.view();
+    return server.view();
   }
 
-  private void send(NodeId to, RaftMessage message) {
-    if (!to.equals(context.self())) {
-      context.messages().accept(to, message);
-    } else if (message instanceof RaftMessage.Reply reply) {
-      context.defer(() -> complete(reply)); // Raft is not reentrant.
-    }
+  RaftNode server() {
+    return server;
   }
 
   @SuppressWarnings("unchecked") // An answer carries a result of the state machine.
@@ -90,6 +101,41 @@ public final class EmbeddedRaftLog<O, R> {
       callbacks.done().accept((R) answer.result());
     } else {
       callbacks.refused().run();
+    }
+  }
+
+  private final class LogContext extends ForwardingContext<RaftMessage> {
+    private final Disk disk;
+    private final Host host;
+
+    LogContext(Context<?> node, Disk disk, Host host) {
+      super(node);
+      this.disk = new NamedDisk(InnerLog.NAME, disk);
+      this.host = host;
+    }
+
+    @Override
+    public void send(NodeId to, RaftMessage message) {
+      if (!to.equals(self())) {
+        host.send(to, message);
+      } else if (message instanceof RaftMessage.Reply reply) {
+        defer(() -> complete(reply)); // Raft is not reentrant.
+      }
+    }
+
+    @Override
+    public Timer timer(String name, Runnable action) {
+      return host.timer(InnerLog.NAME + "/" + name, action);
+    }
+
+    @Override
+    public Disk disk() {
+      return disk;
+    }
+
+    @Override
+    public void report(Fact fact) {
+      host.report(fact);
     }
   }
 }

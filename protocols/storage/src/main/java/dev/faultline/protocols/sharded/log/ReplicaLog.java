@@ -9,7 +9,6 @@ import dev.faultline.protocols.raft.RaftMessage;
 import dev.faultline.protocols.raft.RaftMessage.AppendAccepted;
 import dev.faultline.protocols.raft.RaftMessage.AppendEntries;
 import dev.faultline.protocols.raft.RaftMessage.InstallSnapshot;
-import dev.faultline.protocols.raft.RaftView;
 import dev.faultline.protocols.raft.Role;
 import dev.faultline.protocols.replicated.LeaderProgram;
 import dev.faultline.protocols.replicated.ReadMode;
@@ -42,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The first node of the set is the preferred leader. It campaigns first, and other leaders hand
  * over to it once it has caught up.
  */
-public final class ReplicaLog<O, R> {
+public final class ReplicaLog<O, R> implements EmbeddedRaftLog.Host {
   /** The heartbeat intervals without a request after which a leader begins to hibernate. */
   private static final int IDLE_HEARTBEATS = 2;
 
@@ -95,12 +94,7 @@ public final class ReplicaLog<O, R> {
     this.disk = new ApplyGate(new NamedDisk(replicas.toString(), context.disk()));
     // This writes only the fixed membership, so it can be repeated in every incarnation.
     inner.format(context.self(), disk);
-    this.log =
-        new EmbeddedRaftLog<>(
-            new EmbeddedRaftContext(context, disk, this::send, this::timer, this::report),
-            inner,
-            machine,
-            program);
+    this.log = new EmbeddedRaftLog<>(context, disk, this, inner, machine, program);
   }
 
   /**
@@ -256,7 +250,7 @@ public final class ReplicaLog<O, R> {
   }
 
   private boolean isFromLeader(AppendEntries append) {
-    return append.term() == log.view().term();
+    return append.term() == log.server().term();
   }
 
   private boolean isPreferred() {
@@ -271,7 +265,8 @@ public final class ReplicaLog<O, R> {
     return idleHeartbeats >= IDLE_HEARTBEATS;
   }
 
-  private Timer timer(String name, Runnable action) {
+  @Override
+  public Timer timer(String name, Runnable action) {
     if (name.endsWith("election timeout")) {
       electionTimeout = action;
     } else if (name.endsWith("heartbeat")) {
@@ -282,12 +277,13 @@ public final class ReplicaLog<O, R> {
   }
 
   private void heartbeat(Runnable sendHeartbeats) {
-    RaftView view = log.view();
+    long lastIndex = log.server().lastIndex();
+    long commitIndex = log.server().commitIndex();
     boolean handsOver = drain != null || preferLeader();
-    commitAtLastHeartbeat = view.commitIndex();
-    if (handsOver || log.hasPending() || view.commitIndex() < view.lastIndex()) {
+    commitAtLastHeartbeat = commitIndex;
+    if (handsOver || log.hasPending() || commitIndex < lastIndex) {
       idleHeartbeats = 0;
-    } else if (isIdle() && mayHibernate(view.lastIndex())) {
+    } else if (isIdle() && mayHibernate(lastIndex)) {
       timers.setSuspended(true);
     } else {
       idleHeartbeats++;
@@ -319,7 +315,8 @@ public final class ReplicaLog<O, R> {
     return true;
   }
 
-  private void send(NodeId to, RaftMessage message) {
+  @Override
+  public void send(NodeId to, RaftMessage message) {
     if (!leads()) {
       if (drain == null || !(message instanceof AppendAccepted)) {
         context.send(to, new OfReplicaLog(message, replicas, timers.areSuspended(), 0));
@@ -354,7 +351,8 @@ public final class ReplicaLog<O, R> {
         : message instanceof InstallSnapshot;
   }
 
-  private void report(Fact fact) {
+  @Override
+  public void report(Fact fact) {
     context.report(new OfLog<>(replicas, fact));
     GroupElection.of(replicas, fact).ifPresent(context::report);
     if (fact instanceof RaftFact.BecameLeader elected) {

@@ -28,7 +28,11 @@ final class SuspendableTimers {
   void setSuspended(boolean value) {
     if (suspended != value) {
       suspended = value;
-      timers.forEach(Suspendable::schedule);
+      for (Suspendable timer : timers) {
+        if (timer.running) {
+          timer.schedule();
+        }
+      }
     }
   }
 

@@ -11,15 +11,17 @@ import dev.faultline.protocols.sharded.client.ClientFact.ReadStarted;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
 
 /** Counts the requests of clients, and where they were served. */
 final class RequestCounts {
   private static final long MIN_REQUESTS_PER_SERVER = 30;
 
-  private final SortedMap<NodeId, Long> served = new TreeMap<>();
+  /** Sorted wherever its order matters. */
+  private final Map<NodeId, Long> served = new HashMap<>();
+
   private long redirects;
   private long shardReads;
   private long hedges;
@@ -89,6 +91,7 @@ final class RequestCounts {
         "Requests per server",
         MetricUnit.COUNT,
         served.entrySet().stream()
+            .sorted(Map.Entry.comparingByKey())
             .map(load -> new Panel.Bar(load.getKey().name(), load.getValue().doubleValue()))
             .toList());
   }

@@ -12,7 +12,11 @@ public record Interval(Position from, Position to) {
   }
 
   /** Returns the part that it shares with an overlapping interval. */
+  @SuppressWarnings("ReferenceEquality") // only a shortcut
   public Interval intersection(Interval other) {
+    if (other == ALL) {
+      return this;
+    }
     return new Interval(
         from.isBefore(other.from) ? other.from : from, to.isBefore(other.to) ? to : other.to);
   }

@@ -4,7 +4,9 @@ import dev.faultline.network.Topology;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Maps keys to positions and columns to groups, and divides the table into its initial shards. */
@@ -42,17 +44,20 @@ public final class Partitioner {
     throw new IllegalArgumentException("the table has no column '" + column + "'");
   }
 
-  /** Returns the initial shards, which have version 1 and ids from 1. */
+  /** Returns the initial shards, by position and group, with version 1 and ids from 1. */
   public List<Shard> initialShards(List<NodeId> servers, Topology topology) {
     PlacementPlanner planner = new PlacementPlanner(config, servers, topology);
     List<Position> starts = starts();
     List<Shard> shards = new ArrayList<>();
+    // Replica sets are the keys of many maps, which compare one instance faster than equal ones.
+    Map<List<NodeId>, List<NodeId>> distinct = new HashMap<>();
     for (int i = 0; i < starts.size(); i++) {
       Interval interval =
           new Interval(starts.get(i), i + 1 < starts.size() ? starts.get(i + 1) : Position.MAX);
       for (int group = 0; group < groups.size(); group++) {
         int id = shards.size() + 1;
-        shards.add(new Shard(id, 1, group, interval, planner.replicasOf(id)));
+        List<NodeId> replicas = distinct.computeIfAbsent(planner.replicasOf(id), List::copyOf);
+        shards.add(new Shard(id, 1, group, interval, replicas));
       }
     }
     return List.copyOf(shards);

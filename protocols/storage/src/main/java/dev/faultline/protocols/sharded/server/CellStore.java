@@ -19,16 +19,19 @@ final class CellStore {
 
   private final List<String> columns;
   private final List<Position> preloaded;
-  private final int lastPreloadedRow;
+  private final int tableRows;
+  private final Position firstPreloaded;
+  private final Position lastPreloaded;
   private final Map<String, @Nullable StoredCell[]> written = new HashMap<>();
   private final SortedSet<Position> addedRows = new TreeSet<>();
   private long values;
 
-  CellStore(List<String> columns, List<Position> preloaded) {
+  CellStore(List<String> columns, List<Position> preloaded, int tableRows) {
     this.columns = columns;
     this.preloaded = preloaded;
-    this.lastPreloadedRow =
-        preloaded.stream().mapToInt(row -> PreloadedRows.rowNumber(row.key())).max().orElse(0);
+    this.tableRows = tableRows;
+    this.firstPreloaded = preloaded.isEmpty() ? Position.MAX : preloaded.getFirst();
+    this.lastPreloaded = preloaded.isEmpty() ? Position.MIN : preloaded.getLast();
     this.values = (long) columns.size() * preloaded.size();
   }
 
@@ -50,9 +53,9 @@ final class CellStore {
   private boolean isPreloaded(Position row) {
     int number = PreloadedRows.rowNumber(row.key());
     return number > 0
-        && number <= lastPreloadedRow
-        && !row.isBefore(preloaded.getFirst())
-        && !preloaded.getLast().isBefore(row);
+        && number <= tableRows
+        && !row.isBefore(firstPreloaded)
+        && !lastPreloaded.isBefore(row);
   }
 
   /** Stores a cell unless a newer one is there, so chunks may be repeated and reordered. */

@@ -37,7 +37,7 @@ final class ShardReplica {
     this.cluster = cluster;
     this.shard = shard;
     this.state = state;
-    this.cells = new CellStore(cluster.columns(shard), preloaded);
+    this.cells = new CellStore(cluster.columns(shard), preloaded, cluster.config().table().rows());
   }
 
   ShardReplica(ShardedClusterSetup cluster, Header header) {
@@ -99,7 +99,9 @@ final class ShardReplica {
     }
     if (id.number() > replies.lastNumber(id.session())) {
       facts.accept(new WriteApplied(shard, ++writes, id, write));
-      replies.complete(id, apply(write));
+      TableResult result = apply(write);
+      replies.complete(id, result);
+      return Optional.of(result);
     }
     return replies.reply(id);
   }

@@ -40,7 +40,7 @@ final class ShardStore implements StateMachine<ToReplica, Optional<Response>> {
   private final ShardedClusterSetup cluster;
   private final Consumer<Fact> facts;
   private final Consumer<Shard> resized;
-  private final SortedMap<Integer, ShardReplica> replicas = new TreeMap<>();
+  private final ReplicasById replicas = new ReplicasById();
 
   /** By shard id. It outlives the replica, so that a late chunk cannot bring that back. */
   private final SortedMap<Integer, LastChange> lastChanges = new TreeMap<>();
@@ -61,7 +61,6 @@ final class ShardStore implements StateMachine<ToReplica, Optional<Response>> {
     this.resized = resized;
     for (Shard shard : initial) {
       replicas.put(
-          shard.id(),
           new ShardReplica(
               cluster, shard, ReplicaState.SERVING, cluster.preloadedRows(shard.interval())));
     }
@@ -80,8 +79,10 @@ final class ShardStore implements StateMachine<ToReplica, Optional<Response>> {
   /** Returns the replica that may serve requests with this route. */
   Optional<ShardReplica> serving(Shard route) {
     ShardOwnershipRules rules = cluster.rules();
-    return Optional.ofNullable(replicas.get(route.id()))
-        .filter(held -> rules.isCurrent(route, held.shard()) && rules.serves(held.state()));
+    ShardReplica held = replicas.get(route.id());
+    return held != null && rules.isCurrent(route, held.shard()) && rules.serves(held.state())
+        ? Optional.of(held)
+        : Optional.empty();
   }
 
   WrongShard redirect(Request request) {
@@ -161,7 +162,7 @@ final class ShardStore implements StateMachine<ToReplica, Optional<Response>> {
     LastChange last = lastChanges.get(shard.id());
     if (last == null || last.number() < move) {
       lastChanges.put(shard.id(), new LastChange(shard.id(), move, List.of()));
-      replicas.put(shard.id(), new ShardReplica(cluster, shard, ReplicaState.INCOMING, List.of()));
+      replicas.put(new ShardReplica(cluster, shard, ReplicaState.INCOMING, List.of()));
     }
     return last != null && last.number() > move ? Optional.empty() : replica(shard);
   }
@@ -224,7 +225,7 @@ final class ShardStore implements StateMachine<ToReplica, Optional<Response>> {
       originals.forEach(original ->
           replica.absorb(
               original.cells().all(), cluster.rules().inheritedReplies(original.replies())));
-      replicas.put(shard.id(), replica);
+      replicas.put(replica);
       beginServing(replica);
     }
   }
@@ -246,9 +247,8 @@ final class ShardStore implements StateMachine<ToReplica, Optional<Response>> {
     for (Item item : snapshot) {
       switch (((Item.Piece) item).state()) {
         case LastChange last -> lastChanges.put(last.shard(), last);
-        case ShardReplica.Header header ->
-            replicas.put(header.shard().id(), new ShardReplica(cluster, header));
-        case StoredCell cell -> replicas.sequencedValues().getLast().cells().put(cell);
+        case ShardReplica.Header header -> replicas.put(new ShardReplica(cluster, header));
+        case StoredCell cell -> replicas.values().getLast().cells().put(cell);
         default ->
             throw new IllegalArgumentException(
                 "unexpected record in a snapshot of a shard: " + item);

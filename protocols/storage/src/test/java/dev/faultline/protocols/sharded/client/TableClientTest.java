@@ -12,11 +12,11 @@ import dev.faultline.protocols.sharded.ShardMessage.Routes;
 import dev.faultline.protocols.sharded.ShardMessage.WrongShard;
 import dev.faultline.protocols.sharded.TestConfigs;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
+import dev.faultline.protocols.sharded.placement.InitialRoutes;
 import dev.faultline.protocols.sharded.placement.Interval;
 import dev.faultline.protocols.sharded.placement.Partitioner;
 import dev.faultline.protocols.sharded.placement.Position;
 import dev.faultline.protocols.sharded.placement.Shard;
-import dev.faultline.protocols.sharded.placement.ShardMap;
 import dev.faultline.protocols.sharded.table.TableOperation;
 import dev.faultline.protocols.sharded.table.TableOperation.Get;
 import dev.faultline.protocols.sharded.table.TableOperation.Put;
@@ -47,7 +47,7 @@ class TableClientTest {
   private final List<Shard> shards = new Partitioner(config).initialShards(SERVERS, Topology.FLAT);
   private final FakeContext<ShardMessage> context = new FakeContext<>("c1");
   private final TableClient client =
-      new TableClient(context, config, List.of(NodeId.of("d1")), new ShardMap(shards));
+      new TableClient(context, config, List.of(NodeId.of("d1")), new InitialRoutes(shards));
   private final List<Outcome<TableResult>> outcomes = new ArrayList<>();
 
   private List<Request> requests() {
@@ -116,7 +116,7 @@ class TableClientTest {
   @Test
   void aBrokenConnectionDivertsOnlyTheRequestsThatWaitOnIt() {
     TableClient connected =
-        TableClient.of(context, config, List.of(NodeId.of("d1")), new ShardMap(shards));
+        TableClient.of(context, config, List.of(NodeId.of("d1")), new InitialRoutes(shards));
     ConnectionListener<?> listener = (ConnectionListener<?>) connected;
     connected.invoke(new Get("k1", "a"), Duration.ofSeconds(1).toNanos(), outcomes::add);
     assertThat(context.takeSent()).map(FakeContext.Sent::to).containsExactly("n1");

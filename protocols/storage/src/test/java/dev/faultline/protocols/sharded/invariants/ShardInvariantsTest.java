@@ -3,6 +3,7 @@ package dev.faultline.protocols.sharded.invariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.InvariantRunner;
+import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
 import dev.faultline.network.Locality;
 import dev.faultline.network.Topology;
@@ -103,6 +104,25 @@ class ShardInvariantsTest {
     assertThat(violations(one, one)).contains("raft/election-safety");
     assertThat(violations(one, new OfLog<>(shards.get(1).replicas(), elected)))
         .doesNotContain("raft/election-safety");
+  }
+
+  @Test
+  void aViolationOfALogCitesThatLogsOwnFacts() {
+    InvariantRunner runner = new InvariantRunner(ShardInvariants.of(cluster));
+    Fact elected = new RaftFact.BecameLeader(1, 0, 0);
+    for (int i = 0; i < 3; i++) {
+      runner.on(new OfLog<>(shards.get(i % 2).replicas(), elected), NODES.get(i), i, i);
+    }
+    assertThat(runner.violations())
+        .filteredOn(violation -> violation.message().contains("raft/election-safety"))
+        .singleElement()
+        .satisfies(violation -> {
+          assertThat(violation.message()).startsWith("the log of " + first.replicas());
+          assertThat(violation.evidence())
+              .containsExactly(
+                  new Sighting(elected, NODES.get(0), 0, 0),
+                  new Sighting(elected, NODES.get(2), 2, 2));
+        });
   }
 
   @Test

@@ -133,7 +133,8 @@ class PlacementPlannerTest {
           .filteredOn(shard -> shard.interval().contains(position))
           .hasSameSizeAs(config.groups())
           .allSatisfy(shard ->
-              assertThat(new ShardMap(shards).find(shard.group(), position)).contains(shard));
+              assertThat(new ShardMap(shards).find(shard.group(), position)).contains(shard))
+          .allMatch(shard -> new InitialRoutes(shards).find(shard.group(), position).equals(shard));
     }
   }
 
