@@ -83,7 +83,7 @@ public class InvariantRunner implements Verdicts {
   private final List<InvariantState> receivers = new ArrayList<>();
 
   /** The invariants that observe each fact class. */
-  private final PerClassCache<InvariantState[]> routes = new PerClassCache<>(this::findObservers);
+  private final PerClassCache<FactObserver> routes = new PerClassCache<>(this::findObservers);
 
   private @Nullable InvariantState current;
   private @Nullable Fact fact;
@@ -140,7 +140,16 @@ public class InvariantRunner implements Verdicts {
 
   /** Passes a fact to the invariants that observe it. */
   public void on(Fact reported, NodeId reporter, long now, long number) {
-    InvariantState[] route = routes.get(reported.getClass());
+    observerOf(reported.getClass()).on(reported, reporter, now, number);
+  }
+
+  /** Returns what passes the facts of one class to the invariants that observe it. */
+  public FactObserver observerOf(Class<?> type) {
+    return routes.get(type);
+  }
+
+  private void check(
+      InvariantState[] route, Fact reported, NodeId reporter, long now, long number) {
     if (route.length == 0) {
       return;
     }
@@ -229,14 +238,15 @@ public class InvariantRunner implements Verdicts {
     return new Sighting(seen.fact(), seen.node().machine(), seen.time(), seen.event());
   }
 
-  private InvariantState[] findObservers(Class<?> type) {
+  private FactObserver findObservers(Class<?> type) {
     List<InvariantState> observers = new ArrayList<>();
     for (InvariantState state : receivers) {
       if (state.observes(type)) {
         observers.add(state);
       }
     }
-    return observers.toArray(new InvariantState[0]);
+    InvariantState[] route = observers.toArray(new InvariantState[0]);
+    return (reported, reporter, now, number) -> check(route, reported, reporter, now, number);
   }
 
   @Override

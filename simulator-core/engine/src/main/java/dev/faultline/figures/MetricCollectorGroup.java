@@ -65,6 +65,11 @@ public final class MetricCollectorGroup {
         .toArray(MetricCollector[]::new);
   }
 
+  /** Returns whether any collector observes the facts of a class. */
+  public boolean observes(Class<?> fact) {
+    return routes.get(fact).length > 0;
+  }
+
   public void on(Fact fact, NodeId node, long time) {
     for (MetricCollector collector : routes.get(fact.getClass())) {
       collector.on(fact, node, time);

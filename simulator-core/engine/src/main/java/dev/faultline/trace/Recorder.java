@@ -24,6 +24,11 @@ public final class Recorder {
 
     /** Called instead of {@link #on} for a {@link SilentFact}. */
     default void onSilent(Fact fact, NodeId node, long time, long event) {}
+
+    /** Returns the listener for the facts of one class, which is asked for once in a run. */
+    default FactListener forClass(Class<?> type) {
+      return this;
+    }
   }
 
   /** Is told of each message that a node's program sends or receives. */
@@ -55,7 +60,7 @@ public final class Recorder {
    * @param hasher null for a silent fact and for anything that is not a fact
    * @param watched whether an invariant needs an {@link Emitted} for the class
    */
-  private record Handling(@Nullable RecordHasher hasher, boolean watched) {}
+  private record Handling(@Nullable RecordHasher hasher, boolean watched, FactListener listener) {}
 
   private int reported;
 
@@ -65,7 +70,7 @@ public final class Recorder {
   /** The hashes of reported facts; computed in the handler, so that an unhashable fact fails it. */
   private long[] hashes = new long[16];
 
-  private boolean[] silent = new boolean[16];
+  private Handling[] handlings = new Handling[16];
 
   /** The trace listener, or null while it is muted. */
   private @Nullable Tape tape;
@@ -166,12 +171,12 @@ public final class Recorder {
     if (how.watched()) {
       emitted(node, Optional.empty(), fact);
     }
-    queue(node, fact, how.hasher());
+    queue(node, fact, how);
   }
 
   /** Reports a fact of the simulator itself, which no node has emitted. */
   public void reportOwn(NodeId pseudoNode, SilentFact fact) {
-    queue(pseudoNode, fact, null);
+    queue(pseudoNode, fact, handling.get(fact.getClass()));
   }
 
   /**
@@ -220,24 +225,26 @@ public final class Recorder {
 
   private void emitted(NodeId node, Optional<NodeId> to, Object content) {
     List<String> stores = inSyncCallback ? List.of() : unsynced.apply(node.machine());
-    queue(node, new Emitted<>(content, to, stores), null);
+    queue(node, new Emitted<>(content, to, stores), handling.get(Emitted.class));
   }
 
   private Handling findHandling(Class<?> type) {
-    boolean hashed = Fact.class.isAssignableFrom(type) && !SilentFact.class.isAssignableFrom(type);
+    boolean isFact = Fact.class.isAssignableFrom(type);
     return new Handling(
-        hashed ? hashers.get(type) : null,
-        watched.stream().anyMatch(wanted -> wanted.isAssignableFrom(type)));
+        isFact && !SilentFact.class.isAssignableFrom(type) ? hashers.get(type) : null,
+        watched.stream().anyMatch(wanted -> wanted.isAssignableFrom(type)),
+        isFact ? listener.forClass(type) : listener);
   }
 
-  private void queue(NodeId node, Fact fact, @Nullable RecordHasher hasher) {
+  private void queue(NodeId node, Fact fact, Handling how) {
     if (reported == facts.length) {
       facts = Arrays.copyOf(facts, reported * 2);
       reporters = Arrays.copyOf(reporters, reported * 2);
       hashes = Arrays.copyOf(hashes, reported * 2);
-      silent = Arrays.copyOf(silent, reported * 2);
+      handlings = Arrays.copyOf(handlings, reported * 2);
     }
-    silent[reported] = hasher == null;
+    RecordHasher hasher = how.hasher();
+    handlings[reported] = how;
     hashes[reported] = hasher == null ? 0 : hasher.hash(fact);
     facts[reported] = fact;
     reporters[reported++] = node;
@@ -260,15 +267,16 @@ public final class Recorder {
     for (int i = 0; i < reported; i++) {
       Fact fact = facts[i];
       NodeId node = reporters[i];
-      if (silent[i]) {
-        listener.onSilent(fact, node, time, event);
+      Handling how = handlings[i];
+      if (how.hasher() == null) {
+        how.listener().onSilent(fact, node, time, event);
         continue;
       }
       fingerprint = Hash.combine(fingerprint ^ node.key(), hashes[i]);
       if (tape != null) {
         tape.reported(new TraceEntry.Reported(event, time, node.machine(), fact));
       }
-      listener.on(fact, node, time, event);
+      how.listener().on(fact, node, time, event);
     }
     reported = 0;
   }

@@ -117,7 +117,7 @@ final class SimulationAssembler {
             options.withContents(),
             settings.bounds().events(),
             settings.bounds().eventsPerInstant(),
-            new FactRouter(),
+            new FactRouter(invariantRunner::on, true),
             options.tape().orElse(null));
     recorder.watch(invariantRunner.watched(), node -> cluster.get(node).disk().unsynced());
     recorder.reportHandlers(needs.handlerFacts());
@@ -252,9 +252,22 @@ final class SimulationAssembler {
   }
 
   private final class FactRouter implements Recorder.FactListener {
+    private final FactObserver invariants;
+    private final boolean isCollected;
+
+    FactRouter(FactObserver invariants, boolean isCollected) {
+      this.invariants = invariants;
+      this.isCollected = isCollected;
+    }
+
+    @Override
+    public FactRouter forClass(Class<?> type) {
+      return new FactRouter(invariantRunner.observerOf(type), collectors.observes(type));
+    }
+
     @Override
     public void on(Fact fact, NodeId reporter, long time, long event) {
-      invariantRunner.on(fact, reporter, time, event);
+      invariants.on(fact, reporter, time, event);
       NodeId node = pooled ? reporter.machine() : reporter;
       for (FactObserver observer : observers) {
         observer.on(fact, node, time, event);
@@ -263,15 +276,19 @@ final class SimulationAssembler {
       if (fact instanceof Level level && cluster.get(node).isUp()) {
         gauges.on(level, reporter, node, time);
       }
-      passToCollectors(fact, reporter, time);
+      if (isCollected) {
+        passToCollectors(fact, reporter, time);
+      }
       listener.accept(fact);
     }
 
     @Override
     public void onSilent(Fact fact, NodeId node, long time, long event) {
-      passToCollectors(fact, node, time);
+      if (isCollected) {
+        passToCollectors(fact, node, time);
+      }
       int before = invariantRunner.violationCount();
-      invariantRunner.on(fact, node, time, event);
+      invariants.on(fact, node, time, event);
       Tape tape = recorder.tape();
       if (tape instanceof NodeLogListener logs
           && (fact instanceof LogLine || fact instanceof LogMark)) {
