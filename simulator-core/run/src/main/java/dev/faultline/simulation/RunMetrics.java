@@ -32,6 +32,7 @@ import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
+import dev.faultline.workload.Counter;
 import dev.faultline.workload.Ledger;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;
@@ -52,7 +53,6 @@ final class RunMetrics {
   private final boolean severalOpen;
   private final Optional<StreamingOperationStats> stats;
   private final OperationStatsAccumulator totals;
-  private final BatchingOperationCounter counter;
   private final int closedLoops;
   private final Ledger ledger;
   private final SymptomCollector symptoms;
@@ -111,8 +111,8 @@ final class RunMetrics {
             new OperationDictionary(offered.map(Service::kinds).orElse(List.of()), localities));
     this.stats =
         keepsHistory ? Optional.empty() : Optional.of(new StreamingOperationStats(period, totals));
-    this.counter = new BatchingOperationCounter(this::count);
-    this.ledger = new Ledger(end, Optional.of(counter), keepsHistory, faults.times());
+    this.ledger =
+        new Ledger(end, Optional.of(new OperationCounter()), keepsHistory, faults.times());
   }
 
   boolean keepsHistory() {
@@ -129,16 +129,27 @@ final class RunMetrics {
         .toList();
   }
 
-  private void count(LedgerEntry entry, boolean started, OperationLabels labels) {
-    if (stats.isPresent()) {
-      stats.get().ended(entry, started, labels);
-    } else {
-      totals.add(entry, started, labels);
+  private final class OperationCounter implements Counter {
+    @Override
+    public void started(long now) {}
+
+    @Override
+    public void ended(Operation operation, boolean started) {
+      ended(LedgerEntry.of(operation), started, new OperationLabels());
     }
-    Operation operation = entry.operation();
-    // Later operations, such as probes, belong to the recovery phase.
-    if (!ownCollectors.isEmpty() && operation.intended() < period.until()) {
-      collectors.onOperation(operation.intended(), operation.completed(), entry.succeeded());
+
+    @Override
+    public void ended(LedgerEntry entry, boolean started, OperationLabels labels) {
+      if (stats.isPresent()) {
+        stats.get().ended(entry, started, labels);
+      } else {
+        totals.add(entry, started, labels);
+      }
+      Operation operation = entry.operation();
+      // Later operations, such as probes, belong to the recovery phase.
+      if (!ownCollectors.isEmpty() && operation.intended() < period.until()) {
+        collectors.onOperation(operation.intended(), operation.completed(), entry.succeeded());
+      }
     }
   }
 
@@ -177,7 +188,6 @@ final class RunMetrics {
 
   /** Returns only the service levels of a run without faults that ended at this time. */
   ServiceLevels serviceLevels(long end) {
-    counter.flush();
     return OperationStatsAccumulator.serviceLevels(totals.breakdown(end, List.of(), List.of()));
   }
 
@@ -189,7 +199,6 @@ final class RunMetrics {
       List<FaultSpan> faults,
       List<Operation> history,
       long end) {
-    counter.flush();
     world.forEachCpuUsage(end, (group, usage) -> collectors.on(usage, group, end));
     if (stats.isEmpty()) {
       collectors.forEach(
