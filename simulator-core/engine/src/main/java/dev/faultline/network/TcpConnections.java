@@ -1,12 +1,14 @@
 package dev.faultline.network;
 
 import dev.faultline.engine.Engine;
+import dev.faultline.values.NodeIdMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** One TCP connection for each pair of nodes; the first message in either direction opens it. */
 final class TcpConnections {
@@ -16,6 +18,9 @@ final class TcpConnections {
 
   /** The newest socket for each ordered pair of nodes, keyed by the two nodes' endpoint indexes. */
   private final NavigableMap<Long, TcpSocket> sockets = new TreeMap<>();
+
+  /** The same sockets by local and remote node, for the lookup that each message needs. */
+  private final NodeIdMap<NodeIdMap<TcpSocket>> byNodes = new NodeIdMap<>();
 
   /** The sockets of ended processes that a newer socket replaced while they still had data. */
   private final List<TcpSocket> orphans = new ArrayList<>();
@@ -35,9 +40,9 @@ final class TcpConnections {
 
   /** Returns the socket for sending from one node to another, opening a connection if needed. */
   TcpSocket socket(Endpoint from, Endpoint to) {
-    TcpSocket socket = sockets.get(key(from.index(), to.index()));
+    TcpSocket socket = newest(from, to);
     if (socket == null || !socket.isInUse()) {
-      TcpSocket theirs = sockets.get(key(to.index(), from.index()));
+      TcpSocket theirs = newest(to, from);
       socket =
           theirs != null && theirs.isConnecting() ? theirs.peer() : new TcpSocket(this, from, to);
       bind(socket);
@@ -45,8 +50,16 @@ final class TcpConnections {
     return socket;
   }
 
+  private @Nullable TcpSocket newest(Endpoint local, Endpoint remote) {
+    NodeIdMap<TcpSocket> byRemote = byNodes.get(local.id());
+    return byRemote == null ? null : byRemote.get(remote.id());
+  }
+
   private void bind(TcpSocket socket) {
     socket.bind();
+    byNodes
+        .computeIfAbsent(socket.local().id(), first -> new NodeIdMap<>())
+        .put(socket.peer().local().id(), socket);
     TcpSocket older =
         sockets.put(key(socket.local().index(), socket.peer().local().index()), socket);
     if (tracksOrphans && older != null && older != socket && older.inTransit() > 0) {
@@ -73,8 +86,7 @@ final class TcpConnections {
 
   /** Returns the open socket that this socket's node has for the same peer, if any. */
   Optional<TcpSocket> inUse(TcpSocket socket) {
-    return Optional.ofNullable(
-            sockets.get(key(socket.local().index(), socket.peer().local().index())))
+    return Optional.ofNullable(newest(socket.local(), socket.peer().local()))
         .filter(TcpSocket::isInUse);
   }
 
