@@ -1,8 +1,6 @@
 package dev.faultline.check;
 
-import dev.faultline.check.Model.Effect;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -129,18 +127,9 @@ public final class Linearizability<S, O, R> {
     ordered.sort(BY_INVOCATION);
     Map<Object, SubHistory<S, O, R>> parts = new LinkedHashMap<>();
     for (Operation operation : ordered) {
-      SubHistory<S, O, R> part =
-          parts.computeIfAbsent(
-              model.partition(request(operation)), key -> new SubHistory<>(model));
-      switch (operation.outcome()) {
-        case Outcome.Ok<?> ok -> part.effective().add(operation);
-        case Outcome.Failed<?> failed -> part.failed().add(operation);
-        case Outcome.Unknown<?> unknown -> {
-          if (!(part.effect(operation) instanceof Effect.Nothing)) {
-            part.effective().add(operation);
-          }
-        }
-      }
+      parts
+          .computeIfAbsent(model.partition(request(operation)), key -> new SubHistory<>(model))
+          .add(operation);
     }
     return parts.values().stream().map(HistoryPartitionChecker::new).toList();
   }

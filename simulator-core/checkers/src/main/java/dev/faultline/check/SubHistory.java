@@ -32,6 +32,19 @@ record SubHistory<S, O, R>(
         : Optional.empty();
   }
 
+  /** Adds the operation that was invoked next, unless it is a read of unknown outcome. */
+  void add(Operation operation) {
+    switch (operation.outcome()) {
+      case Outcome.Ok<?> ok -> effective.add(operation);
+      case Outcome.Failed<?> failure -> failed.add(operation);
+      case Outcome.Unknown<?> unknown -> {
+        if (!(effect(operation) instanceof Model.Effect.Nothing)) {
+          effective.add(operation);
+        }
+      }
+    }
+  }
+
   Model.Effect<S> effect(Operation operation) {
     return model.effect(request(operation), result(operation));
   }

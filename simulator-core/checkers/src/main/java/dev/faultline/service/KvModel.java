@@ -177,7 +177,7 @@ public final class KvModel
   /** Counts one byte per character, because appends create new strings. */
   @Override
   public long words(Optional<String> state) {
-    return 1L + state.map(String::length).orElse(0) / Long.BYTES;
+    return 1L + state.orElse("").length() / Long.BYTES;
   }
 
   @Override

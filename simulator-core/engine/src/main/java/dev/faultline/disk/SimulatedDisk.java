@@ -15,6 +15,7 @@ import dev.faultline.values.Share;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -224,13 +225,16 @@ public final class SimulatedDisk implements Disk, Receiver {
     if (syncIncarnation != incarnation) {
       return;
     }
-    List<UnsyncedWrite> writes = takeCovered();
-    boolean succeeds = failing == 0 && allFit(writes);
+    boolean succeeds = failing == 0 && firstFit(covered);
+    requested -= covered;
     if (succeeds) {
-      writes.forEach(write -> write.store().persist(write));
+      for (int i = 0; i < covered; i++) {
+        UnsyncedWrite write = unsyncedWrites.removeFirst();
+        write.store().persist(write);
+      }
       persistVolumes();
     } else {
-      persistRandomly(writes, true);
+      persistRandomly(takeCovered(), true);
     }
     syncs++;
     if (succeeds) {
@@ -286,13 +290,14 @@ public final class SimulatedDisk implements Disk, Receiver {
     for (int i = 0; i < covered; i++) {
       writes.add(unsyncedWrites.removeFirst());
     }
-    requested -= covered;
     return writes;
   }
 
-  private boolean allFit(List<UnsyncedWrite> writes) {
-    for (UnsyncedWrite write : writes) {
-      if (!write.fits()) {
+  /** Returns whether the oldest unsynced writes all fit on the disk. */
+  private boolean firstFit(int count) {
+    Iterator<UnsyncedWrite> oldest = unsyncedWrites.iterator();
+    for (int i = 0; i < count; i++) {
+      if (!oldest.next().fits()) {
         host.outOfSpace();
         return false;
       }
@@ -368,7 +373,7 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   /** Like {@link #crash}, for a process exit: if the disk works, all writes are persisted first. */
   public int writeBack() {
-    if (failing == 0 && allFit(List.copyOf(unsyncedWrites))) {
+    if (failing == 0 && firstFit(unsyncedWrites.size())) {
       settle();
     }
     return endIncarnation();

@@ -68,8 +68,8 @@ final class RandomOperationSource implements OperationSource {
     Service.Kind kind = mix.kind(bits(KIND));
     Choice choice = new Choice(kind, last);
     Record operation = kind.draw(choice);
-    if (choice.writes) {
-      lastWritten.put(choice.key(), choice.text());
+    if (choice.written != null) {
+      lastWritten.put(choice.key(), choice.written);
     }
     return operation;
   }
@@ -81,7 +81,7 @@ final class RandomOperationSource implements OperationSource {
     private @Nullable String key;
     private @Nullable Set<String> chosen;
     private long lastOrdinal = KIND;
-    private boolean writes;
+    private @Nullable String written;
 
     Choice(Service.Kind kind, Optional<Operation> last) {
       this.kind = kind;
@@ -123,12 +123,8 @@ final class RandomOperationSource implements OperationSource {
 
     @Override
     public String unique() {
-      writes = true;
-      return text();
-    }
-
-    private String text() {
-      return client.name() + "-" + number;
+      written = client.name() + "-" + number;
+      return written;
     }
 
     @Override

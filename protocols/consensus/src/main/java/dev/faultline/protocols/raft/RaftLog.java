@@ -90,7 +90,12 @@ final class RaftLog {
   List<Entry> from(long index, int limit) {
     int start = offsetOf(index);
     int end = Math.min(entries.size(), start + limit);
-    return start < 0 || start >= end ? List.of() : List.copyOf(entries.subList(start, end));
+    if (start < 0 || start >= end) {
+      return List.of();
+    }
+    return end == start + 1
+        ? List.of(entries.get(start))
+        : List.copyOf(entries.subList(start, end));
   }
 
   /** Returns the first uncompacted index that has the same term as the given index. */

@@ -134,7 +134,9 @@ public final class WriteAheadLog<C> implements StableLog<C> {
     Runnable done =
         () -> {
           durable = end;
-          actions.forEach(Runnable::run);
+          for (Runnable each : actions) {
+            each.run();
+          }
         };
     isNewestInBackground = action instanceof BackgroundSync;
     if (action instanceof BackgroundSync first) {

@@ -13,12 +13,15 @@ import org.jspecify.annotations.Nullable;
 final class RecentExecutionIndex {
   static final int CAPACITY = 1 << 12;
 
+  /** Enough that most chains are empty, because each entry of one costs several cache misses. */
+  private static final int CHAINS = 4 * CAPACITY;
+
   // A ring buffer of executions, numbered from 1. Entries with the same hash are chained, latest
   // first. A chain ends where the ring has been overwritten, so nothing needs to be removed.
   private final Sighting[] ring = new Sighting[CAPACITY];
   private final long[] keys = new long[CAPACITY];
   private final long[] earlier = new long[CAPACITY];
-  private final long[] latest = new long[CAPACITY];
+  private final long[] latest = new long[CHAINS];
   private long count;
   private @Nullable Invariant writer;
 
@@ -32,15 +35,15 @@ final class RecentExecutionIndex {
       int slot = slot(++count);
       ring[slot] = verdicts.sighting();
       keys[slot] = key;
-      earlier[slot] = latest[slot(key)];
-      latest[slot(key)] = count;
+      earlier[slot] = latest[chainOf(key)];
+      latest[chainOf(key)] = count;
     }
   }
 
   /** Returns the executions of a request, latest first. */
   List<Sighting> of(RequestId request) {
     long key = key(request);
-    return chain(latest[slot(key)], key, request);
+    return chain(latest[chainOf(key)], key, request);
   }
 
   /** Returns the earlier executions of the request that was added last, latest first. */
@@ -63,6 +66,10 @@ final class RecentExecutionIndex {
 
   static long key(RequestId request) {
     return request.client().key() + request.number();
+  }
+
+  private static int chainOf(long key) {
+    return (int) key & (CHAINS - 1);
   }
 
   static int slot(long number) {

@@ -45,6 +45,9 @@ public class CommitWithoutDelayInvariant extends ConsensusInvariant {
     private final Map<NodeId, Sighting> matches = new LinkedHashMap<>();
     private long commitIndex;
 
+    /** An upper bound on the indexes in {@link #matches}. */
+    private long highestMatch;
+
     Leader(BecameLeader elected) {
       term = elected.term();
       firstOwnIndex = elected.lastIndex() + 1;
@@ -52,8 +55,8 @@ public class CommitWithoutDelayInvariant extends ConsensusInvariant {
 
     boolean isOnMajority(long index, List<Member> voters) {
       int count = 0;
-      for (Member voter : voters) {
-        if (hasMatched(voter.server(), index)) {
+      for (int i = 0; i < voters.size(); i++) {
+        if (hasMatched(voters.get(i).server(), index)) {
           count++;
         }
       }
@@ -99,6 +102,7 @@ public class CommitWithoutDelayInvariant extends ConsensusInvariant {
       case Matched matched when leader != null -> {
         check(leader, node, verdicts);
         leader.matches.put(matched.follower(), verdicts.sighting());
+        leader.highestMatch = Math.max(leader.highestMatch, matched.index());
       }
       default -> {}
     }
@@ -114,6 +118,9 @@ public class CommitWithoutDelayInvariant extends ConsensusInvariant {
 
   private void check(Leader leader, NodeId node, Verdicts verdicts) {
     long nextToCommit = Math.max(leader.firstOwnIndex, leader.commitIndex + 1);
+    if (leader.highestMatch < nextToCommit) {
+      return;
+    }
     Configuration members = configurations.getOrDefault(node, initial);
     if (leader.isOnMajority(nextToCommit, members.voters())
         && (!members.isJoint() || leader.isOnMajority(nextToCommit, members.outgoing()))) {

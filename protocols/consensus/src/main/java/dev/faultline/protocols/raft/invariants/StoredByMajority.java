@@ -91,8 +91,8 @@ public final class StoredByMajority extends ConsensusInvariant.RootCause {
 
     int followersWith(long index, List<Member> voters) {
       int count = 0;
-      for (Member voter : voters) {
-        Long match = matches.get(voter.server());
+      for (int i = 0; i < voters.size(); i++) {
+        Long match = matches.get(voters.get(i).server());
         if (match != null && match >= index) {
           count++;
         }
