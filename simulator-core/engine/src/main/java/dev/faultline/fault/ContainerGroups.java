@@ -54,6 +54,9 @@ final class ContainerGroups {
 
   /** Returns the groups that a fault with a resolved target hits; none if it hits other nodes. */
   List<NodeId> groupsHitBy(Effect effect) {
+    if (groups.isEmpty()) {
+      return List.of();
+    }
     List<NodeId> hit = hit(effect);
     return hit.stream().allMatch(this::covers)
         ? hit.stream().map(this::groupOf).distinct().toList()

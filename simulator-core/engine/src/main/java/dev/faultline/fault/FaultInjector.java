@@ -293,7 +293,8 @@ public final class FaultInjector {
   }
 
   private void inject(FaultAction action, List<NodeId> nodes, Runnable over) {
-    Effect bound = FaultTargetAccessor.at(action.effect(), nodes);
+    Effect bound =
+        nodes.isEmpty() ? action.effect() : action.effect().aimedAt(new Target.Named(nodes));
     Optional<Effect> resolved = targets.withSpare(bound, action.id(), engine.now());
     if (resolved.isPresent()) {
       inject(action, resolved.get(), nodes, over);
@@ -322,7 +323,7 @@ public final class FaultInjector {
             FaultLabels.label(effect, nodes, network.sites())
                 + extent.note()
                 + site.map(call -> FaultLabels.at(call, nodes)).orElse(""),
-            RecordExtensions.NONE.with(extent).storedIn(nodes.isEmpty() ? named(effect) : nodes),
+            new RecordExtensions(List.of(extent)).storedIn(nodes.isEmpty() ? named(effect) : nodes),
             now,
             until,
             "",

@@ -28,10 +28,11 @@ final class TriggeredFaultGenerator {
   private final Choices choices;
   private final Optional<CallSite> site;
   private final long key;
+  private final long from;
   private final long until;
   private final Ordinals ordinals = new Ordinals();
 
-  /** How often the trigger has occurred on each node; never iterated. */
+  /** How often a disk trigger has occurred on each node; never iterated. */
   private final Map<NodeId, Integer> seen = new HashMap<>();
 
   private long number;
@@ -48,7 +49,8 @@ final class TriggeredFaultGenerator {
     this.site = CallTrigger.of(each.trigger()).map(CallTrigger::site);
     this.key = Hash.of(rule.id());
     this.until = each.until().map(Duration::toNanos).orElse(injector.end());
-    this.cooldownUntil = each.from().toNanos();
+    this.from = each.from().toNanos();
+    this.cooldownUntil = from;
   }
 
   void subscribe() {
@@ -64,7 +66,11 @@ final class TriggeredFaultGenerator {
   }
 
   private void on(NodeId node, long now) {
-    int nth = seen.merge(node, 1, Integer::sum);
+    int nth =
+        each.trigger() instanceof FaultRule.DiskReached ? seen.merge(node, 1, Integer::sum) : 0;
+    if (now < from || now >= until) {
+      return; // Most rules of a campaign are active for a small part of the run.
+    }
     long who = key ^ node.key();
     long ordinal = (long) DRAWS * ordinals.next(who, now);
     if (isReady(now) && RandomValues.chance(draw(who, now, ordinal), each.chance().value())) {

@@ -23,11 +23,17 @@ public record RecordExtensions(List<Record> values) {
   public static final RecordExtensions NONE = new RecordExtensions(List.of());
 
   public RecordExtensions {
-    values = values.stream().sorted(Comparator.comparing(RecordExtensions::className)).toList();
-    if (values.stream().map(Record::getClass).distinct().count() < values.size()) {
+    values = values.size() < 2 ? List.copyOf(values) : sortedAndDistinct(values);
+  }
+
+  private static List<Record> sortedAndDistinct(List<Record> values) {
+    List<Record> sorted =
+        values.stream().sorted(Comparator.comparing(RecordExtensions::className)).toList();
+    if (sorted.stream().map(Record::getClass).distinct().count() < sorted.size()) {
       throw new IllegalArgumentException(
-          "there must be at most one extension of each class, got " + values);
+          "there must be at most one extension of each class, got " + sorted);
     }
+    return sorted;
   }
 
   private static String className(Record value) {
@@ -41,7 +47,7 @@ public record RecordExtensions(List<Record> values) {
 
   /** Like {@link List#copyOf}, but keeps the extensions. */
   public static <T> List<T> copyOf(List<T> list) {
-    return in(list).storedIn(list);
+    return list instanceof Carrier<?> ? list : List.copyOf(list);
   }
 
   /** Returns an immutable copy of a list that stores these extensions, and no others. */

@@ -21,9 +21,14 @@ final class OverdueOperationPolicy {
   private static final long LONG_WAIT = 1_000_000_000;
 
   private static final int MEAN_LATENCY_FACTOR = 3;
+  private static final long UNKNOWN = -1;
 
   private final long end;
   private final Latencies firstQuarter = Latencies.fine();
+
+  /** The p99 of {@link #firstQuarter}; a crash asks for it once for each queued operation. */
+  private long earlyP99 = UNKNOWN;
+
   private long firstTenth;
   private double firstTenthNanos;
   private long fastest = Long.MAX_VALUE;
@@ -47,6 +52,7 @@ final class OverdueOperationPolicy {
     if (now < end / 4 && now < firstFault) {
       // Only a p99 above half of LONG_WAIT matters; storing 0 for the rest keeps them in cache.
       firstQuarter.add(took < LONG_WAIT / 2 ? 0 : took);
+      earlyP99 = UNKNOWN;
     }
     if (now < end && took >= LONG_WAIT) {
       recordLongWait(success);
@@ -106,8 +112,10 @@ final class OverdueOperationPolicy {
 
   /** Returns the waiting time from which an operation counts as overdue: far longer than normal. */
   long overdue() {
-    long p99 = firstQuarter.max() == 0 ? 0 : firstQuarter.percentile(99);
-    return Math.max(LONG_WAIT, Math.max(2 * p99, lowerBound()));
+    if (earlyP99 == UNKNOWN) {
+      earlyP99 = firstQuarter.max() == 0 ? 0 : firstQuarter.percentile(99);
+    }
+    return Math.max(LONG_WAIT, Math.max(2 * earlyP99, lowerBound()));
   }
 
   private long typicalLimit() {
