@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Builds the deployment, settings and checkers of one run from a scenario. */
@@ -31,14 +32,41 @@ final class PreparedRunBuilder {
   private PreparedRunBuilder() {}
 
   static PreparedRun of(Scenario scenario, Protocols protocols) {
+    PreparedRun run =
+        withoutChecks(
+            scenario,
+            protocols,
+            generic -> {
+              GuardedDeployment.tryOut(generic);
+              scenario.workload().ifPresent(load -> generic.isLinearizable(load.service()));
+            });
+    Deployment<?> deployment = run.deployment();
+    if (!BuiltInCode.includes(protocols.require(scenario.system().protocol()))) {
+      // Fails early if it throws. For a call graph it would take 6 % of a campaign's time.
+      deployment.misfits(run.settings());
+    }
+    List<BugPreconditionCheck> witness =
+        scenario.found().map(BugPreconditionCheck::new).stream().toList();
+    return new PreparedRun(
+        deployment,
+        run.settings(),
+        invariants(scenario, deployment.invariants()),
+        Stream.concat(validations(scenario, protocols, deployment).stream(), witness.stream())
+            .toList(),
+        List.copyOf(witness),
+        scenario.expect());
+  }
+
+  /** Builds only the deployment and the settings; {@code inspector} sees the system first. */
+  static PreparedRun withoutChecks(
+      Scenario scenario, Protocols protocols, Consumer<Deployment<?>> inspector) {
     Protocol<?> protocol = protocols.guarded(scenario.system().protocol());
     QuorumOnlyRecoveryValidator.refusal(scenario, protocols)
         .ifPresent(why -> {
           throw new IllegalArgumentException(why);
         });
     Deployment<?> generic = deploy(protocol, scenario.system());
-    GuardedDeployment.tryOut(generic);
-    scenario.workload().ifPresent(load -> generic.isLinearizable(load.service()));
+    inspector.accept(generic);
     RunSettings stated = settings(scenario, generic, upgrade(protocol, scenario.system()));
     Deployment<?> deployment = RunDependentDeployment.adapt(generic, stated);
     RunSettings settings =
@@ -46,20 +74,8 @@ final class PreparedRunBuilder {
             .upgrade()
             .map(after -> stated.withUpgrade(RunDependentDeployment.adapt(after, stated)))
             .orElse(stated);
-    if (!BuiltInCode.includes(protocols.require(scenario.system().protocol()))) {
-      // Fails early if it throws. For a call graph it would take 6 % of a campaign's time.
-      deployment.misfits(settings);
-    }
-    List<BugPreconditionCheck> witness =
-        scenario.found().map(BugPreconditionCheck::new).stream().toList();
     return new PreparedRun(
-        deployment,
-        settings,
-        invariants(scenario, deployment.invariants()),
-        Stream.concat(validations(scenario, protocols, deployment).stream(), witness.stream())
-            .toList(),
-        List.copyOf(witness),
-        scenario.expect());
+        deployment, settings, List.of(), List.of(), List.of(), scenario.expect());
   }
 
   /** Deploys the system and its upgrade, if any, or throws {@link IllegalArgumentException}. */

@@ -282,6 +282,12 @@ public record Scenario(
     return PreparedRunBuilder.of(this, protocols);
   }
 
+  /** Like {@link #prepare} without the checkers, for analyses that do not run the scenario. */
+  @API(status = API.Status.INTERNAL)
+  public PreparedRun prepareWithoutChecks(Protocols protocols) {
+    return PreparedRunBuilder.withoutChecks(this, protocols, deployment -> {});
+  }
+
   /**
    * Returns whether a protocol setting conflicts with the rest of this scenario, so that the loader
    * would reject it.

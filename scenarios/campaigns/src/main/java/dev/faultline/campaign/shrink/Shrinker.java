@@ -270,7 +270,7 @@ public final class Shrinker {
   }
 
   private List<String> misfitSettings(Scenario scenario) {
-    PreparedRun run = scenario.prepare(protocols);
+    PreparedRun run = scenario.prepareWithoutChecks(protocols);
     return run.deployment().misfits(run.settings()).stream().map(Misfit::setting).toList();
   }
 

@@ -43,7 +43,7 @@ public final class FaultBudgetCheck {
 
   /** Returns whether the scenario is within the budget, so that a violation would be a bug. */
   public static boolean permits(Scenario scenario, Protocols protocols) {
-    PreparedRun run = scenario.prepare(protocols);
+    PreparedRun run = scenario.prepareWithoutChecks(protocols);
     return new FaultBudgetCheck(run.settings(), Budgets.of(run.deployment())).isWithinBudget()
         && ByzantineBudgetCheck.warning(
                 run.settings(), scenario.system().protocol(), run.deployment())
@@ -55,7 +55,7 @@ public final class FaultBudgetCheck {
    * does not. Stopped servers cannot, because the recovery phase restarts them.
    */
   public static List<String> excess(Scenario scenario, Protocols protocols) {
-    PreparedRun run = scenario.prepare(protocols);
+    PreparedRun run = scenario.prepareWithoutChecks(protocols);
     String protocol = scenario.system().protocol();
     Budgets budgets = Budgets.of(run.deployment());
     List<String> excess = new ArrayList<>();

@@ -66,7 +66,7 @@ public final class MutatedScenarioBudgetCheck {
 
   /** Leaves out faults on a single message, whose size is not their duration. */
   private static List<FaultWindow> windowsWithDuration(Scenario scenario, Protocols protocols) {
-    PreparedRun run = scenario.prepare(protocols);
+    PreparedRun run = scenario.prepareWithoutChecks(protocols);
     return FaultWindow.of(run.settings(), Budgets.of(run.deployment())).stream()
         .filter(window -> !(window.effect() instanceof Effect.MessageFault one && one.count() == 1))
         .toList();
