@@ -6,6 +6,7 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.simulation.Healing;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +59,31 @@ class ScenarioValidatorTest {
         });
 
     assertThat(validator.accepts(renumbered)).isFalse();
+  }
+
+  @Test
+  void validSectionsThatContradictEachOtherAreRejectedWithoutEncodingToo() {
+    Scenario removing =
+        parse("system: { protocol: raft, nodes: 3 }\nfaults: [{ at: 1s, remove: { target: n1 } }]");
+    Scenario checking =
+        parse(
+            """
+            system: { protocol: balancer, config: { health: { check: { interval: 100ms, timeout: 10ms } } } }
+            workload: {}
+            """);
+    NetworkSection slow = parse("system: { protocol: raft }\nnetwork: { latency: 50ms }").network();
+    Scenario kafka = parse("system: { protocol: kafka }");
+
+    assertThat(List.of(VALID, removing, checking, kafka)).allMatch(validator::acceptsCombination);
+    assertThat(
+            List.of(
+                VALID.edited(draft -> draft.duration = Duration.ofSeconds(1)),
+                removing.edited(draft -> draft.recovery = Healing.CORE),
+                removing.edited(draft -> draft.system = draft.system.resized(1, 0)),
+                checking.edited(draft -> draft.network = slow),
+                kafka.edited(draft -> draft.network = NetworkSection.CALM)))
+        .noneMatch(validator::accepts)
+        .noneMatch(validator::acceptsCombination);
   }
 
   @Test

@@ -150,6 +150,8 @@ record ScenarioReader(Protocols protocols, Path folder) {
     Scenario read =
         withRequiredTcp(
             scenario.read(root).edited(draft -> draft.extensions = sections), root, deployment);
+    // A rule that a generated scenario can break also belongs in
+    // ScenarioValidator.acceptsCombination.
     QuorumOnlyRecoveryValidator.refusal(read, protocols)
         .ifPresent(why -> {
           throw keys.get("recovery").orElse(root).error(why);

@@ -1,8 +1,12 @@
 package dev.faultline.scenario;
 
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultRule;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree;
+import dev.faultline.simulation.Deployment;
 import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
@@ -39,6 +43,41 @@ public final class ScenarioValidator {
       return true;
     } catch (IllegalArgumentException invalid) {
       return false;
+    }
+  }
+
+  /**
+   * Like {@link #accepts(Scenario)} at a small part of its cost, for a scenario without gates whose
+   * sections are each known to be valid. It applies only the loader's rules between sections.
+   */
+  public boolean acceptsCombination(Scenario scenario) {
+    if (!accepts(scenario.system())) {
+      return false;
+    }
+    Deployment<?> deployment = protocols.deploy(scenario.system());
+    NetworkSection network = scenario.network();
+    return scenario.workload().map(WorkloadSettings::clients).orElse(0) <= deployment.mostClients()
+        && network.asRequiredBy(deployment, scenario.semantics()).equals(network)
+        && scenario.faults().stream()
+            .allMatch(fault -> earliestStart(fault).compareTo(scenario.duration()) < 0)
+        && QuorumOnlyRecoveryValidator.refusal(scenario, protocols).isEmpty()
+        && LastVoterRemovalPrecheck.removal(scenario.system().nodes(), scenario.faults()).isEmpty()
+        && !isMisfit(scenario);
+  }
+
+  private static Duration earliestStart(Fault fault) {
+    return switch (fault) {
+      case Fault.Once(FaultAction action) ->
+          action.anchor() instanceof Anchor.At(Duration time) ? time : Duration.ZERO;
+      case Fault.Repeated(FaultRule rule) -> rule.schedule().from();
+    };
+  }
+
+  private boolean isMisfit(Scenario scenario) {
+    try {
+      return scenario.isMisfit(protocols);
+    } catch (IllegalArgumentException contradictory) {
+      return true;
     }
   }
 

@@ -252,11 +252,7 @@ public final class Swarm {
     if (!simulates) {
       return drawOrKeep(pinned, seed);
     }
-    Scenario drawn =
-        targeted
-            .scenario(pinned, seed)
-            .filter(validator::accepts)
-            .orElseGet(() -> drawOrKeep(pinned, seed));
+    Scenario drawn = targeted.validScenario(pinned, seed).orElseGet(() -> drawOrKeep(pinned, seed));
     return targeted.withoutAbsentLeader(drawn, pinned);
   }
 

@@ -5,13 +5,16 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
+import dev.faultline.network.Geography;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SystemSection;
+import dev.faultline.scenario.Vocabulary;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.RandomizableConfig;
@@ -53,6 +56,7 @@ final class TargetedSeeds {
   private static final int MAX_CACHED_BLOCKS = 1_024;
 
   private final Protocols protocols;
+  private final ScenarioValidator validator;
   private final boolean beyondBudget;
   private final ProbeRunner probes;
   private final BiFunction<PinnedScenarioSections, Long, Optional<Scenario>> untargeted;
@@ -60,7 +64,9 @@ final class TargetedSeeds {
 
   private record Key(PinnedScenarioSections pinned, long block) {}
 
-  private record Profiled(SystemSection system, SystemProfile profile) {}
+  /** The system of a block, its profile, and the result of {@link #drawsValidSections}. */
+  private record Profiled(
+      SystemSection system, SystemProfile profile, boolean drawsValidSections) {}
 
   /** Lets one thread profile a block while the others wait. */
   private final class Slot {
@@ -91,6 +97,7 @@ final class TargetedSeeds {
       ProbeRunner probes,
       BiFunction<PinnedScenarioSections, Long, Optional<Scenario>> untargeted) {
     this.protocols = protocols;
+    this.validator = new ScenarioValidator(protocols);
     this.beyondBudget = beyondBudget;
     this.probes = probes;
     this.untargeted = untargeted;
@@ -104,15 +111,17 @@ final class TargetedSeeds {
         && !pinned.fuzz().faults().equals(Optional.of(List.of()));
   }
 
-  /** Returns the scenario of a seed; empty if the seed is not targeted. */
-  Optional<Scenario> scenario(PinnedScenarioSections pinned, long seed) {
+  /** Returns the scenario of a seed; empty if the seed is not targeted, or the result invalid. */
+  Optional<Scenario> validScenario(PinnedScenarioSections pinned, long seed) {
     Optional<String> flaw = pinned.base().system().flaw();
     return ifTargeted(pinned, seed, blockOf(seed))
-        .map(block ->
-            generate(
-                pinned.withSystem(block.system().withFlaw(flaw)).and(Kept.SYSTEM),
-                block.profile(),
-                seed));
+        .flatMap(block -> {
+          PinnedScenarioSections kept =
+              pinned.withSystem(block.system().withFlaw(flaw)).and(Kept.SYSTEM);
+          return Optional.of(generate(kept, block.profile(), seed))
+              .filter(
+                  block.drawsValidSections() ? validator::acceptsCombination : validator::accepts);
+        });
   }
 
   /** Returns the profile that aims a seed; empty if the seed is not targeted. */
@@ -207,8 +216,26 @@ final class TargetedSeeds {
                   drawn.edited(draft -> draft.system = system),
                   ScenarioGenerator.possibleKinds(key.pinned().fuzz(), deployment, false),
                   protocols);
-          return new Profiled(system, probes.run(profiler::profile));
+          SystemProfile profile = probes.run(profiler::profile);
+          return new Profiled(
+              system, profile, drawsValidSections(key.pinned().base(), deployment, profile));
         });
+  }
+
+  /**
+   * Returns whether each section of a block's seeds is valid without a check. The system has been
+   * validated, and the rest comes from default ranges and from the profile, unless the base states
+   * something that could contradict them.
+   */
+  private static boolean drawsValidSections(
+      Scenario base, Deployment<?> deployment, SystemProfile profile) {
+    List<String> nameable = Vocabulary.of(deployment).messages();
+    return base.fuzz().isEmpty()
+        && base.measure().isEmpty()
+        && base.extensions().values().isEmpty()
+        && base.network().geography().equals(Geography.NONE)
+        && (nameable.isEmpty()
+            || profile.messages().stream().allMatch(type -> nameable.contains(type.name())));
   }
 
   /**

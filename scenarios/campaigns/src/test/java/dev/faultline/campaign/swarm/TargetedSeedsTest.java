@@ -14,14 +14,20 @@ import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What campaigns learn from profiling runs, and the seeds that they aim with it. */
 @Tag("system")
@@ -68,6 +74,35 @@ class TargetedSeedsTest {
       assertThat(alone.edited(draft -> draft.system = alone.system().withFlaw(Optional.empty())))
           .isEqualTo(inOrder.get(seed - 1));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "kafka"})
+  void theLoaderAcceptsTheSeedsThatWereNotEncodedForValidation(String protocol) {
+    assertAllValid(protocol, 60);
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest
+  @MethodSource("simulatedProtocols")
+  void theLoaderAcceptsTheSeedsOfEveryProtocol(String protocol) {
+    assertAllValid(protocol, 300);
+  }
+
+  static Stream<String> simulatedProtocols() {
+    return PROTOCOLS.names().stream().filter(name -> !name.equals("program"));
+  }
+
+  private static void assertAllValid(String protocol, int seeds) {
+    ScenarioValidator validator = new ScenarioValidator(PROTOCOLS);
+    LongFunction<Scenario> draws =
+        new Swarm(PROTOCOLS).firstDraws(parse("system: { protocol: " + protocol + " }"));
+
+    assertThat(
+            LongStream.rangeClosed(1, seeds)
+                .mapToObj(draws)
+                .flatMap(drawn -> validator.problem(drawn).stream()))
+        .isEmpty();
   }
 
   @Test
