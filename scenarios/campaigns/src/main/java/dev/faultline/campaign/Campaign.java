@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -44,6 +45,10 @@ public final class Campaign {
   private final RunSampler<SampledRun> sample = new RunSampler<>();
   private final SeedOutcomeCounter tally;
   private final SortedSet<Integer> coveredBlocks = new TreeSet<>();
+
+  /** The failed seeds of a campaign with a failure limit, counted or not. Workers add to it. */
+  private final SortedSet<Long> failedSeeds = new ConcurrentSkipListSet<>();
+
   private long clientBusy;
   private long events;
   private long simulatedNanos;
@@ -153,7 +158,12 @@ public final class Campaign {
         return;
       }
       Supplier<Trial> trial = trial(seed);
-      pending.add(new Pending(seed, pool.submit(listener -> run(listener, trial.get()))));
+      pending.add(
+          new Pending(
+              seed,
+              pool.submit(
+                  listener -> run(listener, seed, trial.get()),
+                  () -> followsEnoughFailures(seed))));
     }
     countWhile(pending, any -> true);
   }
@@ -185,8 +195,16 @@ public final class Campaign {
     };
   }
 
-  private Completed run(SimulationStartListener listener, Trial trial) {
+  /** Such a seed will not be counted, although a slow one before it may delay the end. */
+  private boolean followsEnoughFailures(long seed) {
+    return failedSeeds.headSet(seed).size() >= settings.stopAfter().orElse(Long.MAX_VALUE);
+  }
+
+  private Completed run(SimulationStartListener listener, long seed, Trial trial) {
     SeedRun run = runner.withAddedListener(listener).run(trial.scenario(), trial.observer());
+    if (run.failed() && settings.stopAfter().isPresent()) {
+      failedSeeds.add(seed);
+    }
     if (OutOfMemoryReserve.isNeededAfter(run.result())) {
       pool.dismiss();
     }

@@ -4,9 +4,11 @@ import dev.faultline.scenario.SecretVariables;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A determinism check. It runs scenarios in a second JVM, with other JVM settings and in reverse
@@ -15,7 +17,19 @@ import java.util.List;
  */
 public final class Canary implements AutoCloseable {
   /** A sample of generated runs is usually done before the C2 compiler would pay off. */
-  private static final List<String> JVM_OPTIONS = List.of("-XX:TieredStopAtLevel=1");
+  private static final String ONLY_C1 = "-XX:TieredStopAtLevel=1";
+
+  /**
+   * The options with which the second JVM shares the class cache of this one. The cache has none of
+   * the user's classes, and is valid only with the boot class path and module options of its
+   * making.
+   */
+  private static final List<String> CLASS_CACHE_OPTIONS =
+      List.of(
+          "-XX:AOTCache=",
+          "-XX:SharedArchiveFile=",
+          "-Xbootclasspath/a:",
+          "--enable-native-access=");
 
   private final DeterminismCheckJvm second;
   private final int runs;
@@ -42,7 +56,14 @@ public final class Canary implements AutoCloseable {
       throws IOException {
     List<String> arguments = new ArrayList<>(program);
     arguments.addAll(files.reversed());
-    return new Canary(DeterminismCheckJvm.start(JVM_OPTIONS, arguments, secrets), files.size());
+    return new Canary(DeterminismCheckJvm.start(jvmOptions(), arguments, secrets), files.size());
+  }
+
+  private static List<String> jvmOptions() {
+    Stream<String> classCache =
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .filter(option -> CLASS_CACHE_OPTIONS.stream().anyMatch(option::startsWith));
+    return Stream.concat(Stream.of(ONLY_C1), classCache).toList();
   }
 
   /** Runs the scenario, and returns its fingerprint, including message contents, as text. */

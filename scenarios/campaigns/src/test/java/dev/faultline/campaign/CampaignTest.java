@@ -102,6 +102,24 @@ class CampaignTest {
   }
 
   @Test
+  void noSeedStartsOnceEnoughEarlierOnesHaveFailed() {
+    Scenario throwing = scenario(Behaviour.THROWING);
+    Set<Long> started = ConcurrentHashMap.newKeySet();
+    Strategy random =
+        Search.RANDOM.over(
+            seed -> {
+              started.add(seed);
+              return throwing.withSeed(seed);
+            },
+            any -> true);
+
+    Campaign.run(
+        settings(200).withJobs(1).stoppingAfter(2), random, FACTS, runner, CampaignWatcher.NONE);
+
+    assertThat(started).containsExactlyInAnyOrder(1L, 2L);
+  }
+
+  @Test
   void failuresThatLookAlikeAreOneGroupWithItsSmallestRun() {
     CampaignResult result = run(settings(40), scenario(Behaviour.THROWING));
 

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -105,14 +106,21 @@ public final class CampaignDeterminismChecker {
         here.add(Canary.fingerprint(execution(run.scenario())));
         shares.of(0).at((double) here.size() / sample.size());
       }
-      List<String> there = canary.fingerprints(shares.of(1));
+      // This JVM is warm, and would otherwise only wait for the other.
+      OptionalInt differentAlone = firstDifferentAlone(sample, shares.of(1));
+      List<String> there = canary.fingerprints(shares.of(2));
       for (int i = 0; i < sample.size(); i++) {
         if (!here.get(i).equals(there.get(i))) {
           String message = "ran differently in a second JVM";
           return Optional.of(report(sample.get(i).scenario(), message, Path.of(files.get(i))));
         }
       }
-      return checkCampaign(sample, files, shares.of(2));
+      if (differentAlone.isEmpty()) {
+        return Optional.empty();
+      }
+      int i = differentAlone.getAsInt();
+      String message = "ran differently in the campaign and alone";
+      return Optional.of(report(sample.get(i).scenario(), message, Path.of(files.get(i))));
     }
 
     /** Stops the second JVM and deletes its files. */
@@ -133,18 +141,17 @@ public final class CampaignDeterminismChecker {
     }
   }
 
-  private Optional<NondeterministicSeed> checkCampaign(
-      List<SampledRun> sample, List<String> files, Progress progress) throws IOException {
+  /** Returns the index of the first run that does not repeat its fingerprint in the campaign. */
+  private OptionalInt firstDifferentAlone(List<SampledRun> sample, Progress progress) {
     SeedRunner alone = new SeedRunner(protocols);
     for (int i = 0; i < sample.size(); i++) {
       progress.at((double) i / sample.size());
       SampledRun run = sample.get(i);
       if (alone.run(run.scenario()).result().fingerprint() != run.fingerprint()) {
-        String message = "ran differently in the campaign and alone";
-        return Optional.of(report(run.scenario(), message, Path.of(files.get(i))));
+        return OptionalInt.of(i);
       }
     }
-    return Optional.empty();
+    return OptionalInt.empty();
   }
 
   private Execution execution(Scenario scenario) {

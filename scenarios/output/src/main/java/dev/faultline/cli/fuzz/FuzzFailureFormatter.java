@@ -9,6 +9,7 @@ import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.ProgramOutputFormatter;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.ViolationPrinter;
+import dev.faultline.recording.OutputSanitizer;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
@@ -23,6 +24,18 @@ public class FuzzFailureFormatter {
   private static final Ink INK = new Ink(false, true);
 
   FuzzFailureFormatter() {}
+
+  /** Formats the first seed of a group and its violation in one line. */
+  public static String headline(FailureGroup group) {
+    Violation violation = group.smallest().violation().orElseThrow();
+    return OutputSanitizer.of(
+        "seed "
+            + group.seeds().getFirst()
+            + " violates "
+            + violation.check()
+            + ": "
+            + violation.headline());
+  }
 
   /** Formats a violation with its evidence, without a leading blank line. */
   public static String of(Violation violation) {

@@ -30,8 +30,9 @@ public final class OverrideWarnings {
    */
   public static Optional<String> warning(
       String override, String name, Supplier<Scenario> without, Scenario with, Swarm swarm) {
-    List<Scenario> drawn =
-        LongStream.rangeClosed(1, SAMPLE).mapToObj(seed -> swarm.draw(with, seed)).toList();
+    // Most overrides need no more than the first seed.
+    Supplier<Stream<Scenario>> drawn =
+        () -> LongStream.rangeClosed(1, SAMPLE).mapToObj(seed -> swarm.draw(with, seed));
     String start = "--set " + override;
     Optional<Scenario> other = load(without);
     Optional<String> varied =
@@ -82,13 +83,13 @@ public final class OverrideWarnings {
   }
 
   private static boolean drawsAlike(
-      Scenario other, Scenario with, List<Scenario> drawn, Swarm swarm) {
+      Scenario other, Scenario with, Supplier<Stream<Scenario>> drawn, Swarm swarm) {
     return other.expect().equals(with.expect())
-        && drawn.stream().allMatch(each -> swarm.draw(other, each.seed()).equals(each));
+        && drawn.get().allMatch(each -> swarm.draw(other, each.seed()).equals(each));
   }
 
   private static Optional<String> variedSetting(
-      String override, Scenario with, List<Scenario> drawn) {
+      String override, Scenario with, Supplier<Stream<Scenario>> drawn) {
     if (!override.startsWith(CONFIG)) {
       return Optional.empty();
     }
@@ -104,7 +105,8 @@ public final class OverrideWarnings {
             .toList();
     RecordShape shape = RecordShape.of(config.getClass());
     boolean varied =
-        drawn.stream()
+        drawn
+            .get()
             .flatMap(each -> shape.differing(config, each.system().config()).stream())
             .anyMatch(setting -> keys.contains(shape.key(setting)));
     return varied
@@ -112,10 +114,11 @@ public final class OverrideWarnings {
         : Optional.empty();
   }
 
-  private static Optional<String> variedSize(String override, Scenario with, List<Scenario> drawn) {
+  private static Optional<String> variedSize(
+      String override, Scenario with, Supplier<Stream<Scenario>> drawn) {
     int size = with.system().firstTier().size();
     return override.startsWith("system.nodes=")
-            && drawn.stream().anyMatch(each -> each.system().firstTier().size() != size)
+            && drawn.get().anyMatch(each -> each.system().firstTier().size() != size)
         ? Optional.of(" is varied for some seeds; fuzz.nodes sets it for all")
         : Optional.empty();
   }

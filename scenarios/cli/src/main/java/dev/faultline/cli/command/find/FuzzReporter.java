@@ -39,6 +39,7 @@ final class FuzzReporter extends TerminalFuzzListener {
   private final List<Finding> findings = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final List<Integer> codes = new ArrayList<>();
+  private Optional<String> firstFailure = Optional.empty();
 
   FuzzReporter(
       CliEnvironment environment,
@@ -123,7 +124,17 @@ final class FuzzReporter extends TerminalFuzzListener {
 
   @Override
   public void found(FailureGroup group) throws IOException {
+    firstFailure = firstFailure.or(() -> Optional.of(FuzzFailureFormatter.headline(group)));
     writer.writeEarly(group);
+  }
+
+  /** Tells a waiting user of the failure now, because shrinking delays the summary. */
+  @Override
+  public void searchEnded() {
+    super.searchEnded();
+    if (environment.interactive() && plan.shrinking().isPresent()) {
+      firstFailure.ifPresent(CliEnvironment::printProgress);
+    }
   }
 
   @Override
