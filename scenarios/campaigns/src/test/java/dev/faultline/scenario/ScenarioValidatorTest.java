@@ -11,6 +11,7 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +85,18 @@ class ScenarioValidatorTest {
                 kafka.edited(draft -> draft.network = NetworkSection.CALM)))
         .noneMatch(validator::accepts)
         .noneMatch(validator::acceptsCombination);
+  }
+
+  @Test
+  void aNameOrASystemThatWouldNotLoadIsRejectedWithoutEncodingTheRest() {
+    List<NodeId> withGap = List.of(VALID.system().nodes().get(0), VALID.system().nodes().get(2));
+    Predicate<Scenario> accepted = validator::acceptsSystemAndCombination;
+
+    assertThat(accepted)
+        .accepts(VALID)
+        .rejects(VALID.edited(draft -> draft.name = "not a name"))
+        .rejects(
+            VALID.edited(draft -> draft.system = draft.system.withServers(withGap, List.of())));
   }
 
   @Test

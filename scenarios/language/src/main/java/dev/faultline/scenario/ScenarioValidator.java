@@ -3,6 +3,8 @@ package dev.faultline.scenario;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree;
@@ -63,6 +65,25 @@ public final class ScenarioValidator {
         && QuorumOnlyRecoveryValidator.refusal(scenario, protocols).isEmpty()
         && LastVoterRemovalPrecheck.removal(scenario.system().nodes(), scenario.faults()).isEmpty()
         && !isMisfit(scenario);
+  }
+
+  /** Like {@link #acceptsCombination}, if the name and the system are not known to be valid. */
+  public boolean acceptsSystemAndCombination(Scenario scenario) {
+    Codecs codecs = new Codecs(Path.of(""), new Roster(List.of(), List.of()));
+    try {
+      ScenarioGrammar.NAME.read(new Value(ScenarioGrammar.NAME.write(scenario.name()), "name"));
+      Tree written = new SystemCodec(protocols, codecs).write(scenario.system());
+      SystemSection read =
+          new SystemCodec(protocols, codecs.with(scenario.semantics()))
+              .read(new Value(written, "system"));
+      return read.equals(scenario.system()) && acceptsCombination(scenario);
+    } catch (InputException
+        | ScenarioException
+        | IllegalArgumentException
+        | IllegalStateException
+        | NoSuchElementException invalid) {
+      return false;
+    }
   }
 
   private static Duration earliestStart(Fault fault) {

@@ -1,6 +1,7 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.network.Geography;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
@@ -72,6 +73,21 @@ public record PinnedScenarioSections(
         drawn.edited(draft -> draft.fuzz = base.fuzz()),
         Stream.of(Kept.values()).filter(kept -> kept != Kept.CHECKS || includes(kept)).toList(),
         generator);
+  }
+
+  /**
+   * Returns whether all that is drawn beside the system comes from default ranges, and the base
+   * passes nothing on that could contradict it. Each such section is valid by construction.
+   */
+  boolean usesOnlyDefaultRanges() {
+    return generator.isEmpty()
+        && listed.stream().allMatch(Kept.SYSTEM::equals)
+        && base.fuzz().isEmpty()
+        && !base.isStored()
+        && base.chance().isEmpty()
+        && base.measure().isEmpty()
+        && base.extensions().values().isEmpty()
+        && base.network().geography().equals(Geography.NONE);
   }
 
   boolean keepsOperationMix() {

@@ -271,7 +271,10 @@ public final class Swarm {
    */
   private Optional<Scenario> validDraw(PinnedScenarioSections pinned, long seed) {
     return Optional.of(generate(pinned, seed))
-        .filter(validator::accepts)
+        .filter(
+            pinned.usesOnlyDefaultRanges()
+                ? validator::acceptsSystemAndCombination
+                : validator::accepts)
         .or(() ->
             Optional.of(generate(pinned.andUnlessVaried(Kept.SYSTEM, Kept.NETWORK), seed))
                 .filter(validator::accepts));

@@ -5,7 +5,6 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
-import dev.faultline.network.Geography;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection;
@@ -64,7 +63,11 @@ final class TargetedSeeds {
 
   private record Key(PinnedScenarioSections pinned, long block) {}
 
-  /** The system of a block, its profile, and the result of {@link #drawsValidSections}. */
+  /**
+   * The validated system of a block, and its profile.
+   *
+   * @param drawsValidSections whether the other sections of its seeds are valid by construction
+   */
   private record Profiled(
       SystemSection system, SystemProfile profile, boolean drawsValidSections) {}
 
@@ -218,24 +221,17 @@ final class TargetedSeeds {
                   protocols);
           SystemProfile profile = probes.run(profiler::profile);
           return new Profiled(
-              system, profile, drawsValidSections(key.pinned().base(), deployment, profile));
+              system,
+              profile,
+              key.pinned().usesOnlyDefaultRanges() && canNameMessages(deployment, profile));
         });
   }
 
-  /**
-   * Returns whether each section of a block's seeds is valid without a check. The system has been
-   * validated, and the rest comes from default ranges and from the profile, unless the base states
-   * something that could contradict them.
-   */
-  private static boolean drawsValidSections(
-      Scenario base, Deployment<?> deployment, SystemProfile profile) {
-    List<String> nameable = Vocabulary.of(deployment).messages();
-    return base.fuzz().isEmpty()
-        && base.measure().isEmpty()
-        && base.extensions().values().isEmpty()
-        && base.network().geography().equals(Geography.NONE)
-        && (nameable.isEmpty()
-            || profile.messages().stream().allMatch(type -> nameable.contains(type.name())));
+  /** A system may send messages that reflection does not find, and that no fault can name. */
+  private static boolean canNameMessages(Deployment<?> deployment, SystemProfile profile) {
+    List<String> known = Vocabulary.of(deployment).messages();
+    return known.isEmpty()
+        || profile.messages().stream().allMatch(type -> known.contains(type.name()));
   }
 
   /**

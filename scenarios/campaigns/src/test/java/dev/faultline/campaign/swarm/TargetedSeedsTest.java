@@ -11,10 +11,10 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -78,31 +78,31 @@ class TargetedSeedsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"raft", "kafka"})
-  void theLoaderAcceptsTheSeedsThatWereNotEncodedForValidation(String protocol) {
-    assertAllValid(protocol, 60);
+  void seedsAreTheSameAsWithTheLoadersFullValidation(String protocol) {
+    assertSameAsFullyValidated(protocol, 30);
   }
 
   @Tag("nightly")
   @ParameterizedTest
   @MethodSource("simulatedProtocols")
-  void theLoaderAcceptsTheSeedsOfEveryProtocol(String protocol) {
-    assertAllValid(protocol, 300);
+  void seedsOfEveryProtocolAreTheSameAsWithTheLoadersFullValidation(String protocol) {
+    assertSameAsFullyValidated(protocol, 200);
   }
 
   static Stream<String> simulatedProtocols() {
     return PROTOCOLS.names().stream().filter(name -> !name.equals("program"));
   }
 
-  private static void assertAllValid(String protocol, int seeds) {
-    ScenarioValidator validator = new ScenarioValidator(PROTOCOLS);
-    LongFunction<Scenario> draws =
-        new Swarm(PROTOCOLS).firstDraws(parse("system: { protocol: " + protocol + " }"));
+  /** An empty {@code fuzz} section changes no range, but has each draw encoded and decoded. */
+  private static void assertSameAsFullyValidated(String protocol, int seeds) {
+    Scenario base = parse("system: { protocol: " + protocol + " }");
+    Scenario stating = base.edited(draft -> draft.fuzz = Optional.of(FuzzSection.USUAL));
+    LongFunction<Scenario> draws = new Swarm(PROTOCOLS).firstDraws(base);
+    LongFunction<Scenario> validated = new Swarm(PROTOCOLS).firstDraws(stating);
 
-    assertThat(
-            LongStream.rangeClosed(1, seeds)
-                .mapToObj(draws)
-                .flatMap(drawn -> validator.problem(drawn).stream()))
-        .isEmpty();
+    for (long seed = 1; seed <= seeds; seed++) {
+      assertThat(draws.apply(seed)).isEqualTo(validated.apply(seed));
+    }
   }
 
   @Test
