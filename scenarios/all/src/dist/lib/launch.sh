@@ -317,9 +317,8 @@ faultline_set_options() {
       faultline_collector=-XX:+UseSerialGC
       case "${FAULTLINE_JAVA_OPTS:-} $* " in
         *-XX:TieredStopAtLevel=4* | *" --watch "*) faultline_forget_profiles ;; # a long run, or many runs
-        *) faultline_options="$faultline_options -XX:TieredStopAtLevel=1" ;;
+        *) faultline_options="$faultline_options -XX:TieredStopAtLevel=1 $faultline_native_reflection=true" ;;
       esac
-      faultline_options="$faultline_options $faultline_native_reflection=true"
       if faultline_only_reads "${1:-}"; then
         # It ends before most compiled methods would be called again.
         faultline_options="$faultline_options -XX:CompileThresholdScaling=4"

@@ -100,7 +100,7 @@ class LauncherTest {
     Installation logged = first.withCache().with("FAULTLINE_JAVA_OPTS", "-Xlog:class+load");
     assertThat(logged.faultline("validate", "raft/minority-partition").output())
         .contains(cached("picocli.CommandLine"), cached("dev.faultline.protocols.raft.RaftConfig"))
-        .doesNotContain(".jar", "ShrinkPipeline", "KafkaConfig");
+        .doesNotContain("source: file:", "ShrinkPipeline", "KafkaFlaws");
     // Training goes on if one of its commands is refused, so each must be seen to have run.
     String[] fuzz =
         "fuzz raft/calm --set system.flaw=R04 --stop-after 1 --shrink-runs 1".split(" ");

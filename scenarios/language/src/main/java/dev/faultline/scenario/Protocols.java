@@ -7,6 +7,7 @@ import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.ClassPathAwareProtocol;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.GuardedProtocol;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.workload.WorkloadSettings;
@@ -218,6 +219,21 @@ public final class Protocols {
   /** Returns all protocols, sorted by name. */
   public Collection<Protocol<?>> all() {
     return byName.values().stream().<Protocol<?>>map(ProtocolProvider::get).toList();
+  }
+
+  /** Returns the classes of all protocols, without instantiating them. */
+  @API(status = API.Status.INTERNAL)
+  public List<Class<?>> types() {
+    return byName.values().stream().<Class<?>>map(ProtocolProvider::type).toList();
+  }
+
+  /** Returns the plugin interfaces of the protocols that are {@link Extensible}. */
+  @API(status = API.Status.INTERNAL)
+  public List<Class<?>> extensionPoints() {
+    return byName.values().stream()
+        .filter(provider -> Extensible.class.isAssignableFrom(provider.type()))
+        .<Class<?>>map(provider -> ((Extensible<?>) provider.get()).extensionPoint())
+        .toList();
   }
 
   /** Returns the names of all protocols, sorted. */

@@ -34,8 +34,9 @@ final class RunCursor implements AutoCloseable {
    * standby runs must not execute it ahead of the user.
    */
   private static boolean isBuiltIn(Protocols protocols) {
-    return Stream.concat(protocols.all().stream(), protocols.services().stream())
-        .allMatch(part -> part.getClass().getClassLoader() == RunCursor.class.getClassLoader());
+    return Stream.concat(
+            protocols.types().stream(), protocols.services().stream().map(Object::getClass))
+        .allMatch(type -> type.getClassLoader() == RunCursor.class.getClassLoader());
   }
 
   private PausableRun start() {

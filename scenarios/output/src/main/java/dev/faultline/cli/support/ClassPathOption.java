@@ -128,10 +128,7 @@ public final class ClassPathOption {
 
   private static List<String> serviceFiles() {
     return Stream.concat(
-            Stream.of(Protocol.class),
-            Protocols.installed().all().stream()
-                .filter(Extensible.class::isInstance)
-                .map(ours -> ((Extensible<?>) ours).extensionPoint()))
+            Stream.of(Protocol.class), Protocols.installed().extensionPoints().stream())
         .map(ClassPathOption::serviceFile)
         .toList();
   }

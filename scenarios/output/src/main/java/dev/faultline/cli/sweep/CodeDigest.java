@@ -90,7 +90,7 @@ public final class CodeDigest {
 
   /** Returns Faultline's jars or class folders whose code affects runs. */
   static List<Path> modules() {
-    Stream<Class<?>> protocols = Protocols.installed().all().stream().map(Object::getClass);
+    Stream<Class<?>> protocols = Protocols.installed().types().stream();
     return Stream.concat(OURS.stream(), protocols).map(CodeDigest::home).distinct().toList();
   }
 
