@@ -28,9 +28,6 @@ final class ConsistencyAnalysis {
   private static final List<ConsistencyModel> SESSION_GUARANTEES =
       List.of(READ_YOUR_WRITES, MONOTONIC_READS, MONOTONIC_WRITES, WRITES_FOLLOW_READS);
 
-  /** From this many operations on, guessing an order is cheaper than tracking dependencies. */
-  private static final int LONG_HISTORY = 10_000;
-
   private final List<Operation> operations;
   private final ReadWriteHistory history;
   private final ReadsFromRelation certain;
@@ -59,7 +56,8 @@ final class ConsistencyAnalysis {
       decisions.put(model, new EventualConvergenceCheck(history, deadline).decide());
     } else if (model != SEQUENTIAL && !history.hasSuccessfulRead()) {
       decisions.put(model, ConsistencyVerdict.undecided("no read returned a result"));
-    } else if (passesByGuessedOrder(model)) {
+    } else if (new SequentialConsistencyCheck(certain, operations, maxSteps).canGuessOrder()) {
+      // The order proves every model, at a cost that does not grow with the number of sessions.
       decisions.put(model, ConsistencyVerdict.passed());
     } else if (history.specification.hasAccesses()) {
       decideWithNeighbours(model);
@@ -67,15 +65,6 @@ final class ConsistencyAnalysis {
       decide(model);
     }
     return report(model);
-  }
-
-  /**
-   * A sequential order proves every model that it implies. Guessing one takes linear time, whereas
-   * the sets of dependencies in a {@link WriteVisibilityCheck} grow with the history.
-   */
-  private boolean passesByGuessedOrder(ConsistencyModel model) {
-    return (model == SEQUENTIAL || history.events().size() >= LONG_HISTORY)
-        && new SequentialConsistencyCheck(certain, operations, maxSteps).canGuessOrder();
   }
 
   /** Decides a model and, unless it holds, those that can settle or explain the verdict. */

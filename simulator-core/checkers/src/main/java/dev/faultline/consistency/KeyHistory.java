@@ -1,7 +1,6 @@
 package dev.faultline.consistency;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +27,6 @@ final class KeyHistory {
   /** Returns an update's index in {@link #updates}. */
   int offset(WriteAccess update) {
     return update.id() - firstId();
-  }
-
-  /** Returns the offsets of this key's updates in a set of ids. */
-  BitSet offsets(BitSet ids) {
-    return ids.get(firstId(), firstId() + updates.size());
   }
 
   private int firstId() {

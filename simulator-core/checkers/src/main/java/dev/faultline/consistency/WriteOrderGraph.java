@@ -176,12 +176,11 @@ final class WriteOrderGraph {
     graph.addEdge(source, target, readId * KINDS.size() + KINDS.indexOf(kind));
   }
 
-  /** Returns the components of the graph as it was when it had this many edges. */
-  StronglyConnectedComponents components(int edges) {
-    return new StronglyConnectedComponents(graph, edge -> edge < edges && isValid(edge));
+  boolean hasCycle() {
+    return new StronglyConnectedComponents(graph, this::isValid).hasCycle();
   }
 
-  boolean isOnCycle(int edge, StronglyConnectedComponents components) {
+  private boolean isOnCycle(int edge, StronglyConnectedComponents components) {
     return components.of(graph.source(edge)) == components.of(graph.target(edge));
   }
 

@@ -9,15 +9,12 @@ import static java.util.Objects.requireNonNull;
 import dev.faultline.check.Finding;
 import dev.faultline.check.Finding.Relation;
 import dev.faultline.consistency.WriteVisibilityTracker.Scope;
+import dev.faultline.graph.FirstCycle;
 import dev.faultline.graph.IntList;
 import dev.faultline.graph.ShortestPaths;
-import dev.faultline.graph.StronglyConnectedComponents;
-import dev.faultline.values.BinarySearch;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /** Turns one violation in an {@link WriteOrderGraph} into a finding. */
 final class WriteOrderViolationExplainer {
@@ -59,14 +56,7 @@ final class WriteOrderViolationExplainer {
 
   /** Explains a shortest cycle through the first edge that closed one. */
   Finding firstCycle() {
-    StronglyConnectedComponents components = order.components(order.graph.edges());
-    List<Integer> cyclic =
-        IntStream.range(0, order.graph.edges())
-            .filter(edge -> order.isOnCycle(edge, components))
-            .boxed()
-            .toList();
-    int closing =
-        cyclic.get(BinarySearch.countWhile(cyclic, edge -> !order.components(edge + 1).hasCycle()));
+    int closing = FirstCycle.closingEdge(order.graph, order::isValid);
     addPath(
         path(
             order.graph.target(closing),

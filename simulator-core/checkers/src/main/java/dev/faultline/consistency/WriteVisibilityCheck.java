@@ -10,7 +10,6 @@ import dev.faultline.consistency.WriteVisibilityTracker.Scope;
 import dev.faultline.graph.StronglyConnectedComponents;
 import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -73,9 +72,7 @@ final class WriteVisibilityCheck {
       }
       visibility.leave(event, view);
     }
-    return order.components(order.graph.edges()).hasCycle()
-        ? Optional.of(explanation::firstCycle)
-        : Optional.empty();
+    return order.hasCycle() ? Optional.of(explanation::firstCycle) : Optional.empty();
   }
 
   /** Adds the constraints of a read, or returns a required update that nothing can have hidden. */
@@ -88,55 +85,41 @@ final class WriteVisibilityCheck {
     if (!sources.additions().isEmpty()
         && !key.isSet()
         && (order.model == MONOTONIC_WRITES || order.model == WRITES_FOLLOW_READS)) {
-      addReorderedAppend(read, sources);
+      // This edge closes a cycle.
+      visibility
+          .lastReordering(sources)
+          .ifPresent(found ->
+              order.order(
+                  found.update().event(),
+                  found.dependency().event(),
+                  WriteOrderGraph.Kind.APPENDS,
+                  read));
     }
-    BitSet hidden = key.offsets(view.required);
-    sources.all().forEach(update -> hidden.clear(key.offset(update)));
     WriteAccess base = sources.base();
     if (base == null) {
-      return hidden.isEmpty() ? null : key.updates.get(hidden.nextSetBit(0));
+      return visibility.firstMissed(view, key, sources).orElse(null);
     }
-    hidden.andNot(key.offsets(view.superseded));
-    hidden.andNot(key.offsets(visibility.dependenciesOf(base)));
-    addConflicts(read, hidden, base, view);
+    addConflicts(read, visibility.hiddenBy(view, key, sources), base);
     return null;
   }
 
   /** Orders hidden updates before the base; of consecutive ones of a session, only the last. */
-  private void addConflicts(
-      ReadAccess read, BitSet hidden, WriteAccess base, WriteVisibilityTracker.View view) {
-    int from = hidden.nextSetBit(0);
-    while (from >= 0) {
-      List<WriteAccess> run = read.key().updates.subList(from, hidden.nextClearBit(from));
-      WriteAccess first = run.getFirst();
-      int length =
-          BinarySearch.countWhile(
-              run, update -> update.event().session() == first.event().session());
-      order.order(run.get(length - 1).event(), base.event(), WriteOrderGraph.Kind.CONFLICT, read);
+  private void addConflicts(ReadAccess read, List<WriteAccess> hidden, WriteAccess base) {
+    int from = 0;
+    while (from < hidden.size()) {
+      from += runLength(hidden.subList(from, hidden.size()));
+      order.order(hidden.get(from - 1).event(), base.event(), WriteOrderGraph.Kind.CONFLICT, read);
       budget.allocate(EDGE_BYTES);
-      if (view.required.get(base.id())) {
-        view.superseded.set(first.id(), first.id() + length);
-      }
-      from = hidden.nextSetBit(from + length);
     }
   }
 
-  /** Closes a cycle if the value has a write before one that it depends on. */
-  private void addReorderedAppend(ReadAccess read, WritesObservedByRead sources) {
-    KeyHistory key = read.key();
-    BitSet later = new BitSet();
-    for (WriteAccess update : sources.all().reversed()) {
-      BitSet reordered = key.offsets(visibility.dependenciesOf(update));
-      reordered.and(later);
-      if (!reordered.isEmpty()) {
-        order.order(
-            update.event(),
-            key.updates.get(reordered.nextSetBit(0)).event(),
-            WriteOrderGraph.Kind.APPENDS,
-            read);
-        return;
-      }
-      later.set(key.offset(update));
-    }
+  /** Counts the first updates that have consecutive ids and are of one session. */
+  private static int runLength(List<WriteAccess> updates) {
+    WriteAccess first = updates.getFirst();
+    return BinarySearch.countWhile(
+        updates.size(),
+        index ->
+            updates.get(index).id() == first.id() + index
+                && updates.get(index).event().session() == first.event().session());
   }
 }
