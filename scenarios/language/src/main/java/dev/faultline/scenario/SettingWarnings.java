@@ -5,7 +5,11 @@ import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Warns of explicit settings that have no effect, and of defaults that do not suit a scenario. */
@@ -30,19 +34,23 @@ public final class SettingWarnings {
   private static <C extends Record> List<String> of(
       Protocol<C> protocol, SystemSection system, List<String> stated, RunSettings run) {
     C config = PreparedRunBuilder.config(protocol, system.config());
-    List<InactiveSetting> afterUpgrade =
-        protocol.inactiveSettings(
-            system
-                .upgrade()
-                .map(other -> PreparedRunBuilder.config(protocol, other))
-                .orElse(config),
-            run);
+    Set<String> afterUpgrade =
+        protocol
+            .inactiveSettings(
+                system
+                    .upgrade()
+                    .map(other -> PreparedRunBuilder.config(protocol, other))
+                    .orElse(config),
+                run)
+            .stream()
+            .map(InactiveSetting::name)
+            .collect(Collectors.toSet());
+    NavigableSet<String> sorted = new TreeSet<>(stated);
     RenamedScenarioKeys renamed = RenamedScenarioKeys.of(config.getClass());
     Stream<String> inactive =
         protocol.inactiveSettings(config, run).stream()
-            .filter(setting ->
-                afterUpgrade.stream().anyMatch(other -> other.name().equals(setting.name())))
-            .flatMap(setting -> warning(setting, system.flaw(), stated, renamed).stream());
+            .filter(setting -> afterUpgrade.contains(setting.name()))
+            .flatMap(setting -> warning(setting, system.flaw(), sorted, renamed).stream());
     Stream<String> unsuitable =
         protocol.unsuitableDefaults(config, run).stream()
             .filter(misfit -> !stated.contains(misfit.setting()))
@@ -53,9 +61,12 @@ public final class SettingWarnings {
   private static Optional<String> warning(
       InactiveSetting setting,
       Optional<String> flaw,
-      List<String> stated,
+      NavigableSet<String> stated,
       RenamedScenarioKeys renamed) {
-    List<String> paths = stated.stream().filter(setting::covers).toList();
+    List<String> paths =
+        stated.subSet(setting.name(), setting.name() + Character.MAX_VALUE).stream()
+            .filter(setting::covers)
+            .toList();
     Optional<String> subject =
         paths.isEmpty()
             ? flaw.filter(setting.name()::equals).map(id -> "flaw " + id)

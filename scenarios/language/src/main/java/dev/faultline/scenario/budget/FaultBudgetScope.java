@@ -7,6 +7,7 @@ import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -43,7 +44,8 @@ record FaultBudgetScope(
         .groups()
         .forEach((name, group) -> {
           if (!group.budget().equals(budgets.whole())) {
-            List<NodeId> some = group.servers().stream().filter(members::contains).toList();
+            List<NodeId> some =
+                group.servers().stream().filter(new HashSet<>(members)::contains).toList();
             scopes.add(
                 new FaultBudgetScope(
                     name,
@@ -76,7 +78,7 @@ record FaultBudgetScope(
   }
 
   List<NodeId> among(List<NodeId> nodes) {
-    return nodes.stream().filter(servers::contains).toList();
+    return nodes.stream().filter(new HashSet<>(servers)::contains).toList();
   }
 
   /** Returns how many members of this scope a random target can select over repeated draws. */

@@ -6,6 +6,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.values.NodeId;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
 
@@ -55,6 +56,6 @@ record FaultTargetOverlap(List<NodeId> servers, Function<String, List<NodeId>> g
   }
 
   private boolean hasAny(Collection<NodeId> nodes) {
-    return nodes.stream().anyMatch(servers::contains);
+    return nodes.stream().anyMatch(new HashSet<>(servers)::contains);
   }
 }
