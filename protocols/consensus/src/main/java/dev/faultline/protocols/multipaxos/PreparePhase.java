@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Phase 1 of a proposer, run once for all slots that it does not know to be chosen (Paxos Made
@@ -38,6 +39,11 @@ final class PreparePhase {
 
   private Ballot handedOver = Ballot.NONE;
 
+  /** The last quorum that was found, which holds for later slots and with more promises too. */
+  private @Nullable KnownQuorum known;
+
+  private record KnownQuorum(Electorate electorate, long fromSlot) {}
+
   PreparePhase(
       Context<MultiPaxosMessage> context,
       MultiPaxosRules rules,
@@ -57,6 +63,7 @@ final class PreparePhase {
     asked.clear();
     promised.clear();
     accepted.clear();
+    known = null;
   }
 
   /**
@@ -116,13 +123,20 @@ final class PreparePhase {
    * knew the slot to be chosen; this server must then learn the value instead.
    */
   private boolean hasQuorum(Electorate electorate, long slot) {
+    if (known != null && known.electorate() == electorate && known.fromSlot() <= slot) {
+      return true;
+    }
     Tally tally = electorate.tally(Phase.PREPARE);
     promised.forEach((member, chosen) -> {
       if (rules.tellsAccepted(chosen, slot)) {
         tally.add(member);
       }
     });
-    return rules.decide(tally);
+    if (!rules.decide(tally)) {
+      return false;
+    }
+    known = new KnownQuorum(electorate, slot);
+    return true;
   }
 
   /** Returns whether a quorum has promised for the first slot not known to be chosen. */
