@@ -23,3 +23,16 @@ jobs:
       - run: mvn -B -Dquick -DskipTests package
       - run: mvn -B -Dquick -Dnightly -Pspark verify
       - run: mvn -B -Dquick -DskipTests -Dmaven.javadoc.skip=false -Pspark verify
+
+  # A job of its own, so that it also runs when the tests of an earlier module fail.
+  growth:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: mvn -B -Dquick -Dnightly test -pl src-test -am -Dtest=GrowthTest -Dsurefire.failIfNoSpecifiedTests=false
