@@ -2,13 +2,11 @@ package dev.faultline.program.wire;
 
 import dev.faultline.trace.CallSite;
 import dev.faultline.values.RecordShape;
-import java.lang.reflect.Constructor;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** How a record is taken apart and built. Reflection is too slow for the records of every event. */
 record RecordReflection(
@@ -98,29 +96,8 @@ record RecordReflection(
             type.getRecordComponents().length, components.compose(type::cast), constructor));
   }
 
-  private static Object build(Constructor<?> constructor, Object[] values) {
-    try {
-      return constructor.newInstance(values);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalArgumentException(
-          "cannot construct a decoded record of the type " + constructor.getName(), e);
-    }
-  }
-
   private static RecordReflection reflective(Class<?> type) {
     RecordShape shape = RecordShape.of(type);
-    // RecordShape.make builds a method handle in each call, so it is used only for inlined
-    // components.
-    Class<?>[] types =
-        IntStream.range(0, shape.size()).mapToObj(shape::type).toArray(Class<?>[]::new);
-    Function<Object[], Object> constructor;
-    try {
-      Constructor<?> canonical = type.getDeclaredConstructor(types);
-      canonical.setAccessible(true);
-      constructor = values -> build(canonical, values);
-    } catch (NoSuchMethodException inlined) {
-      constructor = shape::make;
-    }
     return new RecordReflection(
         shape.size(),
         record -> {
@@ -128,6 +105,6 @@ record RecordReflection(
           Arrays.setAll(values, i -> shape.readAsDeclared(record, i));
           return values;
         },
-        constructor);
+        shape::make);
   }
 }
