@@ -23,10 +23,17 @@ final class Meter {
         : 0;
   }
 
-  /** What the heap holds after a collection. */
+  /**
+   * What the heap holds after a collection. The serial collector leaves up to 5 % of the old
+   * generation as dead space, except in every fourth full collection.
+   */
   static double liveMegabytes() {
-    System.gc();
-    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1e6;
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < 4; i++) {
+      System.gc();
+      least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+    }
+    return least / 1e6;
   }
 
   /**
