@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -221,7 +220,7 @@ public final class Simulation {
   private boolean fireNext() {
     if (cancelled) {
       releaseNodes();
-      throw new CancellationException();
+      throw new IllegalStateException("the run was cancelled");
     }
     if (beforeEach != null && !engine.isIdle()) {
       beforeEach.accept(engine.nextTime());
@@ -392,7 +391,7 @@ public final class Simulation {
   }
 
   /**
-   * Makes this run and its baseline throw a {@link CancellationException} at their next event. Any
+   * Makes this run and its baseline throw an {@link IllegalStateException} at their next event. Any
    * thread may call it.
    */
   @API(status = API.Status.INTERNAL)
