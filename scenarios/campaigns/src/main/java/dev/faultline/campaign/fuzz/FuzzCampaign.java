@@ -5,6 +5,7 @@ import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignResult;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.CampaignVerdict;
+import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.ProgressMonitor;
 import dev.faultline.campaign.SampledRun;
 import dev.faultline.campaign.SeedRangeMerger;
@@ -125,7 +126,9 @@ public final class FuzzCampaign {
     boolean compares =
         merged.unreproduced().isEmpty() && search.endedNormally() && !search.sample().isEmpty();
     Optional<Pending> canary =
-        plan.canary().filter(each -> compares).map(each -> each.start(canarySample(search)));
+        plan.canary()
+            .filter(each -> compares)
+            .map(each -> each.start(canarySample(scenario, search)));
     List<FuzzFailure> failures;
     Optional<NondeterministicSeed> nondeterminism;
     try {
@@ -150,13 +153,23 @@ public final class FuzzCampaign {
         timed, merged.span(), failures, corpus.regressions(), nondeterminism, verdict, asExpected);
   }
 
-  private List<SampledRun> canarySample(CampaignResult search) {
+  static List<SampledRun> canarySample(Scenario scenario, CampaignResult search) {
     if (!scenario.system().hasExternalProcesses()) {
-      return search.sample();
+      boolean isAtLimit = search.end() instanceof CampaignEnd.EnoughFailures;
+      return isAtLimit && !search.groups().isEmpty() ? failedRuns(search) : search.sample();
     }
     // Late seeds ran in a worker that earlier ones had used.
     return search.sample().reversed().stream()
         .limit(Math.ceilDiv(search.counts().total(), EXTERNAL_SEEDS_PER_SAMPLE))
+        .toList();
+  }
+
+  /** The result of a campaign that stops at its failure limit rests on these runs alone. */
+  private static List<SampledRun> failedRuns(CampaignResult search) {
+    return search.groups().stream()
+        .map(FailureGroup::smallest)
+        .limit(search.sample().size())
+        .map(run -> new SampledRun(run.scenario(), run.result().fingerprint()))
         .toList();
   }
 

@@ -8,6 +8,7 @@ import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.CampaignVerdict;
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.SampledRun;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
@@ -136,6 +137,20 @@ class FuzzCampaignTest {
     assertThat(log.calls)
         .startsWith("search", "found", "searched", "shrinking")
         .endsWith("1 ready");
+  }
+
+  @Test
+  void theCanaryRepeatsTheFailureThatEndedACampaignAndOtherwiseASample() {
+    Scenario flawed =
+        CORRECT.edited(draft -> draft.system = draft.system.withFlaw(Optional.of("R04")));
+    CampaignResult stopped = run(flawed, 2000, List.of(), Optional.empty()).search();
+    CampaignResult passed = run(CORRECT, 3, List.of(), Optional.empty()).search();
+
+    assertThat(stopped.counts().passed()).isPositive();
+    assertThat(FuzzCampaign.canarySample(flawed, stopped))
+        .extracting(SampledRun::scenario)
+        .containsExactly(stopped.groups().getFirst().smallest().scenario());
+    assertThat(FuzzCampaign.canarySample(CORRECT, passed)).hasSize(3);
   }
 
   @Test
