@@ -1,5 +1,6 @@
 package dev.faultline.campaign;
 
+import dev.faultline.outside.DisposableClassLoader;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Durations;
 import java.time.Duration;
@@ -89,12 +90,18 @@ public record Hang(
             .map(Hang::codeCalledBy)
             .orElse(Code.OTHER);
     String frames =
-        stack.stream()
+        withoutLoopCheck(stack).stream()
             .takeWhile(frame -> !isEngine(frame))
             .dropWhile(frame -> cause == Cause.EXITS && !SystemExitDetector.isExit(frame))
             .map(frame -> "at " + frame)
             .collect(Collectors.joining("\n"));
     return new Hang(scenario, code, cause, event, time, frames);
+  }
+
+  /** Under {@code --watch}, a thread may be caught in the check that was added to its loop. */
+  private static List<StackTraceElement> withoutLoopCheck(List<StackTraceElement> stack) {
+    List<String> classes = stack.stream().map(StackTraceElement::getClassName).toList();
+    return stack.subList(classes.indexOf(DisposableClassLoader.class.getName()) + 1, stack.size());
   }
 
   private static Code codeCalledBy(StackTraceElement frame) {

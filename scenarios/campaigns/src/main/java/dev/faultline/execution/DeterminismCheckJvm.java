@@ -124,7 +124,7 @@ public final class DeterminismCheckJvm implements AutoCloseable {
   @Override
   public void close() throws IOException {
     process.destroy();
-    waitFor();
+    process.onExit().join(); // unlike waitFor, it also waits on an interrupted thread
     Files.delete(errors);
   }
 }

@@ -164,7 +164,7 @@ public final class Faultline {
   private int execute(ParseResult parsed, SecretVariables secrets) {
     Optional<WatchOption> watch = WatchOption.in(parsed, cluster.isPresent());
     if (watch.isPresent() && !environment.listener().isWatching()) {
-      String[] arguments = parsed.originalArgs().toArray(String[]::new);
+      String[] arguments = literally(parsed.expandedArgs());
       return watch.get().watch(environment, nested -> new Faultline(nested).run(arguments));
     }
     SecretArgumentMasker.classPath(parsed).ifPresent(option -> option.use(environment.listener()));
@@ -183,12 +183,14 @@ public final class Faultline {
       return new CommandLine.RunLast().execute(parsed);
     }
     masked.warnings().forEach(environment::warn);
-    // Argument files have been expanded, so a remaining @ is literal and must be escaped.
-    return execute(
-        masked.secrets(),
-        masked.arguments().stream()
-            .map(each -> each.startsWith("@") ? "@" + each : each)
-            .toArray(String[]::new));
+    return execute(masked.secrets(), literally(masked.arguments()));
+  }
+
+  /** Argument files have been expanded, so a remaining @ is literal and must be escaped. */
+  private static String[] literally(List<String> expanded) {
+    return expanded.stream()
+        .map(each -> each.startsWith("@") ? "@" + each : each)
+        .toArray(String[]::new);
   }
 
   private int usageError(ParameterException exception) {

@@ -3,8 +3,11 @@ package dev.faultline.cli;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.outside.DisposableClassLoader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.ref.WeakReference;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -160,6 +163,47 @@ public class WatchClassPathTest {
   }
 
   @Test
+  void aHungRunPrintsNoVerdictWhenItsLoopIsStopped() throws Exception {
+    build(reportOnce() + "for (int i = 0; version >= 0; i++) {}");
+    try (RunningWatch watch = watch("run", "--hang-after=1s", "--no-files")) {
+      assertThat(watch.next()).contains("never returned").doesNotContain("checkOpen");
+      assertEnds(nextCall().thread());
+      build("");
+
+      assertThat(watch.next()).contains("PASS  mine").doesNotContain("VIOLATION");
+    }
+  }
+
+  @Test
+  void aTruncatedClassIsBadInput() throws Exception {
+    build("");
+    Path classes = folder.resolve("mine/classes");
+    Files.write(classes.resolve("mine/Mine.class"), new byte[0]);
+
+    Shell.Answer answer =
+        shell.run("run", folder.resolve("mine/mine.yaml").toString(), "-cp", classes.toString());
+
+    assertThat(answer.err()).contains("mine/Mine.class is truncated or damaged").hasLineCount(1);
+    assertThat(answer.code()).isEqualTo(64);
+  }
+
+  @Test
+  void aRebuiltJarWithoutClassesHasItsNewResources() throws Exception {
+    for (String text : List.of("one", "another")) {
+      Path next = folder.resolve("next.jar");
+      Path resources = shell.write("resources/a.txt", text).getParent();
+      tool("jar", "cf", next.toString(), "-C", resources.toString(), ".");
+      Files.move(next, jar, StandardCopyOption.ATOMIC_MOVE);
+      URL[] roots = {jar.toUri().toURL()};
+      try (DisposableClassLoader loader =
+              new DisposableClassLoader(roots, getClass().getClassLoader());
+          InputStream resource = loader.getResource("a.txt").openStream()) {
+        assertThat(resource).hasContent(text);
+      }
+    }
+  }
+
+  @Test
   void anEditCancelsALongRunAndEndsItsSimulation() throws Exception {
     Path scenario = folder.resolve("mine/mine.yaml");
     String text = Files.readString(scenario);
@@ -174,8 +218,7 @@ public class WatchClassPathTest {
     }
   }
 
-  @Test
-  void aRebuiltProgramRunsInNewWorkers() throws Exception {
+  private void buildProgram(int number) throws IOException {
     String program =
         """
         public class Main {
@@ -185,12 +228,39 @@ public class WatchClassPathTest {
           }
         }
         """;
+    compileIntoJar(shell.write("Main.java", program.formatted(number)), folder.resolve("program"));
+  }
+
+  @Test
+  void aProgramThatWasRebuiltWhileItsScenarioHadAnErrorRunsInNewWorkers() throws Exception {
+    String text =
+        """
+        duration: 1s
+        system: { protocol: program, nodes: 1, config: { main: Main, classpath: [mine.jar] } }
+        """;
+    Path scenario = shell.write("program.yaml", text);
+    buildProgram(1);
+    try (RunningWatch watch =
+        new RunningWatch(shell, "run", scenario.toString(), "--out=" + shell.file("out"))) {
+      watch.next();
+      Files.move(shell.write("next", "{"), scenario, StandardCopyOption.ATOMIC_MOVE);
+      watch.next();
+      buildProgram(2);
+      Files.move(shell.write("next", text), scenario, StandardCopyOption.ATOMIC_MOVE);
+      watch.next();
+
+      assertThat(shell.results("program", 1).resolve("logs/n1.log")).content().contains("build 2");
+    }
+  }
+
+  @Test
+  void aRebuiltProgramRunsInNewWorkers() throws Exception {
     Path scenario =
         shell.write(
             "program.yaml",
             "duration: 1s\nsystem: { protocol: program, nodes: 1, config: { main: Main } }\n");
     Path log = shell.results("program", 1).resolve("logs/n1.log");
-    compileIntoJar(shell.write("Main.java", program.formatted(1)), folder.resolve("program"));
+    buildProgram(1);
     try (RunningWatch watch =
         new RunningWatch(
             shell,
@@ -201,7 +271,7 @@ public class WatchClassPathTest {
             "--out=" + shell.file("out"))) {
       watch.next();
       assertThat(log).content().contains("build 1");
-      compileIntoJar(shell.write("Main.java", program.formatted(2)), folder.resolve("program"));
+      buildProgram(2);
       watch.next();
 
       assertThat(log).content().contains("build 2");

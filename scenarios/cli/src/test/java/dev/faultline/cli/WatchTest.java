@@ -105,6 +105,29 @@ class WatchTest {
   }
 
   @Test
+  void aFurtherScenarioIsWatchedEvenBeforeItExists() throws Exception {
+    String other = folder.resolve("other.yaml").toString();
+    try (RunningWatch watch = new RunningWatch(shell, "compare", file, other, "--no-files")) {
+      assertThat(watch.next()).contains("other.yaml: there is no such file");
+      save("other.yaml", SCENARIO.replace("edited", "other"));
+
+      assertThat(watch.next()).contains("other.yaml changed").doesNotContain("no such file");
+    }
+  }
+
+  @Test
+  void anArgumentFileIsReadOnce() throws Exception {
+    Path arguments = shell.write("arguments", "--seed=7 --no-files");
+    try (RunningWatch watch = new RunningWatch(shell, "run", file, "@" + arguments)) {
+      watch.next();
+      Files.delete(arguments);
+      save("edited.yaml", SLOWER);
+
+      assertThat(watch.next()).contains("VIOLATION  edited  seed 7");
+    }
+  }
+
+  @Test
   void compareNamesTheRunOfEachChange() throws Exception {
     try (RunningWatch watch =
         new RunningWatch(shell, "compare", file, "--with", "network.latency=2ms", out)) {
@@ -164,17 +187,19 @@ class WatchTest {
       watch.next();
 
       assertThat(watch.address()).hasHost("127.0.0.1");
-      assertThat(statusLine(watch, "/", "localhost:8000")).contains(" 200 ");
-      assertThat(statusLine(watch, "/report.html", "localhost.example.com")).contains(" 403 ");
-      assertThat(statusLine(watch, "/result.json", "localhost")).contains(" 404 ");
-      assertThat(statusLine(watch, "/../../../edited.yaml", "localhost")).contains(" 404 ");
+      assertThat(statusLine(watch, "GET /", "localhost:8000")).contains(" 200 ");
+      assertThat(statusLine(watch, "HEAD /events", "localhost")).contains(" 200 ");
+      assertThat(statusLine(watch, "POST /", "localhost")).contains(" 405 ");
+      assertThat(statusLine(watch, "GET /report.html", "localhost.example.com")).contains(" 403 ");
+      assertThat(statusLine(watch, "GET /result.json", "localhost")).contains(" 404 ");
+      assertThat(statusLine(watch, "GET /../../../edited.yaml", "localhost")).contains(" 404 ");
     }
   }
 
-  private static String statusLine(RunningWatch watch, String path, String host)
+  private static String statusLine(RunningWatch watch, String methodAndPath, String host)
       throws IOException {
     try (Socket socket = new Socket(watch.address().getHost(), watch.address().getPort())) {
-      String request = "GET " + path + " HTTP/1.0\r\nHost: " + host + "\r\n\r\n";
+      String request = methodAndPath + " HTTP/1.0\r\nHost: " + host + "\r\n\r\n";
       socket.getOutputStream().write(request.getBytes(UTF_8));
       return new String(socket.getInputStream().readAllBytes(), UTF_8)
           .lines()

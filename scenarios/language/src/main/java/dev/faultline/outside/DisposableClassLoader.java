@@ -3,11 +3,14 @@ package dev.faultline.outside;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URL;
-import java.net.URLConnection;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarFile;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads users' classes for one of many commands in a JVM. Closing it releases its jars and stops
@@ -37,12 +40,29 @@ public final class DisposableClassLoader extends InstrumentingClassLoader {
   }
 
   @Override
-  URLConnection connect(URL classFile) throws IOException {
-    URLConnection connection = super.connect(classFile);
-    if (connection instanceof JarURLConnection jar) {
-      jars.add(jar.getJarFile());
+  public @Nullable URL findResource(String name) {
+    URL resource = super.findResource(name);
+    if (resource != null) {
+      rememberJar(resource);
     }
-    return connection;
+    return resource;
+  }
+
+  @Override
+  public Enumeration<URL> findResources(String name) throws IOException {
+    List<URL> resources = Collections.list(super.findResources(name));
+    resources.forEach(this::rememberJar);
+    return Collections.enumeration(resources);
+  }
+
+  private void rememberJar(URL resource) {
+    try {
+      if (resource.openConnection() instanceof JarURLConnection jar) {
+        jars.add(jar.getJarFile());
+      }
+    } catch (IOException e) {
+      // Nothing was cached, and whoever reads the resource gets the error.
+    }
   }
 
   @Override

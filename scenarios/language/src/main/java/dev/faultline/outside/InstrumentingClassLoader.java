@@ -35,14 +35,10 @@ public class InstrumentingClassLoader extends URLClassLoader {
       throw new ClassNotFoundException(name);
     }
     try {
-      return define(name, file, connect(resource));
+      return define(name, file, resource.openConnection());
     } catch (IOException e) {
       throw new ClassNotFoundException(name, e);
     }
-  }
-
-  URLConnection connect(URL classFile) throws IOException {
-    return classFile.openConnection();
   }
 
   byte[] instrument(byte[] classFile) {
@@ -53,6 +49,8 @@ public class InstrumentingClassLoader extends URLClassLoader {
     byte[] code;
     try (InputStream bytes = connection.getInputStream()) {
       code = instrument(bytes.readAllBytes());
+    } catch (IndexOutOfBoundsException e) {
+      throw new ClassFormatError(file + " is truncated or damaged");
     }
     // The signers of a jar entry are available only after it has been read.
     URL origin =

@@ -20,8 +20,10 @@ import dev.faultline.campaign.search.Strategy;
 import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Verdict;
+import dev.faultline.execution.InterruptibleProgress;
 import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.execution.Verification;
+import dev.faultline.reports.ParallelTasks;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -318,7 +320,9 @@ public final class FuzzCampaign {
       return Optional.empty();
     }
     try (ProgressMonitor.Task task = listener.startTask("checking determinism")) {
-      Optional<NondeterministicSeed> found = canary.finish(task);
+      Optional<NondeterministicSeed> found = canary.finish(new InterruptibleProgress(task));
+      // The rebuild that has cancelled a watched campaign may be the cause of a difference.
+      ParallelTasks.checkInterrupt();
       if (found.isPresent()) {
         listener.nondeterminism(found.get());
       } else if (scenario.system().hasExternalProcesses()) {

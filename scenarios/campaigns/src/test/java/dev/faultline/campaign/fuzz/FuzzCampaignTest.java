@@ -1,6 +1,7 @@
 package dev.faultline.campaign.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignResult;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +45,7 @@ class FuzzCampaignTest {
     final List<String> calls = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
     volatile boolean cancelled;
+    boolean interruptsAfterShrinking;
 
     @Override
     public void searchStarted(CampaignSettings settings) {
@@ -68,6 +71,9 @@ class FuzzCampaignTest {
     @Override
     public void failuresReady(CampaignResult search, List<FuzzFailure> failures, List<Hang> hangs) {
       calls.add(failures.size() + " ready");
+      if (interruptsAfterShrinking) {
+        Thread.currentThread().interrupt();
+      }
     }
 
     @Override
@@ -187,6 +193,20 @@ class FuzzCampaignTest {
 
     assertThat(result.verdict().verdict()).isEqualTo(Verdict.UNDECIDED);
     assertThat(result.asExpected()).isFalse();
+  }
+
+  @Test
+  void anInterruptEndsTheCanaryWithoutAFindingAndDeletesItsFiles() {
+    log.interruptsAfterShrinking = true;
+    try {
+      assertThatThrownBy(() -> run(CORRECT, 2, List.of(), Optional.of(failingCanary())))
+          .isInstanceOf(CancellationException.class);
+    } finally {
+      var unused = Thread.interrupted();
+    }
+
+    assertThat(log.calls).endsWith("checking determinism");
+    assertThat(log.notes).noneMatch(note -> note.contains("not deleted"));
   }
 
   @Test

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,12 @@ import org.jspecify.annotations.Nullable;
 final class FileSnapshot {
   static final int MAX_FILES = 100_000;
 
+  /** The coarsest resolution of modification times in common use, which is that of FAT. */
+  private static final Duration TIME_RESOLUTION = Duration.ofSeconds(2);
+
+  private static final long MAX_REREAD_BYTES = 1 << 20;
+
+  private final Instant taken = Instant.now();
   private final Path input;
   private final List<Path> outputs;
   private final Map<Path, Version> versions = new HashMap<>();
@@ -54,9 +62,7 @@ final class FileSnapshot {
    * @throws ScenarioException if a folder has too many files
    */
   static FileSnapshot of(Path input, List<Path> outputs) {
-    FileSnapshot snapshot =
-        new FileSnapshot(input, outputs.stream().filter(each -> each.startsWith(input)).toList())
-            .refreshed();
+    FileSnapshot snapshot = new FileSnapshot(input, outputs).refreshed();
     if (snapshot.versions.size() > MAX_FILES) {
       throw new ScenarioException(
           input
@@ -71,10 +77,19 @@ final class FileSnapshot {
   FileSnapshot refreshed() {
     FileSnapshot next = new FileSnapshot(input, outputs);
     next.scan();
-    if (next.versions.containsKey(input)) {
-      next.checksum = next.versions.equals(versions) ? checksum : checksum(input);
+    Version file = next.versions.get(input);
+    if (file != null) {
+      next.checksum = isChecksumValidFor(file) ? checksum : checksum(input);
     }
     return next;
+  }
+
+  /** A file that was new when it was read may be written again with the same size and time. */
+  private boolean isChecksumValidFor(Version file) {
+    boolean wasNew = file.modified().toInstant().plus(TIME_RESOLUTION).isAfter(taken);
+    return checksum.isPresent()
+        && file.equals(versions.get(input))
+        && (!wasNew || file.size() > MAX_REREAD_BYTES);
   }
 
   Set<Path> files() {
@@ -83,7 +98,7 @@ final class FileSnapshot {
 
   /** Returns the files that were created, modified or deleted since an earlier snapshot. */
   List<Path> differingFrom(FileSnapshot earlier) {
-    if (checksum.isPresent() && earlier.checksum.isPresent()) {
+    if (checksum.isPresent() || earlier.checksum.isPresent()) {
       return checksum.equals(earlier.checksum) ? List.of() : List.of(input);
     }
     return Stream.concat(files().stream(), earlier.files().stream())

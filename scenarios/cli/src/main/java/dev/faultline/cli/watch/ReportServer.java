@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,6 +32,8 @@ final class ReportServer implements AutoCloseable {
   private static final Pattern LOCAL_HOST =
       Pattern.compile("(?i)(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
 
+  private static final List<String> METHODS = List.of("GET", "HEAD");
+  private static final String EVENTS = "text/event-stream";
   private static final String HTML = "text/html; charset=utf-8";
   private static final String TEXT = "text/plain; charset=utf-8";
 
@@ -76,6 +79,9 @@ final class ReportServer implements AutoCloseable {
             HttpURLConnection.HTTP_FORBIDDEN,
             TEXT,
             bytes("expected the host localhost or " + LOOPBACK + "\n"));
+      } else if (!METHODS.contains(exchange.getRequestMethod())) {
+        exchange.getResponseHeaders().set("Allow", String.join(", ", METHODS));
+        send(exchange, HttpURLConnection.HTTP_BAD_METHOD, TEXT, bytes("expected GET\n"));
       } else if (path.equals("/")) {
         send(exchange, HttpURLConnection.HTTP_OK, HTML, bytes(ReportPage.ofWatch()));
       } else if (path.equals("/events")) {
@@ -105,17 +111,24 @@ final class ReportServer implements AutoCloseable {
 
   private static void send(HttpExchange exchange, int status, String type, byte[] body)
       throws IOException {
-    boolean isHead = exchange.getRequestMethod().equals("HEAD");
     exchange.getResponseHeaders().set("Content-Type", type);
-    exchange.sendResponseHeaders(status, isHead ? -1 : body.length);
-    if (!isHead) {
+    exchange.sendResponseHeaders(status, isHead(exchange) ? -1 : body.length);
+    if (!isHead(exchange)) {
       exchange.getResponseBody().write(body);
     }
   }
 
+  private static boolean isHead(HttpExchange exchange) {
+    return exchange.getRequestMethod().equals("HEAD");
+  }
+
   /** Sends events until the server closes, or a write shows that the browser has left. */
   private void sendEvents(HttpExchange exchange) throws IOException {
-    exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
+    if (isHead(exchange)) {
+      send(exchange, HttpURLConnection.HTTP_OK, EVENTS, new byte[0]);
+      return;
+    }
+    exchange.getResponseHeaders().set("Content-Type", EVENTS);
     exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
     OutputStream body = exchange.getResponseBody();
     try {

@@ -5,7 +5,7 @@ import java.io.Writer;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
-/** Collects what a command prints, and discards what it prints after it was cancelled. */
+/** Collects what a command prints, and discards it once the command is cancelled or over. */
 final class Transcript {
   private static final Pattern COLOUR_OR_PROGRESS =
       Pattern.compile("(?m)\u001b\\[[0-9;]*m|^faultline: progress: .*\\R");

@@ -18,7 +18,7 @@ import java.util.function.ToIntFunction;
 final class WatchLoop {
   private final CliEnvironment environment;
   private final ReportServer server;
-  private final List<Path> outputs;
+  private final WatchedFiles files;
   private final boolean printsJson;
   private boolean opensPage;
 
@@ -40,7 +40,7 @@ final class WatchLoop {
       boolean opensPage) {
     this.environment = environment;
     this.server = server;
-    this.outputs = outputs;
+    this.files = new WatchedFiles(outputs);
     this.printsJson = printsJson;
     this.opensPage = opensPage;
   }
@@ -50,16 +50,16 @@ final class WatchLoop {
     environment.interruption().listen();
     Set<Path> scenarios = Set.of();
     while (true) {
-      try (WatchedRun run = new WatchedRun(environment, new WatchedFiles(outputs), scenarios)) {
+      try (WatchedRun run = new WatchedRun(environment, files, scenarios)) {
         int code = run.execute(command);
         scenarios = run.scenarios();
         // Without a scenario file the command line is wrong, and no edit can fix that.
-        if (scenarios.isEmpty()
+        if ((scenarios.isEmpty() && !run.wasCancelled())
             || environment.interruption().happened()
             || SystemExitDetector.isUnderWay()) {
           return code;
         }
-        if (!run.isCancelled()) {
+        if (!run.wasCancelled()) {
           report(run);
         }
         List<Path> changed = run.awaitChange();
@@ -84,10 +84,7 @@ final class WatchLoop {
     changes.ifPresent(each -> rows.row("changed", each.lines()));
     rows.whole(
         "watching",
-        server.address()
-            + " · "
-            + NumberFormats.count(run.fileCount(), "file")
-            + " · Ctrl-C stops");
+        server.address() + " · " + NumberFormats.count(files.count(), "file") + " · Ctrl-C stops");
     if (printsJson) {
       environment.complain(rows.toString().stripTrailing());
     } else {
@@ -107,10 +104,14 @@ final class WatchLoop {
                 : " and " + NumberFormats.count(changed.size() - 1L, "other file"))
             + " changed";
     environment.complain("");
-    environment.remark(cause + (previous.isCancelled() ? "; cancelled the run" : ""));
+    environment.remark(cause + (previous.wasCancelled() ? "; cancelled the run" : ""));
     show(page.running(cause));
     // Workers keep the classes of programs, and are still valid after an edit of a scenario.
-    if (!previous.scenarios().containsAll(changed)) {
+    // A program may also have been rebuilt while the scenario had an error, or did not name it.
+    List<Path> unnoticed = files.startRun();
+    if (!previous.scenarios().containsAll(changed)
+        || !previous.scenarios().containsAll(unnoticed)) {
+      files.forgetEarlier();
       PluginLoader.providers(WorkerJvmSupervisor.class)
           .forEach(WorkerJvmSupervisor::discardWorkers);
     }

@@ -2,11 +2,13 @@ package dev.faultline.cli.watch;
 
 import dev.faultline.scenario.ClassPathEntries;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /**
- * The inputs of a command, each with its state from before the command read it.
+ * The inputs of the runs of a command, each with its state from before it was read.
  *
  * <p>They are polled: the JDK's {@code WatchService} takes seconds on macOS, and misses changes on
  * network file systems and on some mounts of containers.
@@ -32,6 +34,9 @@ final class WatchedFiles {
   private final List<Path> outputs;
   private final Map<Path, FileSnapshot> snapshots = new ConcurrentHashMap<>();
 
+  /** The inputs of the current run. Only these start another. */
+  private final Set<Path> current = ConcurrentHashMap.newKeySet();
+
   /** Creates an empty set that ignores what the command writes to these files and folders. */
   WatchedFiles(List<Path> outputs) {
     this.outputs = outputs.stream().map(WatchedFiles::absolute).toList();
@@ -39,7 +44,11 @@ final class WatchedFiles {
 
   /** Adds a file, a folder or {@code DIR/*}, and the libraries that manifests name. */
   void add(Path input) {
-    FileSnapshot snapshot = take(absolute(input));
+    Path path = absolute(input);
+    if (current.contains(path)) {
+      return;
+    }
+    FileSnapshot snapshot = take(path);
     List<String> jars =
         snapshot.files().stream()
             .map(Path::toString)
@@ -62,17 +71,67 @@ final class WatchedFiles {
   }
 
   private FileSnapshot take(Path input) {
-    return snapshots.computeIfAbsent(input, path -> FileSnapshot.of(path, outputs));
+    FileSnapshot snapshot =
+        snapshots.computeIfAbsent(input, path -> FileSnapshot.of(path, outputsBelow(path)));
+    current.add(input);
+    return snapshot;
   }
 
-  private static Path absolute(Path path) {
-    return path.toAbsolutePath().normalize();
+  /** Returns the outputs as paths below a folder, even if a symbolic link leads to either. */
+  private List<Path> outputsBelow(Path folder) {
+    Path real = real(folder);
+    return outputs.stream()
+        .map(WatchedFiles::real)
+        .filter(output -> output.startsWith(real))
+        .map(output -> folder.resolve(real.relativize(output)))
+        .toList();
   }
 
-  /** Returns the number of files that exist. */
+  /** Returns the normal form of a path. It keeps symbolic links, which may be redirected. */
+  static Path absolute(Path path) {
+    Path whole = path.toAbsolutePath();
+    Path result = Objects.requireNonNull(whole.getRoot());
+    for (Path name : whole) {
+      // After a link, ".." is the parent of the link's target.
+      result = (name.toString().equals("..") ? real(result) : result).resolve(name).normalize();
+    }
+    return result;
+  }
+
+  /** Resolves the symbolic links in the part of an absolute path that exists. */
+  private static Path real(Path path) {
+    try {
+      return path.toRealPath();
+    } catch (IOException missing) {
+      Path parent = path.getParent();
+      return parent == null ? path : real(parent).resolve(parent.relativize(path));
+    }
+  }
+
+  /**
+   * Prepares for another run, which adds its inputs again.
+   *
+   * @return the files that have changed since they were last polled, including those that only
+   *     earlier runs have read
+   */
+  List<Path> startRun() {
+    current.clear();
+    return poll(snapshots.keySet());
+  }
+
+  /** Forgets the inputs of earlier runs. */
+  void forgetEarlier() {
+    snapshots.keySet().retainAll(current);
+  }
+
+  /** Returns the number of the current run's files that exist. */
   int count() {
     return (int)
-        snapshots.values().stream().flatMap(each -> each.files().stream()).distinct().count();
+        snapshots.entrySet().stream()
+            .filter(each -> current.contains(each.getKey()))
+            .flatMap(each -> each.getValue().files().stream())
+            .distinct()
+            .count();
   }
 
   /**
@@ -105,13 +164,19 @@ final class WatchedFiles {
     return List.of();
   }
 
-  /** Returns the files that have changed since the previous poll. */
+  /** Returns the files of the current run that have changed since the previous poll. */
   List<Path> poll() {
+    return poll(current);
+  }
+
+  private List<Path> poll(Set<Path> inputs) {
     Set<Path> changed = new TreeSet<>();
     for (Map.Entry<Path, FileSnapshot> entry : snapshots.entrySet()) {
-      FileSnapshot now = entry.getValue().refreshed();
-      changed.addAll(now.differingFrom(entry.getValue()));
-      entry.setValue(now);
+      if (inputs.contains(entry.getKey())) {
+        FileSnapshot now = entry.getValue().refreshed();
+        changed.addAll(now.differingFrom(entry.getValue()));
+        entry.setValue(now);
+      }
     }
     return List.copyOf(changed);
   }

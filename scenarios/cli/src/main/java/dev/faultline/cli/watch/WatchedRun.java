@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
   private volatile boolean handlesCtrlC;
 
   /**
+   * @param files receives the inputs of this run
    * @param knownScenarios those of the previous run, which are watched even if this one does not
    *     find them: some editors delete a file before they write it
    */
@@ -101,7 +103,8 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
         cancel();
       }
       // Earlier, the command could store the exception of a stopped loop as a failure.
-      if (cancelled && !ended.await(GRACE.toMillis(), TimeUnit.MILLISECONDS)) {
+      while (cancelled && !ended.await(GRACE.toMillis(), TimeUnit.MILLISECONDS)) {
+        cancel(); // the user's code may have swallowed the interrupt
         closeLoaders();
       }
       changed.complete(found);
@@ -139,8 +142,9 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
     return Set.copyOf(scenarios);
   }
 
-  int fileCount() {
-    return files.count();
+  /** Returns whether a change or Ctrl-C has kept the command from finishing. */
+  boolean wasCancelled() {
+    return cancelled;
   }
 
   /** Returns the main figures of the command's results; empty if it ended without one. */
@@ -164,9 +168,13 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
     return true;
   }
 
+  /**
+   * Is also true after the command has ended: a thread that hung goes on when its loader is closed.
+   * It is synchronized so that a command that sees the cancellation has been interrupted too.
+   */
   @Override
-  public boolean isCancelled() {
-    return cancelled;
+  public synchronized boolean isCancelled() {
+    return cancelled || ended.getCount() == 0;
   }
 
   @Override
@@ -174,7 +182,18 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
     if (Files.exists(file) && !Files.isRegularFile(file)) {
       throw new ScenarioException(file + ": --watch expected a file, got a pipe or a device");
     }
-    watchScenario(file.toAbsolutePath().normalize());
+    watchScenario(WatchedFiles.absolute(file));
+  }
+
+  @Override
+  public void onMissingScenario(String argument) {
+    try {
+      if (Files.notExists(Path.of(argument))) {
+        files.add(Path.of(argument));
+      }
+    } catch (InvalidPathException e) {
+      // No edit can create it.
+    }
   }
 
   private void watchScenario(Path file) {
@@ -184,7 +203,10 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
 
   @Override
   public void onInput(Path file) {
-    files.add(file);
+    // An abandoned thread must not add to the inputs of a later run.
+    if (!isCancelled()) {
+      files.add(file);
+    }
   }
 
   @Override
@@ -216,6 +238,6 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
 
   @Override
   public boolean happened() {
-    return cancelled || environment.interruption().happened();
+    return isCancelled() || environment.interruption().happened();
   }
 }

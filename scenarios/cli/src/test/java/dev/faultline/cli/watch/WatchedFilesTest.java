@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
@@ -45,6 +47,48 @@ class WatchedFilesTest {
         StandardCopyOption.ATOMIC_MOVE);
     assertThat(files.poll()).containsExactly(file);
     assertThat(files.poll()).isEmpty();
+  }
+
+  @Test
+  void aNewFileChangesEvenIfItKeepsItsSizeAndTime() throws IOException {
+    FileTime time = FileTime.from(Instant.now().plus(Duration.ofDays(1)));
+    Path file = Files.setLastModifiedTime(write("a.yaml", "one"), time);
+    files.add(file);
+    Files.setLastModifiedTime(write("a.yaml", "two"), time);
+
+    assertThat(files.poll()).containsExactly(file);
+  }
+
+  @Test
+  void resultsAreIgnoredEvenIfALinkLeadsToTheirFolder() throws IOException {
+    Path link = Files.createSymbolicLink(folder.resolve(".link"), folder);
+    files.add(link);
+    write("out/result.json", "");
+    write("A.class", "");
+
+    assertThat(files.poll()).containsExactly(link.resolve("A.class"));
+  }
+
+  @Test
+  void theParentOfALinkIsThatOfItsTarget() throws IOException {
+    Path target = write("project/scenarios/a.yaml", "").getParent();
+    Path link = Files.createSymbolicLink(folder.resolve("link"), target);
+    files.add(link.resolve("../rtt.csv"));
+    Path data = write("project/rtt.csv", "1");
+
+    assertThat(files.poll()).containsExactly(data.toRealPath());
+  }
+
+  @Test
+  void anInputOfAnEarlierRunStartsNoRunButItsChangeIsKnown() throws IOException {
+    Path file = write("a.jar", "one");
+    files.add(file);
+    assertThat(files.startRun()).isEmpty();
+    write("a.jar", "another");
+
+    assertThat(files.poll()).isEmpty();
+    assertThat(files.count()).isZero();
+    assertThat(files.startRun()).containsExactly(file);
   }
 
   @Test

@@ -13,6 +13,7 @@ import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.reports.ServiceLevelFormatter;
+import dev.faultline.scenario.ScenarioException;
 import java.io.BufferedWriter;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -134,7 +135,13 @@ public record CliEnvironment(
 
   /** Returns the file that a scenario argument names; see {@link ScenarioFinder#find}. */
   public Path findScenario(String argument) {
-    Path file = new ScenarioFinder(library).find(argument);
+    Path file;
+    try {
+      file = new ScenarioFinder(library).find(argument);
+    } catch (ScenarioException e) {
+      listener.onMissingScenario(argument);
+      throw e;
+    }
     listener.onScenario(file);
     return file;
   }
@@ -231,6 +238,9 @@ public record CliEnvironment(
 
   /** Prints the verdict as progress, if the summary has to wait for the run without faults. */
   public void announce(CompletedRun run) {
+    if (listener.isCancelled()) {
+      return;
+    }
     if (run.scenario().system().hasExternalProcesses()
         || (interactive && run.wallNanos() > LONG_RUN_NANOS)) {
       RunProgressReporter.earlyVerdict(run.result()).ifPresent(CliEnvironment::printProgress);

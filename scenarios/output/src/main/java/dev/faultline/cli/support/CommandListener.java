@@ -15,13 +15,16 @@ public interface CommandListener {
     return false;
   }
 
-  /** Returns whether the command's results are no longer wanted, nor its errors. */
+  /** Returns whether the command's results and errors are no longer wanted. */
   default boolean isCancelled() {
     return false;
   }
 
   /** Is called before a scenario file is read. The file need not exist. */
   default void onScenario(Path file) {}
+
+  /** Receives an argument that names no scenario. */
+  default void onMissingScenario(String argument) {}
 
   /** Is called before another file, a folder or {@code DIR/*} is read. It need not exist. */
   default void onInput(Path file) {}

@@ -5,6 +5,7 @@ import dev.faultline.cli.record.Trace;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
+import dev.faultline.execution.InterruptibleProgress;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.RecordingRerunResult;
 import java.util.Optional;
@@ -47,7 +48,7 @@ public final class RunRecorder {
     RecordingRerunResult recorded =
         first.recording().isPresent()
             ? new RecordingRerunResult(first.recording(), false, Optional.empty())
-            : RecordingRerunResult.of(run, execution, trace, progress);
+            : RecordingRerunResult.of(run, execution, trace, new InterruptibleProgress(progress));
     return required.with(recorded, trace, version, replay);
   }
 }

@@ -10,6 +10,7 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunProgressReporter;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
+import dev.faultline.execution.InterruptibleProgress;
 import dev.faultline.execution.Verification;
 import dev.faultline.execution.Verification.Finding;
 import dev.faultline.values.NodeNames;
@@ -56,7 +57,7 @@ public final class RunDeterminismVerifier {
     Verification verification =
         new Verification(execution, arguments, RunDeterminismVerifier::comparable);
     try (ProgressMonitor.Task task = startTask(execution)) {
-      return report(verification.verify(task));
+      return report(verification.verify(new InterruptibleProgress(task)));
     } catch (IOException e) {
       environment.complain(
           "faultline: cannot verify determinism in a second JVM: " + e.getMessage());
