@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class WatchdogFuture<T> {
   private final Future<Optional<T>> future;
   private volatile Watchdog.@Nullable ActiveRun latest;
-  private volatile boolean cancelled;
+  private final AtomicBoolean cancelled = new AtomicBoolean();
 
   /** The outcome of a task. */
   public sealed interface End<T> {
@@ -57,11 +58,7 @@ public final class WatchdogFuture<T> {
 
   /** Ends the task's simulation at its next event, and keeps the task from starting another. */
   void cancel() {
-    cancelled = true;
-    Watchdog.ActiveRun run = latest;
-    if (run != null) {
-      run.simulation().ifPresent(Simulation::cancel);
-    }
+    cancelled.set(true);
   }
 
   private T perform(Function<SimulationStartListener, T> work) {
@@ -69,7 +66,8 @@ public final class WatchdogFuture<T> {
     try {
       return work.apply((scenario, simulation) -> {
         latest = new Watchdog.ActiveRun(thread, scenario, simulation);
-        if (cancelled) {
+        simulation.ifPresent(run -> run.cancelWhen(cancelled::get));
+        if (cancelled.get()) {
           simulation.ifPresent(Simulation::abandon);
           throw new CancellationException();
         }

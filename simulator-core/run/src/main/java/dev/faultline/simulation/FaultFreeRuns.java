@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +22,8 @@ final class FaultFreeRuns {
   private final Deployment<?> deployment;
   private final RunSettings settings;
   private final Optional<Choices> choices;
-  private volatile @Nullable Simulation latest;
-  private volatile boolean cancelled;
+  private @Nullable Simulation latest;
+  private BooleanSupplier cancelled = () -> false;
   private @Nullable Simulation headStart;
   private long steps;
 
@@ -50,9 +51,7 @@ final class FaultFreeRuns {
 
   private Simulation adopt(Simulation run) {
     latest = run;
-    if (cancelled) {
-      run.cancel();
-    }
+    run.cancelWhen(cancelled);
     return run;
   }
 
@@ -135,10 +134,10 @@ final class FaultFreeRuns {
     return steps + (run == null ? 0 : run.progress());
   }
 
-  /** Cancels the current run and all later ones. Any thread may call it. */
-  void cancel() {
-    cancelled = true;
-    latest().ifPresent(Simulation::cancel);
+  /** Cancels the current run and all later ones once the condition holds. */
+  void cancelWhen(BooleanSupplier condition) {
+    cancelled = condition;
+    latest().ifPresent(run -> run.cancelWhen(condition));
   }
 
   void release() {

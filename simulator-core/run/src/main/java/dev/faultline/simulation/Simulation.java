@@ -58,7 +58,7 @@ public final class Simulation {
   /** Counts what is progress but no event: checked facts. */
   private long steps;
 
-  private volatile boolean cancelled;
+  private BooleanSupplier cancelled = () -> false;
 
   /** A pending wait for a fact that matches a predicate. */
   private static final class FactWatch {
@@ -218,7 +218,7 @@ public final class Simulation {
   }
 
   private boolean fireNext() {
-    if (cancelled) {
+    if (cancelled.getAsBoolean()) {
       releaseNodes();
       throw new IllegalStateException("the run was cancelled");
     }
@@ -391,13 +391,13 @@ public final class Simulation {
   }
 
   /**
-   * Makes this run and its baseline throw an {@link IllegalStateException} at their next event. Any
-   * thread may call it.
+   * Makes this run and its baseline throw an {@link IllegalStateException} at their next event once
+   * the condition holds.
    */
   @API(status = API.Status.INTERNAL)
-  public void cancel() {
-    cancelled = true;
-    faultFree.cancel();
+  public void cancelWhen(BooleanSupplier condition) {
+    cancelled = condition;
+    faultFree.cancelWhen(condition);
   }
 
   // For the phases of the run.
