@@ -24,8 +24,10 @@ final class CommandDimensions {
         new Dimension("validate/servers", 1_000, n -> validate(manyServers(n))),
         new Dimension("validate/faults", 300, n -> validate(listed(n, "faults", CRASH))),
         new Dimension("validate/operations", 300, n -> validate(listed(n, "operations", GET))),
+        // Services are looked up in lists, and the scheduler scores every host for each pod.
         new Dimension(
-            "validate/services", 40, n -> validate(SimulationDimensions.callGraph(n, 1, 1))),
+                "validate/services", 40, n -> validate(SimulationDimensions.callGraph(n, 1, 1)))
+            .knownToGrow(14),
         new Dimension(
             "files/duration",
             10,

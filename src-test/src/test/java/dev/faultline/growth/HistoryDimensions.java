@@ -60,7 +60,8 @@ final class HistoryDimensions {
     return List.of(
         kv(LINEARIZABLE, Reads.LINEARIZABLE, Load.MIXED, Shape.ONE_KEY, PASS),
         kv(LINEARIZABLE, Reads.LINEARIZABLE, Load.FEW_VALUES, Shape.GROWING_KEYS, PASS),
-        kv(LINEARIZABLE, Reads.ONCE_STALE, Load.MIXED, Shape.TEN_KEYS, VIOLATION),
+        // A refutation also tries the earlier writes of unknown outcome, whose number grows.
+        kv(LINEARIZABLE, Reads.ONCE_STALE, Load.MIXED, Shape.TEN_KEYS, VIOLATION).knownToGrow(14),
         kv(SEQUENTIAL, Reads.LINEARIZABLE, Load.MIXED, Shape.ONE_KEY, PASS),
         kv(SEQUENTIAL, Reads.LINEARIZABLE, Load.FEW_VALUES, Shape.ONE_KEY, PASS),
         kv(SEQUENTIAL, Reads.SEQUENTIAL, Load.MIXED, Shape.MANY_CLIENTS, PASS),

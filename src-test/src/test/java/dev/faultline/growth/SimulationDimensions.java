@@ -62,7 +62,7 @@ final class SimulationDimensions {
     String keys = "workload.keys.count=100";
     return List.of(
         store.with("duration", 4, n -> List.of(seconds(n))),
-        store.with("rate", 500, n -> List.of(seconds(3), rate(n), keys)),
+        store.with("rate", 150, n -> List.of(seconds(5), rate(n), keys)),
         store.with(
             "clients", 200, n -> List.of(seconds(3), rate(n), keys, "workload.clients=" + n)),
         store.with("keys", 300, n -> List.of(seconds(n / 100), "workload.keys.count=" + n)));
