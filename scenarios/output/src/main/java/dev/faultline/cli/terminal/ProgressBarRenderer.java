@@ -59,6 +59,8 @@ final class ProgressBarRenderer implements ProgressBarConsumer {
 
   @Override
   public void close() {
+    // A bar that is closed right after its creation would otherwise stay before the next line.
+    clear();
     try {
       terminal.close();
     } catch (IOException e) {
