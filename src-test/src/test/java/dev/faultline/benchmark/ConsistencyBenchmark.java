@@ -33,7 +33,7 @@ public final class ConsistencyBenchmark {
             arguments.length > 1 ? Integer.parseInt(arguments[1]) : 5);
     benchmark.measure(Reads.LINEARIZABLE, 10, 1, Verdict.PASS);
     benchmark.measure(Reads.SEQUENTIAL, 100, 1_000, Verdict.PASS);
-    benchmark.measure(Reads.CAUSAL, 10, 1_000, Verdict.VIOLATION);
+    benchmark.measure(Reads.CAUSAL, 10, 10, Verdict.VIOLATION);
     benchmark.measure(Reads.ONCE_STALE, 10, 1, Verdict.VIOLATION);
   }
 
