@@ -113,7 +113,7 @@ public class CampaignProgressBar implements AutoCloseable {
   @Override
   public void close() {
     if (bar != null) {
-      bar.close();
+      ProgressBarRenderer.erase(bar);
     }
   }
 }

@@ -56,7 +56,7 @@ public class DelayedProgressBar implements ProgressMonitor.Task {
   @Override
   public void close() {
     if (bar != null) {
-      bar.close();
+      ProgressBarRenderer.erase(bar);
       bar = null;
     }
   }

@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarConsumer;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
@@ -38,6 +39,13 @@ final class ProgressBarRenderer implements ProgressBarConsumer {
     }
   }
 
+  /** Closes a bar and erases it. */
+  static void erase(ProgressBar bar) {
+    bar.close();
+    // If the library had not drawn the bar yet, the first call has drawn it instead.
+    bar.close();
+  }
+
   @Override
   public int getMaxRenderedLength() {
     int width = terminal.getWidth();
@@ -59,8 +67,6 @@ final class ProgressBarRenderer implements ProgressBarConsumer {
 
   @Override
   public void close() {
-    // A bar that is closed right after its creation would otherwise stay before the next line.
-    clear();
     try {
       terminal.close();
     } catch (IOException e) {
