@@ -61,6 +61,9 @@ final class RunMetrics {
   private final List<MetricCollector> ownCollectors;
   private final MetricCollectorGroup collectors;
 
+  /** The operations that have ended, and that the collectors have not received yet. */
+  private final List<LedgerEntry> uncollected = new ArrayList<>();
+
   RunMetrics(
       Deployment<?> system,
       RunSettings settings,
@@ -145,12 +148,24 @@ final class RunMetrics {
       } else {
         totals.add(entry, started, labels);
       }
-      Operation operation = entry.operation();
       // Later operations, such as probes, belong to the recovery phase.
-      if (!ownCollectors.isEmpty() && operation.intended() < period.until()) {
-        collectors.onOperation(operation.intended(), operation.completed(), entry.succeeded());
+      if (!ownCollectors.isEmpty() && entry.operation().intended() < period.until()) {
+        uncollected.add(entry);
       }
     }
+  }
+
+  /**
+   * Passes the operations of an instant to the collectors, which have its facts by now. Operations
+   * end in their clients' handlers, where a collector's exception would count as the client's.
+   */
+  void endInstant() {
+    for (int i = 0; i < uncollected.size(); i++) {
+      LedgerEntry entry = uncollected.get(i);
+      Operation operation = entry.operation();
+      collectors.onOperation(operation.intended(), operation.completed(), entry.succeeded());
+    }
+    uncollected.clear();
   }
 
   Period period() {
@@ -199,6 +214,7 @@ final class RunMetrics {
       List<FaultSpan> faults,
       List<Operation> history,
       long end) {
+    endInstant();
     world.forEachCpuUsage(end, (group, usage) -> collectors.on(usage, group, end));
     if (stats.isEmpty()) {
       collectors.forEach(

@@ -222,6 +222,9 @@ public final class Simulation {
       releaseNodes();
       throw new IllegalStateException("the run was cancelled");
     }
+    if (engine.nextTime() > engine.now()) {
+      wiring.metrics.endInstant();
+    }
     if (beforeEach != null && !engine.isIdle()) {
       beforeEach.accept(engine.nextTime());
     }

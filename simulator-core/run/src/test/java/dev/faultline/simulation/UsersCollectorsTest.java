@@ -160,6 +160,23 @@ class UsersCollectorsTest {
     }
   }
 
+  /** Notes the facts {@link Executed} and the operations, in the order in which it gets them. */
+  private static final class NotesOrder extends LosesNothing {
+    private final List<String> calls = new ArrayList<>();
+
+    @Override
+    public void on(Fact fact, NodeId node, long time) {
+      if (fact instanceof Executed) {
+        calls.add("fact");
+      }
+    }
+
+    @Override
+    public void onOperation(long scheduled, long ended, boolean succeeded) {
+      calls.add("operation");
+    }
+  }
+
   private record Executed(long requestKey) implements Effectuation {}
 
   private static Measurements of(MetricValue value) {
@@ -199,6 +216,23 @@ class UsersCollectorsTest {
         .extracting(Violation::message)
         .containsExactly("own count: 1, expected <= 0");
     assertThat(result.impacts().getFirst().writesLost()).contains(1L);
+  }
+
+  @Test
+  void anOperationFollowsTheFactsOfItsInstant() {
+    NotesOrder collector = new NotesOrder();
+    Stage stage =
+        new Stage()
+            .serving((context, operation, done) -> {
+              done.accept(new Outcome.Failed<>("no"));
+              context.report(new Executed(7));
+              context.timer("same instant", () -> context.report(new Executed(8))).restart(0);
+            });
+
+    run(stage, collector);
+
+    assertThat(collector.calls)
+        .startsWith("fact", "fact", "operation", "fact", "fact", "operation");
   }
 
   @Test
