@@ -225,7 +225,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     if (syncIncarnation != incarnation) {
       return;
     }
-    boolean succeeds = failing == 0 && firstFit(covered);
+    boolean succeeds = failing == 0 && oldestWritesFit(covered);
     requested -= covered;
     if (succeeds) {
       for (int i = 0; i < covered; i++) {
@@ -294,7 +294,7 @@ public final class SimulatedDisk implements Disk, Receiver {
   }
 
   /** Returns whether the oldest unsynced writes all fit on the disk. */
-  private boolean firstFit(int count) {
+  private boolean oldestWritesFit(int count) {
     Iterator<UnsyncedWrite> oldest = unsyncedWrites.iterator();
     for (int i = 0; i < count; i++) {
       if (!oldest.next().fits()) {
@@ -373,7 +373,7 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   /** Like {@link #crash}, for a process exit: if the disk works, all writes are persisted first. */
   public int writeBack() {
-    if (failing == 0 && firstFit(unsyncedWrites.size())) {
+    if (failing == 0 && oldestWritesFit(unsyncedWrites.size())) {
       settle();
     }
     return endIncarnation();

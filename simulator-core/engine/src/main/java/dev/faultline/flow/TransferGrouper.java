@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class TransferGrouper {
   /** Grouping pays only once this many transfers have shared a resource. */
-  static final int CROWD = 64;
+  static final int MIN_TRANSFERS = 64;
 
   /** A reservation is this multiple of the rate, until the rate has changed by this factor. */
   private static final double HEADROOM = 2;
@@ -59,7 +59,7 @@ final class TransferGrouper {
     transfer.resources = used;
     for (SharedBandwidth resource : used) {
       resource.transfers.add(transfer);
-      isGrouping |= mayGroup && resource.transfers.size() >= CROWD;
+      isGrouping |= mayGroup && resource.transfers.size() >= MIN_TRANSFERS;
     }
     if (used.length > 0) {
       regroup(transfer);

@@ -69,7 +69,7 @@ final class HandlerRunner {
     }
     SimulatedContainer<M> container = machine.container();
     if (container != null && machine.world().network().noteHandled(event, machine)) {
-      container.handlesDuplicate();
+      container.noteDuplicate();
     }
     try {
       if (!(event.origin instanceof Addresses ends)) {

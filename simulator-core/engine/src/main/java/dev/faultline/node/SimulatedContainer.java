@@ -149,7 +149,7 @@ public final class SimulatedContainer<M> implements ContainerHandle<M>, Containe
         });
   }
 
-  void handlesDuplicate() {
+  void noteDuplicate() {
     duplicateEvent = machine.currentEvent();
   }
 

@@ -72,10 +72,7 @@ record HistoryBasedTrafficStats(
     // The summary, the charts and the page ask for it dozens of times.
     List<Object> inputs =
         List.of(history, readings.ledger(), readings.period(), until, planned, faults);
-    return readings
-        .figures()
-        .map(run -> run.analysis(Availability.class, inputs, this::computeAvailability))
-        .orElseGet(this::computeAvailability);
+    return RunAnalyses.once(Availability.class, readings, inputs, this::computeAvailability);
   }
 
   private Availability computeAvailability() {

@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
+import dev.faultline.history.Readings;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -10,10 +11,11 @@ final class RunAnalyses {
 
   static <T> T once(Class<T> type, Ending ending, Supplier<T> analyze) {
     List<Object> inputs = List.of(ending.faults(), ending.history(), ending.duration());
-    return ending
-        .readings()
-        .figures()
-        .map(run -> run.analysis(type, inputs, analyze))
-        .orElseGet(analyze);
+    return once(type, ending.readings(), inputs, analyze);
+  }
+
+  /** Runs the analysis, unless the last one of its type had equal inputs. */
+  static <T> T once(Class<T> type, Readings readings, List<Object> inputs, Supplier<T> analyze) {
+    return readings.figures().map(run -> run.analysis(type, inputs, analyze)).orElseGet(analyze);
   }
 }

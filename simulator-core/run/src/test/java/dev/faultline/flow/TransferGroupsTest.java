@@ -1,7 +1,7 @@
 package dev.faultline.flow;
 
 import static dev.faultline.flow.Racks.n;
-import static dev.faultline.flow.TransferGrouper.CROWD;
+import static dev.faultline.flow.TransferGrouper.MIN_TRANSFERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -57,7 +57,7 @@ class TransferGroupsTest {
             "60kB/s",
             uplink + "kB/s",
             Faults.fault("slow", 50, 30, new Effect.SlowDisk(Faults.named("n1"), 50)));
-    for (int i = 0; i < CROWD; i++) {
+    for (int i = 0; i < MIN_TRANSFERS; i++) {
       start(racks, random, 2, 3 + i % 9);
     }
     for (int milli = 0; milli < 200; milli++) {
@@ -96,8 +96,8 @@ class TransferGroupsTest {
 
   @Test
   void anEndlessTransferDoesNotRoundTheOthersOfItsGroup() {
-    Racks racks = new Racks(2, "1GB/s", "1GB/s", 2 * CROWD + "kB/s");
-    for (int i = 1; i < 2 * CROWD; i++) {
+    Racks racks = new Racks(2, "1GB/s", "1GB/s", 2 * MIN_TRANSFERS + "kB/s");
+    for (int i = 1; i < 2 * MIN_TRANSFERS; i++) {
       new Pair(racks, BulkTransfer.read(n(1), n(2), Long.MAX_VALUE), List.of());
     }
     Pair small = new Pair(racks, BulkTransfer.read(n(1), n(2), 100), List.of());

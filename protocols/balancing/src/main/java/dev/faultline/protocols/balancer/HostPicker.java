@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the policy to pick one of the hosts that are eligible for a request. */
-final class HostPicker implements Pick, Function<List<Host>, Host> {
+final class HostPicker implements Pick {
   /** The maximum number of extra picks to find a host that the request has not tried. */
   private static final int MAX_REPICKS = 5;
 
@@ -22,6 +22,7 @@ final class HostPicker implements Pick, Function<List<Host>, Host> {
   private final HostSet hostSet;
   private final Upstreams known;
   private @Nullable Consumer<Host> onPick;
+  private final Function<List<Host>, Host> policyPick = this::askPolicy;
 
   // The inputs of the current pick.
   private List<Host> offered = List.of();
@@ -46,7 +47,7 @@ final class HostPicker implements Pick, Function<List<Host>, Host> {
     key = requestKey;
     for (int repicks = 0; ; repicks++) {
       attempt = number + repicks;
-      Upstream picked = (Upstream) hostSet.pick(key, this);
+      Upstream picked = (Upstream) hostSet.pick(key, policyPick);
       boolean isOnlyHost = known.hasOneHost() && offered.size() <= 1;
       if (picked == null || earlier == null || !earlier.hasTried(picked) || isOnlyHost) {
         return picked;
@@ -70,9 +71,7 @@ final class HostPicker implements Pick, Function<List<Host>, Host> {
         hostSet.elsewhere(host -> earlier.hasTried((Upstream) host)).orElse(otherwise);
   }
 
-  /** Asks the policy to pick one of the hosts that the host set offers. */
-  @Override
-  public Host apply(List<Host> hosts) {
+  private Host askPolicy(List<Host> hosts) {
     offered = hosts;
     Host picked = requireKnown(policy.pick(this));
     if (onPick != null) {

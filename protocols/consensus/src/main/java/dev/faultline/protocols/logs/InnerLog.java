@@ -184,12 +184,12 @@ public final class InnerLog {
 
   /** Makes a follower of a Raft log campaign without waiting for its election timeout. */
   public static void campaign(LogServer<LogMessage> server, NodeId self) {
-    campaignOrder((RaftView) server.view(), self)
+    campaignMessage((RaftView) server.view(), self)
         .ifPresent(message -> server.receive(self, new OfRaft(message)));
   }
 
   /** Returns the message that makes a follower campaign; empty if it is not a member. */
-  public static Optional<RaftMessage> campaignOrder(RaftView view, NodeId self) {
+  public static Optional<RaftMessage> campaignMessage(RaftView view, NodeId self) {
     return view.members()
         .member(self)
         .map(member -> new RaftMessage.TimeoutNow(view.term(), member.disk()));

@@ -31,9 +31,6 @@ final class CallerConnectionPool {
   private @Nullable OutboundCall oldest;
   private @Nullable OutboundCall newest;
 
-  /** The size of {@link #waiting}, which most calls then need not read. */
-  private int waiters;
-
   private int connectionsInUse;
   private boolean isServingWaiters;
 
@@ -54,11 +51,10 @@ final class CallerConnectionPool {
       newest.next = call;
     }
     newest = call;
-    if (waiters == 0 && hasFreeConnection()) {
+    if (waiting.isEmpty() && hasFreeConnection()) {
       begin(call);
     } else {
       waiting.add(call);
-      waiters++;
       waitTimeouts.set(call, Duration.ofNanos(call.deadlineNanos - call.startNanos));
     }
   }
@@ -85,9 +81,8 @@ final class CallerConnectionPool {
       return;
     }
     isServingWaiters = true;
-    while (waiters > 0 && hasFreeConnection()) {
+    while (!waiting.isEmpty() && hasFreeConnection()) {
       OutboundCall next = waiting.removeFirst();
-      waiters--;
       waitTimeouts.cancel(next);
       begin(next);
     }
@@ -96,7 +91,6 @@ final class CallerConnectionPool {
 
   private void stopWaiting(OutboundCall call) {
     waiting.remove(call);
-    waiters--;
     end(call, Answer.NONE);
   }
 

@@ -79,7 +79,7 @@ public final class EmbeddedRaftLog<O, R> {
   }
 
   void campaign() {
-    InnerLog.campaignOrder(view(), self).ifPresent(order -> receive(self, order));
+    InnerLog.campaignMessage(view(), self).ifPresent(message -> receive(self, message));
   }
 
   void transferLeadership(NodeId to) {

@@ -42,7 +42,6 @@ final class ReplicaGroup implements LeaderProgram {
   /** Runs while a new log elects this node. Messages wait for that, instead of for a retry. */
   private final Timer firstElection;
 
-  private boolean isHolding;
   private final Deque<Runnable> held = new ArrayDeque<>();
 
   ReplicaGroup(
@@ -69,13 +68,12 @@ final class ReplicaGroup implements LeaderProgram {
   void start(boolean campaign) {
     log.start(campaign, cluster.config().reads());
     if (campaign && log.awaitsFirstElection()) {
-      isHolding = true;
       firstElection.restart(cluster.retryInterval());
     }
   }
 
   void receive(NodeId from, ToReplica message) {
-    if (isHolding && !(message instanceof OfReplicaLog)) {
+    if (firstElection.isRunning() && !(message instanceof OfReplicaLog)) {
       held.add(() -> receive(from, message));
       return;
     }
@@ -132,7 +130,6 @@ final class ReplicaGroup implements LeaderProgram {
   }
 
   private void releaseHeld() {
-    isHolding = false;
     firstElection.cancel();
     while (!held.isEmpty()) {
       held.remove().run();
