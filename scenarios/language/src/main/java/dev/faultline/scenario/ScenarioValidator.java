@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Validates a scenario that was built in code, such as a generated or a shrunk one. It has no rules
- * of its own: it encodes the scenario as the writer does, and decodes it as the loader does.
+ * Validates a scenario that was built in code, such as a generated or a shrunk one. It encodes the
+ * scenario as the writer does, and decodes it as the loader does. Only {@link #acceptsCombination}
+ * repeats rules of the loader, and has to change with them.
  *
  * <p>It is stateless and thread-safe.
  */

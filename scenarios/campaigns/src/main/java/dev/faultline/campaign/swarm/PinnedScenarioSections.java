@@ -8,6 +8,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.simulation.PluginLoader;
+import dev.faultline.values.BuiltInCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -76,11 +77,13 @@ public record PinnedScenarioSections(
   }
 
   /**
-   * Returns whether all that is drawn beside the system comes from default ranges, and the base
-   * passes nothing on that could contradict it. Each such section is valid by construction.
+   * Returns whether each section but the system is valid by construction: it comes from default
+   * ranges, and the base passes nothing on that could contradict it. A user's protocol contributes
+   * faults, names and operations of its own, which only the loader can validate.
    */
-  boolean usesOnlyDefaultRanges() {
-    return generator.isEmpty()
+  boolean drawsValidSections(Protocols protocols) {
+    return BuiltInCode.includes(protocols.require(base.system().protocol()))
+        && generator.isEmpty()
         && listed.stream().allMatch(Kept.SYSTEM::equals)
         && base.fuzz().isEmpty()
         && !base.isStored()

@@ -272,7 +272,7 @@ public final class Swarm {
   private Optional<Scenario> validDraw(PinnedScenarioSections pinned, long seed) {
     return Optional.of(generate(pinned, seed))
         .filter(
-            pinned.usesOnlyDefaultRanges()
+            pinned.drawsValidSections(protocols)
                 ? validator::acceptsSystemAndCombination
                 : validator::accepts)
         .or(() ->

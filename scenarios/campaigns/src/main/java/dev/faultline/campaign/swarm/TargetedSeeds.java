@@ -223,7 +223,7 @@ final class TargetedSeeds {
           return new Profiled(
               system,
               profile,
-              key.pinned().usesOnlyDefaultRanges() && canNameMessages(deployment, profile));
+              key.pinned().drawsValidSections(protocols) && canNameMessages(deployment, profile));
         });
   }
 
