@@ -120,13 +120,17 @@ final class Shell {
 
   /** Runs a command with these output streams. */
   Answer run(StringWriter out, StringWriter err, String... arguments) {
+    return run(out, err, /* interactive= */ false, arguments);
+  }
+
+  private Answer run(StringWriter out, StringWriter err, boolean interactive, String... arguments) {
     CliEnvironment surroundings =
         new CliEnvironment(
             new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)),
             new PrintWriter(out),
             new PrintWriter(err),
             ink,
-            false,
+            interactive,
             Optional.of(folder.resolve("library")),
             place,
             "./faultline",
@@ -136,6 +140,11 @@ final class Shell {
             CommandListener.NONE);
     int code = new Faultline(surroundings).run(arguments);
     return new Answer(code, out.toString(), err.toString());
+  }
+
+  /** Runs a command as on a terminal. Its progress goes to {@link System#err}. */
+  Answer runOnTerminal(String... arguments) {
+    return run(new StringWriter(), new StringWriter(), /* interactive= */ true, arguments);
   }
 
   /** Runs a command on a scenario of {@code probe}, with results in the folder {@code out}. */

@@ -25,12 +25,12 @@ public class FuzzFailureFormatter {
 
   FuzzFailureFormatter() {}
 
-  /** Formats the first seed of a group and its violation in one line. */
+  /** Formats the seed of a group's shortest run and its violation in one line. */
   public static String headline(FailureGroup group) {
     Violation violation = group.smallest().violation().orElseThrow();
     return OutputSanitizer.of(
         "seed "
-            + group.seeds().getFirst()
+            + group.smallest().seed()
             + " violates "
             + violation.check()
             + ": "

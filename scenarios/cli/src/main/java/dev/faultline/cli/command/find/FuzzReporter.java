@@ -132,8 +132,8 @@ final class FuzzReporter extends TerminalFuzzListener {
   @Override
   public void searchEnded() {
     super.searchEnded();
-    if (environment.interactive() && plan.shrinking().isPresent()) {
-      firstFailure.ifPresent(CliEnvironment::printProgress);
+    if (environment.interactive() && plan.shrinking().isPresent() && !isCancelled()) {
+      firstFailure.map(environment.ink()::legible).ifPresent(CliEnvironment::printProgress);
     }
   }
 
