@@ -195,9 +195,11 @@ public final class Campaign {
     };
   }
 
-  /** Such a seed will not be counted, although a slow one before it may delay the end. */
+  /** Returns whether the campaign will end before this seed, once earlier ones are counted. */
   private boolean followsEnoughFailures(long seed) {
-    return failedSeeds.headSet(seed).size() >= settings.stopAfter().orElse(Long.MAX_VALUE);
+    long limit = settings.stopAfter().orElse(Long.MAX_VALUE);
+    // The size of a head set takes linear time.
+    return failedSeeds.size() >= limit && failedSeeds.headSet(seed).size() >= limit;
   }
 
   private Completed run(SimulationStartListener listener, long seed, Trial trial) {

@@ -166,7 +166,11 @@ public final class FuzzCampaign {
         .toList();
   }
 
-  /** The result of a campaign that stops at its failure limit rests on these runs alone. */
+  /**
+   * Returns the shortest run of each failure group, but no more runs than the sample has. A
+   * campaign that stops at its failure limit claims only that these fail, and nothing about its
+   * other seeds.
+   */
   private static List<SampledRun> failedRuns(CampaignResult search) {
     return search.groups().stream()
         .map(FailureGroup::smallest)
