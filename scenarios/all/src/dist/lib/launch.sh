@@ -122,6 +122,15 @@ faultline_cache_is_fresh() {
   done
 }
 
+# Sets faultline_boot_jar to the copy of picocli that belongs to the class cache $1 of the program in $2. The JVM
+# ignores a cache of other jars, but would load another release of picocli, so the name has its version.
+faultline_name_boot_jar() {
+  faultline_boot_jar=$1
+  for faultline_jar in "$2"/lib/picocli-*.jar; do
+    faultline_boot_jar=$faultline_boot_jar-${faultline_jar##*/}
+  done
+}
+
 # Writes the class cache $1. $2: further JVM options; then commands, separated by +.
 faultline_record() {
   if [ "$java_major" -ge 25 ]; then
@@ -129,10 +138,10 @@ faultline_record() {
   else
     faultline_output=-XX:ArchiveClassesAtExit=$1
   fi
-  faultline_word=$2
+  faultline_more_options=$2
   shift 2
-  faultline_background_java $faultline_word "$faultline_output" "-Xbootclasspath/a:$faultline_cache.jar" \
-    "-Dfaultline.library=$faultline_library" dev.faultline.cli.ClassCacheTrainer "$@"
+  faultline_background_java $faultline_more_options "$faultline_output" \
+    "-Xbootclasspath/a:$faultline_boot_jar" "-Dfaultline.library=$faultline_library" dev.faultline.cli.ClassCacheTrainer "$@"
 }
 
 # `nice`: the command that the user is waiting for goes first.
@@ -141,10 +150,9 @@ faultline_background_java() {
 }
 
 # Makes the class caches of the program in $2, by running commands on a scenario of the library in $3:
-#   $1        for commands that simulate
-#   $1-short  for the others; it is smaller, and JDK 25 loads all classes of a cache at startup
-#   $1.jar    picocli in a format that can be cached; the boot class path puts it before the original
-# Leaves no cache behind when it fails.
+#   $1                for commands that simulate; it is written last, and without it the others are not used
+#   $1-short          for the other commands; it is smaller, and JDK 25 loads all classes of a cache at startup
+#   $1-picocli-*.jar  picocli in a format that can be cached; the boot class path puts it before the original
 faultline_train() {
   faultline_lock=$1.lock
   # A lock older than ten minutes is stale.
@@ -158,9 +166,10 @@ faultline_train() {
   faultline_library=$3
   unset FAULTLINE_JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS # the cache serves every command
   faultline_set_options run
-  rm -f "$faultline_cache" "$faultline_cache-short" "$faultline_cache.jar"
-  if faultline_background_java dev.faultline.cli.ClassFileUpgrader "$faultline_dist"/lib/picocli-*.jar "$faultline_lock/jar"; then
-    mv -f "$faultline_lock/jar" "$faultline_cache.jar"
+  rm -f "$faultline_cache" "$faultline_cache-short" "$faultline_cache"-picocli-*.jar
+  faultline_name_boot_jar "$faultline_cache" "$faultline_dist"
+  if faultline_background_java dev.faultline.cli.ClassFileUpgrader "$faultline_lock/jar"; then
+    mv -f "$faultline_lock/jar" "$faultline_boot_jar"
   fi
   set -- raft/minority-partition
   # With method profiles, the JVM would begin by compiling methods that a short command hardly calls.
@@ -385,7 +394,7 @@ faultline_start() {
       fi
     fi
     if faultline_cache_is_fresh "$faultline_cache" "$faultline_dist"; then
-      faultline_boot_option=-Xbootclasspath/a:$faultline_cache.jar
+      faultline_name_boot_jar "$faultline_cache" "$faultline_dist"
       if faultline_only_reads "${1:-}" && [ -f "$faultline_cache-short" ]; then
         faultline_cache=$faultline_cache-short
       fi
@@ -402,7 +411,8 @@ faultline_start() {
     faultline_interactive=true
   fi
   # FAULTLINE_JAVA_OPTS is split into words on purpose.
-  exec "$java_home/bin/java" $faultline_options ${faultline_cache_option:+"$faultline_cache_option" "$faultline_boot_option"} \
+  exec "$java_home/bin/java" $faultline_options \
+    ${faultline_cache_option:+"$faultline_cache_option" "-Xbootclasspath/a:$faultline_boot_jar"} \
     ${FAULTLINE_JAVA_OPTS:-} "-Dfaultline.library=$faultline_library" "-Dfaultline.command=$faultline_command" \
     "-Dfaultline.interactive=$faultline_interactive" \
     -cp "$faultline_dist/lib/faultline-cli.jar" dev.faultline.cli.Main "$@"

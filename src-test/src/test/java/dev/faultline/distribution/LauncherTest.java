@@ -87,7 +87,9 @@ class LauncherTest {
   @Test
   @DisplayName("the class caches hold what the commands need, also after the package was moved")
   void classCaches() throws Exception {
-    Installation first = Installation.in(folder.resolve("first"));
+    Installation first = Installation.in(folder.resolve("first one"));
+    // Unpacking a release over another leaves the jars of both.
+    Path otherRelease = Files.writeString(first.home().resolve("lib/picocli-9.jar"), "unused");
     Done trained =
         first.script(
             """
@@ -96,6 +98,7 @@ class LauncherTest {
             faultline_train "$PWD/cache/classes-$java_version" "$PWD" "$PWD/library"
             """);
     assertThat(trained.output()).isEmpty();
+    assertThat(otherRelease).hasContent("unused");
 
     Installation logged = first.withCache().with("FAULTLINE_JAVA_OPTS", "-Xlog:class+load");
     assertThat(logged.faultline("validate", "raft/minority-partition").output())
@@ -109,6 +112,12 @@ class LauncherTest {
             cached("picocli.CommandLine"), cached("dev.faultline.campaign.shrink.ShrinkPipeline"));
     assertThat(logged.faultline("run", "raft/calm", "--no-files").output())
         .contains(cached("dev.faultline.cli.command.run.RunCommand"));
+
+    // The cache is newer than the jars of another release, if they have kept their dates.
+    Path renamed = Files.move(otherRelease, otherRelease.resolveSibling("picocli-10.jar"));
+    assertThat(logged.faultline("--help").output())
+        .containsPattern("picocli.CommandLine source: file:.*/lib/picocli-");
+    Files.move(renamed, otherRelease);
 
     Path place = folder.resolve("second");
     Done done = first.movedTo(place).withCache().faultline("new", "protocol", "my-register");

@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.ZipEntry;
@@ -10,22 +11,21 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
+import picocli.CommandLine;
 
 /**
- * Copies the classes of a jar into the format of Java 8, for the launcher's class cache. The JVM
- * caches no class in the format of Java 5, such as picocli's, nor one that implements such a class.
- * The code stays the same, and gets stack map frames.
+ * Copies picocli's classes into the format of Java 8, for the launcher's class cache. The JVM
+ * caches no class in their format, that of Java 5, nor one that implements such a class. The code
+ * stays the same, and gets stack map frames.
  */
 public final class ClassFileUpgrader {
   private ClassFileUpgrader() {}
 
-  /** Takes a jar of the class path, and the path of its copy. */
+  /** Takes the path of the jar to write. */
   public static void main(String[] arguments) throws IOException {
-    copy(Path.of(arguments[0]), Path.of(arguments[1]));
-  }
-
-  static void copy(Path jar, Path copy) throws IOException {
-    try (ZipInputStream in = new ZipInputStream(Files.newInputStream(jar));
+    URL jar = CommandLine.class.getProtectionDomain().getCodeSource().getLocation();
+    Path copy = Path.of(arguments[0]);
+    try (ZipInputStream in = new ZipInputStream(jar.openStream());
         ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(copy))) {
       for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
         String name = entry.getName();

@@ -14,7 +14,6 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** What lets a command start without loading the rest of Faultline. */
@@ -55,9 +54,7 @@ class StartupTest {
   @Test
   void everyUpgradedClassOfPicocliPassesVerification() throws Exception {
     Path copy = folder.resolve("copy.jar");
-    ClassFileUpgrader.copy(
-        Path.of(CommandLine.class.getProtectionDomain().getCodeSource().getLocation().toURI()),
-        copy);
+    ClassFileUpgrader.main(new String[] {copy.toString()});
 
     try (ZipFile jar = new ZipFile(copy.toFile());
         URLClassLoader loader = new URLClassLoader(new URL[] {copy.toUri().toURL()}, null)) {
