@@ -172,23 +172,24 @@ final class MetricsChart {
   }
 
   private List<ChartLayout.Panel> figureBars() {
+    List<Measurements> measured = measurements(runs); // another thread draws the panels
     List<ChartLayout.Panel> rows = new ArrayList<>();
     for (int from = 0; from < figures.size(); from += COLUMNS) {
       List<Metric> row = figures.subList(from, Math.min(figures.size(), from + COLUMNS));
       rows.add(
           PlotOverlayAnnotation.panel(
-              (runs.size() + 2) * ROW_HEIGHT, (pen, area) -> drawFigures(row, pen, area)));
+              (runs.size() + 2) * ROW_HEIGHT,
+              (pen, area) -> drawFigures(row, measured, pen, area)));
     }
     return rows;
   }
 
-  private void drawFigures(List<Metric> row, ChartPainter pen, Rectangle2D area) {
+  private void drawFigures(
+      List<Metric> row, List<Measurements> measured, ChartPainter pen, Rectangle2D area) {
     double width = area.getWidth() / COLUMNS;
     for (Metric figure : row) {
       List<MetricSpreadOverSeeds> values =
-          measurements(runs).stream()
-              .map(run -> MetricSpreadOverSeeds.of(figure, List.of(run)))
-              .toList();
+          measured.stream().map(run -> MetricSpreadOverSeeds.of(figure, List.of(run))).toList();
       new MetricBarChart(values, this::color)
           .draw(
               pen,

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Runs tasks on the cores that the calling thread leaves idle. A task that has not begun when its
  * result is needed runs on the thread that needs it.
  *
- * <p>Tasks never cause a lack of memory that running them in turn would avoid: no thread is started
- * if memory is scarce, and a task that ran out of it is repeated. So a task must be repeatable.
+ * <p>Parallel tasks need more memory than tasks in turn. So no thread is started if memory is
+ * scarce, and a task that ran out of it is repeated; every task must be repeatable.
  */
 public final class ParallelTasks implements AutoCloseable {
   private static final long MIN_FREE_BYTES = 128 << 20;

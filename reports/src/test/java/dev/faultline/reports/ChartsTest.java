@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -152,6 +153,26 @@ class ChartsTest {
       Locale.setDefault(locale);
       TimeZone.setDefault(zone);
     }
+  }
+
+  @Test
+  void chartsThatAreDrawnAtOnceEqualThoseDrawnInTurn() {
+    List<Path> expected;
+    try (ParallelTasks inTurn = new ParallelTasks(0, () -> true)) {
+      expected = startTypical(inTurn).write(directory.resolve("expected"));
+    }
+
+    try (ParallelTasks atOnce = new ParallelTasks(4, () -> true)) {
+      for (ChartFiles charts : List.of(startTypical(atOnce), startTypical(atOnce))) {
+        assertThat(charts.write(directory))
+            .isNotEmpty()
+            .zipSatisfy(expected, (file, same) -> assertThat(file).hasSameBinaryContentAs(same));
+      }
+    }
+  }
+
+  private static ChartFiles startTypical(ParallelTasks tasks) {
+    return Charts.start(SampleRun.typical(), "x", ChartThresholds.NONE, NodeNames.NONE, tasks);
   }
 
   @Test
