@@ -36,6 +36,7 @@ public final class Execution {
   private final Mode mode;
 
   private enum Mode {
+    /** Users' code may have static state, on which two threads would race. */
     ANY_CODE,
     BUILT_IN,
     BUILT_IN_WITH_PARALLEL_BASELINE
@@ -96,13 +97,13 @@ public final class Execution {
     return mode != Mode.ANY_CODE;
   }
 
-  /** Returns a copy for a run that will be summarized, and so is likely to need its baseline. */
-  Execution anticipatingBaseline() {
-    // Users' code may have static state, on which two threads would race.
+  /** Returns a copy that simulates its baseline in parallel, if that is safe and useful. */
+  Optional<Execution> withParallelBaseline() {
     return isBuiltIn() && ParallelBaseline.isUseful(scenario)
-        ? new Execution(
-            scenario, protocols, keepGoing, listener, Mode.BUILT_IN_WITH_PARALLEL_BASELINE)
-        : this;
+        ? Optional.of(
+            new Execution(
+                scenario, protocols, keepGoing, listener, Mode.BUILT_IN_WITH_PARALLEL_BASELINE))
+        : Optional.empty();
   }
 
   /**

@@ -44,9 +44,14 @@ public record FirstRun(CompletedRun run, Optional<RunRecording> recording) {
 
   /** Runs a scenario without recording it. */
   public static FirstRun unrecorded(Execution execution, Progress progress) {
-    Execution first = execution.anticipatingBaseline();
-    Supplier<FirstRun> run = () -> new FirstRun(first.run(progress), Optional.empty());
-    return first.equals(execution) ? run.get() : ifItFits(execution, progress, run);
+    return execution
+        .withParallelBaseline()
+        .map(parallel -> ifItFits(execution, progress, () -> plain(parallel, progress)))
+        .orElseGet(() -> plain(execution, progress));
+  }
+
+  private static FirstRun plain(Execution execution, Progress progress) {
+    return new FirstRun(execution.run(progress), Optional.empty());
   }
 
   /** Runs a scenario, and records it if it is built in and small enough, or needs only its tail. */
@@ -54,7 +59,7 @@ public record FirstRun(CompletedRun run, Optional<RunRecording> recording) {
     if (!execution.isBuiltIn() || Runtime.getRuntime().maxMemory() < MIN_HEAP_BYTES) {
       return unrecorded(execution, progress);
     }
-    Execution first = execution.anticipatingBaseline();
+    Execution first = execution.withParallelBaseline().orElse(execution);
     return ifItFits(
         execution,
         progress,
@@ -65,7 +70,8 @@ public record FirstRun(CompletedRun run, Optional<RunRecording> recording) {
   }
 
   /** Runs and records programs; {@code logs} gets each line at once, without secrets. */
-  public static FirstRun of(Execution execution, Consumer<NodeLog.Line> logs, Progress progress) {
+  public static FirstRun ofPrograms(
+      Execution execution, Consumer<NodeLog.Line> logs, Progress progress) {
     return ifItFits(execution, progress, () -> recordPrograms(execution, logs, progress));
   }
 
@@ -120,15 +126,13 @@ public record FirstRun(CompletedRun run, Optional<RunRecording> recording) {
   }
 
   /** Repeats a run alone if it ran out of memory, perhaps for its recording or its baseline. */
-  private static FirstRun ifItFits(
-      Execution execution, Progress progress, Supplier<FirstRun> recorded) {
-    return attempt(recorded)
-        .orElseGet(() -> new FirstRun(execution.run(progress), Optional.empty()));
+  private static FirstRun ifItFits(Execution execution, Progress progress, Supplier<FirstRun> run) {
+    return attempt(run).orElseGet(() -> plain(execution, progress));
   }
 
-  private static Optional<FirstRun> attempt(Supplier<FirstRun> recorded) {
+  private static Optional<FirstRun> attempt(Supplier<FirstRun> run) {
     try {
-      return Optional.of(recorded.get()).filter(first -> !isOutOfMemory(first.run()));
+      return Optional.of(run.get()).filter(first -> !isOutOfMemory(first.run()));
     } catch (OutOfMemoryError full) {
       return Optional.empty();
     }

@@ -19,6 +19,10 @@ final class ParallelBaseline implements AutoCloseable {
   private final BlockingQueue<Long> reachedTimes = new LinkedBlockingQueue<>();
   private final ParallelTasks tasks = new ParallelTasks();
   private final ParallelTasks.Task<Optional<BaselineHeadStart>> follower;
+
+  /**
+   * Checked before each event: the watchdog sees no progress while the run waits for the thread.
+   */
   private volatile boolean hasRunEnded;
 
   ParallelBaseline(Scenario scenario, Protocols protocols) {
@@ -40,7 +44,7 @@ final class ParallelBaseline implements AutoCloseable {
       PreparedRun own = scenario.prepare(protocols);
       BaselineHeadStart baseline = new BaselineHeadStart(own.deployment(), own.settings());
       for (long time = reachedTimes.take(); !hasRunEnded; time = reachedTimes.take()) {
-        baseline.advanceTo(time);
+        baseline.advanceTo(time, () -> !hasRunEnded);
       }
       return Optional.of(baseline);
     } catch (InterruptedException e) {
@@ -62,6 +66,7 @@ final class ParallelBaseline implements AutoCloseable {
 
   @Override
   public void close() {
+    hasRunEnded = true;
     tasks.close();
   }
 }

@@ -61,7 +61,8 @@ class ProgramLogStreamingTest {
     Execution counted = execution.withListener((scenario, run) -> run.ifPresent(runs::add));
     List<String> early = new ArrayList<>();
     FirstRun first =
-        FirstRun.of(counted, logs, share -> early.add(Shell.read(logs.folder().resolve("n1.log"))));
+        FirstRun.ofPrograms(
+            counted, logs, share -> early.add(Shell.read(logs.folder().resolve("n1.log"))));
     RunFolder.Contents contents = RunRecorder.record(first, counted, false, "1", "", Progress.NONE);
 
     assertThat(early.getFirst()).contains("n1 | serving");

@@ -17,10 +17,14 @@ import dev.faultline.simulation.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** A run that records itself, beside its baseline, gives the page that three runs in turn give. */
 class FirstRunTest {
@@ -126,13 +130,26 @@ class FirstRunTest {
     assertThat(FirstRun.runner(true, 1).run(execution, Progress.NONE).recording()).isEmpty();
   }
 
+  @Test
+  void aBuiltInProtocolWithAClassPathMayRunTheUsersCode() {
+    ClassPathOption option = new ClassPathOption();
+    new CommandLine(CommandSpec.create()).addMixin("code", option).parseArgs("-cp", "policies");
+
+    Execution execution = option.execution(scenario(BALANCER), PROTOCOLS, false);
+
+    assertThat(execution.withParallelBaseline()).isEmpty();
+    assertThat(FirstRun.runner(true, 1).run(execution, Progress.NONE).recording()).isEmpty();
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2_500_000_000L, 3_000_000_000L})
-  void theBaselineOfARunThatEndsEarlyIsTheSameAfterAnyHeadStart(long nanos) {
+  @CsvSource({"1, 1000000", "2500000000, 1000000", "3000000000, 1000000", "3000000000, 777"})
+  void theBaselineOfARunThatEndsEarlyIsTheSameAfterAnyHeadStart(long nanos, int maxEntries) {
     Scenario scenario = scenario(RAFT);
     PreparedRun own = scenario.prepare(PROTOCOLS);
     BaselineHeadStart headStart = new BaselineHeadStart(own.deployment(), own.settings());
-    headStart.advanceTo(nanos);
+    AtomicInteger entries = new AtomicInteger();
+    headStart.advanceTo(nanos, () -> entries.getAndIncrement() < maxEntries);
+    assertThat(entries).hasValueLessThanOrEqualTo(maxEntries + 1);
 
     ServiceLevels continued = baselineOfThreeSeconds(scenario, headStart::handOverTo);
 

@@ -1,6 +1,7 @@
 package dev.faultline.simulation;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The beginning of a run's baseline, the same seed without faults. Another thread can simulate it
@@ -14,9 +15,9 @@ public final class BaselineHeadStart {
     this.baseline = new FaultFreeRuns(deployment, settings, Optional.empty()).startBaseline();
   }
 
-  /** Simulates up to a time of the fault phase that the run has reached. */
-  public void advanceTo(long nanos) {
-    baseline.runTo(nanos - 1);
+  /** Simulates up to a time that the run has reached, for as long as a condition holds. */
+  public void advanceTo(long nanos, BooleanSupplier condition) {
+    baseline.runWhile(() -> baseline.engine().nextTime() < nanos && condition.getAsBoolean());
   }
 
   /** Lets the run continue the baseline from here if it needs one. Call it before the run ends. */

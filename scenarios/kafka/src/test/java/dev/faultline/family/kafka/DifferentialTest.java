@@ -118,7 +118,9 @@ class DifferentialTest {
               throw new UncheckedIOException(e);
             });
     RunResult result =
-        FirstRun.of(scenario(number, seed).onRealKafka(seed), logs, Progress.NONE).run().result();
+        FirstRun.ofPrograms(scenario(number, seed).onRealKafka(seed), logs, Progress.NONE)
+            .run()
+            .result();
 
     // The outcome has the liveness violations. Any other verdict means that the run is no evidence.
     assertThat(result.violations()).allMatch(violation -> violation.standstill().isPresent());

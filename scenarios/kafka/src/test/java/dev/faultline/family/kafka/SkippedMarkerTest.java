@@ -45,7 +45,7 @@ class SkippedMarkerTest {
 
   private RunOutcome run(String yaml) {
     RunResult result =
-        FirstRun.of(
+        FirstRun.ofPrograms(
                 TestKafka.scenario(yaml).onRealKafka(1),
                 line -> log.add(line.text()),
                 Progress.NONE)

@@ -206,7 +206,7 @@ public record CliEnvironment(
           watchdog -> {
             Execution watched = execution.withListener(watchdog.and(progress));
             FirstRun first =
-                logs.map(each -> FirstRun.of(watched, each, Progress.NONE))
+                logs.map(each -> FirstRun.ofPrograms(watched, each, Progress.NONE))
                     .orElseGet(() -> new FirstRun(watched.run(Progress.NONE), Optional.empty()));
             progress.ended();
             onVerdict.accept(first.run());
