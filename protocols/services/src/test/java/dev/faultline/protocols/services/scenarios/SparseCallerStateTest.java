@@ -39,7 +39,7 @@ class SparseCallerStateTest {
         "{ policy: least-requests, attemptTimeout: 200ms, retries: { attempts: 3 } }",
         "{ policy: peak-ewma, hedging: { after: 50ms } }",
         "{ policy: sticky, attemptTimeout: 200ms, retries: { attempts: 3 } }",
-        "{ mesh: true, outlierDetection: { consecutive5xxErrors: 2 } }"
+        "{ mesh: true, outlierDetection: { consecutive5xxErrors: 2, maxEjectionPercent: 50 } }"
       })
   void theRunIsTheSameAsWithStateForEachPair(String edge) {
     RunResult sparse = run(7, edge);
