@@ -325,7 +325,12 @@ faultline_set_options() {
       # pays off, as do comparisons and the short trials of `tolerates`.
       faultline_collector=-XX:+UseSerialGC
       case "${FAULTLINE_JAVA_OPTS:-} $* " in
-        *-XX:TieredStopAtLevel=4* | *" --watch "*) faultline_forget_profiles ;; # a long run, or many runs
+        *" --watch "*)
+          faultline_forget_profiles
+          # A run's recording lives until the run ends, so collecting garbage during it would only copy that.
+          faultline_options="$faultline_options -Dfaultline.warmUp=true -XX:InitialRAMPercentage=8"
+          ;;
+        *-XX:TieredStopAtLevel=4*) faultline_forget_profiles ;; # the user knows that the run is long
         *) faultline_options="$faultline_options -XX:TieredStopAtLevel=1 $faultline_native_reflection=true" ;;
       esac
       if faultline_only_reads "${1:-}"; then

@@ -167,6 +167,7 @@ public final class Faultline {
       String[] arguments = literally(parsed.expandedArgs());
       return watch.get().watch(environment, nested -> new Faultline(nested).run(arguments));
     }
+    watch.ifPresent(option -> environment.listener().temporaryOutput().ifPresent(option::setOut));
     SecretArgumentMasker.classPath(parsed).ifPresent(option -> option.use(environment.listener()));
     return executeWithoutSecrets(parsed, secrets);
   }

@@ -46,11 +46,11 @@ final class WatchLoop {
   }
 
   /** Runs until Ctrl-C, and returns the exit code of the last run. */
-  int run(ToIntFunction<CliEnvironment> command) {
+  int run(ToIntFunction<CliEnvironment> command, JitWarmUp warmUp) {
     environment.interruption().listen();
     Set<Path> scenarios = Set.of();
     while (true) {
-      try (WatchedRun run = new WatchedRun(environment, files, scenarios)) {
+      try (WatchedRun run = new WatchedRun(environment, files, scenarios, Optional.empty())) {
         int code = run.execute(command);
         scenarios = run.scenarios();
         // Without a scenario file the command line is wrong, and no edit can fix that.
@@ -61,6 +61,10 @@ final class WatchLoop {
         }
         if (!run.wasCancelled()) {
           report(run);
+        }
+        if (run.hasResult()) {
+          warmUp.count(run);
+          warmUp.runUntil(() -> run.hasSeenChange() || environment.interruption().happened());
         }
         List<Path> changed = run.awaitChange();
         if (changed.isEmpty()) {

@@ -88,13 +88,21 @@ public final class WatchOption {
             .flatMap(Stream::ofNullable)
             .toList();
     try (ReportServer server = new ReportServer(port == null ? 0 : port)) {
-      return new WatchLoop(environment, server, outputs, has("--json"), has("--open")).run(command);
+      // A campaign or a sweep has enough runs of its own, and --verify spends its time elsewhere.
+      boolean warmsUp = List.of("run", "compare").contains(spec.name()) && !has("--verify");
+      return new WatchLoop(environment, server, outputs, has("--json"), has("--open"))
+          .run(command, new JitWarmUp(environment, command, warmsUp));
     } catch (IOException e) {
       throw error(
           port == null
               ? "--watch: cannot listen on the loopback interface: " + e.getMessage()
               : "--port: cannot listen on port " + port + ": " + e.getMessage());
     }
+  }
+
+  /** Makes the command write to this folder instead of that of {@code --out}. */
+  public void setOut(Path folder) {
+    spec.findOption("--out").setValue(folder);
   }
 
   private boolean has(String option) {

@@ -37,8 +37,12 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
   /** How long a cancelled command may take to end before its users' code is stopped. */
   private static final Duration GRACE = Duration.ofSeconds(2);
 
+  /** The time for the browser to fetch the page, which a garbage collection would delay. */
+  private static final Duration IDLE = Duration.ofMillis(300);
+
   private final CliEnvironment environment;
   private final WatchedFiles files;
+  private final Optional<Path> temporaryOutput;
   private final Set<Path> scenarios = ConcurrentHashMap.newKeySet();
   private final Queue<DisposableClassLoader> loaders = new ConcurrentLinkedQueue<>();
   private final List<Supplier<SequencedMap<String, String>>> figures = new ArrayList<>();
@@ -50,13 +54,16 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
   private final CompletableFuture<List<Path>> changed = new CompletableFuture<>();
   private volatile boolean cancelled;
   private volatile boolean handlesCtrlC;
+  private volatile boolean hasSeenChange;
+  private long nanos;
 
   /**
    * @param files receives the inputs of this run
    * @param knownScenarios those of the previous run, which are watched even if this one does not
    *     find them: some editors delete a file before they write it
    */
-  WatchedRun(CliEnvironment environment, WatchedFiles files, Set<Path> knownScenarios) {
+  WatchedRun(CliEnvironment environment, WatchedFiles files, Set<Path> knownScenarios, Optional<Path> temporaryOutput) {
+    this.temporaryOutput = temporaryOutput;
     this.environment = environment;
     this.files = files;
     knownScenarios.forEach(this::watchScenario);
@@ -65,6 +72,7 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
   /** Runs the command, and returns its exit code. */
   int execute(ToIntFunction<CliEnvironment> work) {
     poller.start();
+    long start = System.nanoTime();
     try {
       int code =
           work.applyAsInt(
@@ -75,6 +83,7 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
                   this));
       return cancelled ? ExitCode.UNDECIDED : code;
     } finally {
+      nanos = System.nanoTime() - start;
       end();
     }
   }
@@ -89,7 +98,9 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
     // The figures refer to the results, and through them to the user's classes.
     figures.clear();
     closeLoaders();
-    if (!changed.isDone()) {
+    boolean isIdle =
+        changed.thenApply(found -> false).completeOnTimeout(true, IDLE.toMillis(), TimeUnit.MILLISECONDS).join();
+    if (isIdle) {
       // Unloads these classes while the user edits; nothing else may cause a full collection.
       System.gc();
     }
@@ -98,8 +109,8 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
 
   private void poll() {
     try {
-      List<Path> found = files.awaitChange(environment.interruption()::happened, this::cancel);
-      if (found.isEmpty() && !handlesCtrlC) {
+      List<Path> found = files.awaitChange(environment.interruption()::happened, this::onFirstChange);
+      if (found.isEmpty() && (!handlesCtrlC || temporaryOutput.isPresent())) {
         cancel();
       }
       // Earlier, the command could store the exception of a stopped loop as a failure.
@@ -113,6 +124,11 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
     } catch (RuntimeException | Error e) {
       changed.completeExceptionally(e);
     }
+  }
+
+  private void onFirstChange() {
+    hasSeenChange = true;
+    cancel();
   }
 
   private synchronized void cancel() {
@@ -145,6 +161,20 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
   /** Returns whether a change or Ctrl-C has kept the command from finishing. */
   boolean wasCancelled() {
     return cancelled;
+  }
+
+  boolean hasSeenChange() {
+    return hasSeenChange;
+  }
+
+  /** Returns whether the command has ended with a result that is still wanted. */
+  boolean hasResult() {
+    return !cancelled && !figures.isEmpty();
+  }
+
+  /** Returns how long the command took. */
+  long nanos() {
+    return nanos;
   }
 
   /** Returns the main figures of the command's results; empty if it ended without one. */
@@ -212,6 +242,11 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
   @Override
   public void onClassPath(String classPath) {
     files.addClassPath(classPath);
+  }
+
+  @Override
+  public Optional<Path> temporaryOutput() {
+    return temporaryOutput;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.faultline.cli.support;
 
+import java.io.Writer;
 import dev.faultline.campaign.ProgressMonitor;
 import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.cli.record.PartialLogWriter;
@@ -105,6 +106,13 @@ public record CliEnvironment(
         variables,
         interruption,
         listener);
+  }
+
+  /** Returns the environment of a command whose output nobody reads. */
+  public CliEnvironment silent(InterruptHandler interruption) {
+    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+    return new CliEnvironment(
+        in, nowhere, nowhere, ink, false, library, folder, command, version, variables, interruption, listener);
   }
 
   public static PrintWriter writer(OutputStream stream, Charset charset, boolean colours) {

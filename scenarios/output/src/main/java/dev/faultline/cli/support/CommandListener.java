@@ -1,5 +1,6 @@
 package dev.faultline.cli.support;
 
+import java.util.Optional;
 import dev.faultline.outside.InstrumentingClassLoader;
 import java.net.URL;
 import java.nio.file.Path;
@@ -31,6 +32,11 @@ public interface CommandListener {
 
   /** Is called with the value of {@code --classpath} before its entries are read. */
   default void onClassPath(String classPath) {}
+
+  /** Returns the folder that replaces {@code --out}, if the command's files are not wanted. */
+  default Optional<Path> temporaryOutput() {
+    return Optional.empty();
+  }
 
   /** Receives the main figures of a result as text, by name. */
   default void onFigures(Supplier<SequencedMap<String, String>> figures) {}
