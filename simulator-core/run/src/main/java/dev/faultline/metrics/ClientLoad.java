@@ -2,6 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.Readings;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.PlannedOperation;
 import java.util.ArrayList;
@@ -101,6 +102,14 @@ public record ClientLoad(
   private static boolean wasLeftQueued(Operation operation) {
     return operation.outcome() instanceof Outcome.Failed<?>(String why)
         && why.equals(Operation.LOAD_ENDED);
+  }
+
+  /** Like {@link #of(List, List, long)}, but computed once for the run of these readings. */
+  @API(status = API.Status.INTERNAL)
+  public static ClientLoad of(
+      List<PlannedOperation> due, List<Operation> history, long until, Readings readings) {
+    return RunAnalyses.once(
+        ClientLoad.class, readings, List.of(due, history, until), () -> of(due, history, until));
   }
 
   private static ClientLoad of(List<Client> clients, double rate, long until) {

@@ -325,7 +325,7 @@ public record RunResult(
   /** Estimates from the history whether the clients kept up with the load of the fault phase. */
   public ClientLoad clientLoad() {
     return hasHistory()
-        ? ClientLoad.of(operations, history, measured())
+        ? ClientLoad.of(operations, history, measured(), readings)
         : ClientLoad.withoutEstimate(0, 0, clientBusy());
   }
 

@@ -21,9 +21,9 @@ import java.util.function.ToIntFunction;
  */
 final class JitWarmUp {
   /** The launcher sets it. Other JVMs may lack C2, or have other threads that print. */
-  private static final String PROPERTY = "faultline.warmUp";
+  static final String PROPERTY = "faultline.warmUp";
 
-  private static final int RUNS = 12;
+  static final int RUNS = 12;
 
   /** The time for all runs, whether silent or not; a long run warms the JVM by itself. */
   private static final Duration BUDGET = Duration.ofSeconds(25);

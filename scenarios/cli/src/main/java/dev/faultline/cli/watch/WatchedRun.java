@@ -62,7 +62,11 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
    * @param knownScenarios those of the previous run, which are watched even if this one does not
    *     find them: some editors delete a file before they write it
    */
-  WatchedRun(CliEnvironment environment, WatchedFiles files, Set<Path> knownScenarios, Optional<Path> temporaryOutput) {
+  WatchedRun(
+      CliEnvironment environment,
+      WatchedFiles files,
+      Set<Path> knownScenarios,
+      Optional<Path> temporaryOutput) {
     this.temporaryOutput = temporaryOutput;
     this.environment = environment;
     this.files = files;
@@ -99,7 +103,10 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
     figures.clear();
     closeLoaders();
     boolean isIdle =
-        changed.thenApply(found -> false).completeOnTimeout(true, IDLE.toMillis(), TimeUnit.MILLISECONDS).join();
+        changed
+            .thenApply(found -> false)
+            .completeOnTimeout(true, IDLE.toMillis(), TimeUnit.MILLISECONDS)
+            .join();
     if (isIdle) {
       // Unloads these classes while the user edits; nothing else may cause a full collection.
       System.gc();
@@ -109,7 +116,8 @@ final class WatchedRun implements CommandListener, InterruptHandler, AutoCloseab
 
   private void poll() {
     try {
-      List<Path> found = files.awaitChange(environment.interruption()::happened, this::onFirstChange);
+      List<Path> found =
+          files.awaitChange(environment.interruption()::happened, this::onFirstChange);
       if (found.isEmpty() && (!handlesCtrlC || temporaryOutput.isPresent())) {
         cancel();
       }

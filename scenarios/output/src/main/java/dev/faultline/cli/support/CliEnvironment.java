@@ -1,6 +1,5 @@
 package dev.faultline.cli.support;
 
-import java.io.Writer;
 import dev.faultline.campaign.ProgressMonitor;
 import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.cli.record.PartialLogWriter;
@@ -20,6 +19,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -112,7 +112,18 @@ public record CliEnvironment(
   public CliEnvironment silent(InterruptHandler interruption) {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     return new CliEnvironment(
-        in, nowhere, nowhere, ink, false, library, folder, command, version, variables, interruption, listener);
+        in,
+        nowhere,
+        nowhere,
+        ink,
+        false,
+        library,
+        folder,
+        command,
+        version,
+        variables,
+        interruption,
+        listener);
   }
 
   public static PrintWriter writer(OutputStream stream, Charset charset, boolean colours) {

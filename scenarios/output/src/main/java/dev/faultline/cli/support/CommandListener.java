@@ -1,9 +1,9 @@
 package dev.faultline.cli.support;
 
-import java.util.Optional;
 import dev.faultline.outside.InstrumentingClassLoader;
 import java.net.URL;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
 
