@@ -53,7 +53,7 @@ public final class IngressClient
 
   private final Context<ServicesMessage> context;
   private final ResolvedCallGraph plan;
-  private final List<IngressRoute> routes;
+  private final IngressRoutes routes;
   private final EndpointTable endpoints;
   private final ApiWatch watch;
   private final Tracer tracer;
@@ -69,7 +69,7 @@ public final class IngressClient
   public IngressClient(
       Context<ServicesMessage> context,
       ResolvedCallGraph plan,
-      List<IngressRoute> routes,
+      IngressRoutes routes,
       InitialClusterState initial,
       KubernetesSafetyRules rules) {
     this.context = context;
@@ -132,7 +132,7 @@ public final class IngressClient
   @Override
   public void invoke(
       Visit visit, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Succeeded>> done) {
-    IngressRoute route = route();
+    IngressRoute route = routes.select(context.random().nextDouble());
     for (MetricSubject subject : route.subjects()) {
       labels.subject(subject);
     }
@@ -184,17 +184,6 @@ public final class IngressClient
               endpoints.ready(service).stream()
                   .anyMatch(pod -> ContainerRuntime.isCutOff(context, pod))));
     }
-  }
-
-  private IngressRoute route() {
-    double left = context.random().nextDouble();
-    for (IngressRoute route : routes) {
-      left -= route.call().probability();
-      if (left < 0) {
-        return route;
-      }
-    }
-    return routes.getLast();
   }
 
   /** Returns a trace id, or 0 if the next request is not sampled. */

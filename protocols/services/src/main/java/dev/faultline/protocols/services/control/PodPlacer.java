@@ -62,6 +62,19 @@ public final class PodPlacer {
 
   private record Conflict(int service, TopologyKey key) {}
 
+  /** What a pod reserves, and what the score assumes that it does. */
+  private record Demand(long millicores, long bytes, long scoredMillicores, long scoredBytes) {
+    static Demand of(Resources resources) {
+      long millicores = resources.cpuRequest();
+      long bytes = resources.memoryRequest();
+      return new Demand(
+          millicores,
+          bytes,
+          millicores == 0 ? DEFAULT_MILLICORES : millicores,
+          bytes == 0 ? DEFAULT_BYTES : bytes);
+    }
+  }
+
   /** A host, with what its pods have reserved. */
   private static final class Slot {
     private final HostState host;
@@ -177,8 +190,9 @@ public final class PodPlacer {
   /** Binds a pod to the best host and reserves its resources; empty if no host is feasible. */
   Optional<Pod> place(Pod pod) {
     PodSpec spec = plan.service(pod.service()).spec().pod();
+    Demand demand = Demand.of(spec.resources());
     List<Slot> feasible = new ArrayList<>(hosts.values());
-    feasible.removeIf(slot -> !slot.isSchedulable() || !fits(slot, spec.resources()));
+    feasible.removeIf(slot -> !slot.isSchedulable() || !fits(slot, demand));
     removeBeyondVolume(feasible, pod);
     for (Conflict conflict : conflicts.get(pod.service())) {
       int[] counts = count(conflict.service(), conflict.key(), other -> true);
@@ -187,7 +201,8 @@ public final class PodPlacer {
     spec.topologySpreadConstraints().stream()
         .filter(SpreadConstraint::isRequired)
         .forEach(constraint -> removeSkewed(feasible, pod, constraint));
-    Optional<Pod> bound = best(feasible, pod, spec).map(slot -> pod.boundTo(slot.host.name()));
+    Optional<Pod> bound =
+        best(feasible, pod, spec, demand).map(slot -> pod.boundTo(slot.host.name()));
     bound.ifPresent(this::reserve);
     return bound;
   }
@@ -204,10 +219,10 @@ public final class PodPlacer {
                 home -> feasible.removeIf(slot -> slot.domain(key) != home.domain(key))));
   }
 
-  private boolean fits(Slot slot, Resources resources) {
+  private boolean fits(Slot slot, Demand demand) {
     return slot.pods < cluster.maxPods()
-        && slot.millicores + resources.cpuRequest() <= 1000L * cluster.hostCpu()
-        && slot.bytes + resources.memoryRequest() <= cluster.hostMemory().bytes();
+        && slot.millicores + demand.millicores() <= 1000L * cluster.hostCpu()
+        && slot.bytes + demand.bytes() <= cluster.hostMemory().bytes();
   }
 
   /** Dead and cordoned hosts still count as domains: {@code nodeTaintsPolicy} is Ignore. */
@@ -235,7 +250,7 @@ public final class PodPlacer {
   }
 
   /** Breaks ties by a hash of the names, where the real scheduler picks at random. */
-  private Optional<Slot> best(List<Slot> feasible, Pod pod, PodSpec spec) {
+  private Optional<Slot> best(List<Slot> feasible, Pod pod, PodSpec spec, Demand demand) {
     long[] crowding = crowding(feasible, pod, spec);
     long min = LongStream.of(crowding).min().orElse(0);
     long max = LongStream.of(crowding).max().orElse(0);
@@ -244,7 +259,7 @@ public final class PodPlacer {
     for (int i = 0; i < crowding.length; i++) {
       Slot slot = feasible.get(i);
       long spread = max == 0 ? MAX_SCORE : MAX_SCORE * (max + min - crowding[i]) / max;
-      long score = SPREAD_WEIGHT * spread + leastAllocated(slot, spec.resources());
+      long score = SPREAD_WEIGHT * spread + leastAllocated(slot, demand);
       long rank = (score << 32) | (Hash.combine(pod.name().key(), slot.host.name().key()) >>> 32);
       if (rank > bestRank) {
         best = slot;
@@ -276,10 +291,9 @@ public final class PodPlacer {
     return Arrays.stream(sums).mapToLong(Math::round).toArray();
   }
 
-  private long leastAllocated(Slot slot, Resources resources) {
-    return (freeScore(
-                slot.scoredMillicores + scoredMillicores(resources), 1000L * cluster.hostCpu())
-            + freeScore(slot.scoredBytes + scoredBytes(resources), cluster.hostMemory().bytes()))
+  private long leastAllocated(Slot slot, Demand demand) {
+    return (freeScore(slot.scoredMillicores + demand.scoredMillicores(), 1000L * cluster.hostCpu())
+            + freeScore(slot.scoredBytes + demand.scoredBytes(), cluster.hostMemory().bytes()))
         / 2;
   }
 
@@ -287,28 +301,16 @@ public final class PodPlacer {
     return Math.max(0, capacity - requested) * MAX_SCORE / capacity;
   }
 
-  private static long scoredMillicores(Resources resources) {
-    return resources.cpuRequest() == 0 ? DEFAULT_MILLICORES : resources.cpuRequest();
-  }
-
-  private static long scoredBytes(Resources resources) {
-    return resources.memoryRequest() == 0 ? DEFAULT_BYTES : resources.memoryRequest();
-  }
-
   /** A terminating pod keeps its resources until it is deleted. */
   private void reserve(Pod pod) {
     Slot slot = slotOf(pod);
-    Resources resources = resources(pod);
+    Demand demand = Demand.of(plan.service(pod.service()).spec().pod().resources());
     slot.pods++;
-    slot.millicores += resources.cpuRequest();
-    slot.bytes += resources.memoryRequest();
-    slot.scoredMillicores += scoredMillicores(resources);
-    slot.scoredBytes += scoredBytes(resources);
+    slot.millicores += demand.millicores();
+    slot.bytes += demand.bytes();
+    slot.scoredMillicores += demand.scoredMillicores();
+    slot.scoredBytes += demand.scoredBytes();
     placed.get(pod.service()).add(pod);
-  }
-
-  private Resources resources(Pod pod) {
-    return plan.service(pod.service()).spec().pod().resources();
   }
 
   private Slot slotOf(Pod pod) {

@@ -13,11 +13,13 @@ import dev.faultline.protocols.services.plan.ServiceReferenceResolver.Callee;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
@@ -33,6 +35,7 @@ final class CallGraphResolver {
   private final ServiceReferenceResolver declared;
   private final PolicyRegistry policies = new PolicyRegistry(List.of());
   private final List<String> order = new ArrayList<>();
+  private final Map<String, Integer> indexes = new HashMap<>();
   private final List<CallGraph.Edge> edges = new ArrayList<>();
 
   CallGraphResolver(ServicesConfig config, ServiceReferenceResolver declared) {
@@ -50,7 +53,9 @@ final class CallGraphResolver {
             config.services().keySet().stream())
         .flatMap(names -> names)
         .toList()
-        .forEach(service -> addAfterCallers(service, visited));
+        .forEach(service -> addAfterCallees(service, visited));
+    Collections.reverse(order);
+    order.forEach(service -> indexes.put(service, indexes.size()));
     CallResolver ingress =
         addEdges(
             CallGraph.INGRESS,
@@ -68,19 +73,23 @@ final class CallGraphResolver {
         config.monitoring().map(CallGraphResolver::latencyBounds).orElse(List.of()));
   }
 
-  /** Builds a reverse postorder, which puts callers first unless services call each other. */
-  private void addAfterCallers(String service, Set<String> visited) {
+  /** Builds a postorder, whose reverse puts callers first unless services call each other. */
+  private void addAfterCallees(String service, Set<String> visited) {
     if (visited.add(service)) {
-      declared.calleesOf(service).reversed().forEach(callee -> addAfterCallers(callee, visited));
-      order.addFirst(service);
+      declared.calleesOf(service).reversed().forEach(callee -> addAfterCallees(callee, visited));
+      order.add(service);
     }
+  }
+
+  private int indexOf(String service) {
+    return Objects.requireNonNull(indexes.get(service));
   }
 
   private ResolvedService service(String name) {
     ServiceSpec spec = declared.service(name);
     CallResolver calls = addEdges(name, declared.namesCalledBy(name), spec.edges());
     return new ResolvedService(
-        order.indexOf(name),
+        indexOf(name),
         NodeId.of(name),
         spec,
         declared.endpointsOf(name).stream().map(calls::endpoint).toList(),
@@ -110,7 +119,7 @@ final class CallGraphResolver {
 
   private ResolvedCallEdge.Backend addGraphEdge(String caller, String callee) {
     edges.add(new CallGraph.Edge(caller, callee));
-    return new ResolvedCallEdge.Backend(edges.size() - 1, order.indexOf(callee));
+    return new ResolvedCallEdge.Backend(edges.size() - 1, indexOf(callee));
   }
 
   private ResolvedCallEdge edge(

@@ -6,6 +6,7 @@ import dev.faultline.protocols.services.config.EndpointSpec;
 import dev.faultline.protocols.services.plan.ResolvedEndpoint.StepPlan;
 import dev.faultline.protocols.services.plan.ServiceReferenceResolver.Callee;
 import dev.faultline.protocols.services.plan.ServiceReferenceResolver.Endpoint;
+import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,8 @@ record CallResolver(ServiceReferenceResolver declared, List<ResolvedCallEdge> ou
 
   /** The edges of a name are consecutive, in the order of its backends. */
   private List<ResolvedCall.Destination> destinations(Callee callee) {
-    int first = outgoing.stream().map(ResolvedCallEdge::name).toList().indexOf(callee.name());
+    // The edges are sorted by name.
+    int first = BinarySearch.countWhile(outgoing, edge -> edge.name().compareTo(callee.name()) < 0);
     List<Integer> endpoints = callee.backends().stream().map(declared::indexOf).toList();
     List<Integer> weights = List.copyOf(declared.weightsOf(callee.name()).values());
     if (weights.isEmpty()) {

@@ -11,6 +11,7 @@ import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.app.IngressClient;
 import dev.faultline.protocols.services.app.IngressRoute;
+import dev.faultline.protocols.services.app.IngressRoutes;
 import dev.faultline.protocols.services.config.MonitoringSpec;
 import dev.faultline.protocols.services.config.Slo;
 import dev.faultline.protocols.services.control.ApiServer;
@@ -71,7 +72,7 @@ final class ServicesDeployment
   private static final int MAX_CLIENTS = 1000;
 
   private final ResolvedCallGraph plan;
-  private final List<IngressRoute> routes;
+  private final IngressRoutes routes;
   private final List<NodeId> hosts;
   private final KubernetesSafetyRules rules;
 
@@ -82,7 +83,7 @@ final class ServicesDeployment
 
   ServicesDeployment(ResolvedCallGraph plan, List<NodeId> hosts, KubernetesSafetyRules rules) {
     this.plan = plan;
-    this.routes = IngressRoute.of(plan);
+    this.routes = new IngressRoutes(IngressRoute.of(plan));
     this.hosts = List.copyOf(hosts);
     this.rules = rules;
   }
