@@ -5,6 +5,7 @@ import dev.faultline.protocols.quorum.QuorumSystem;
 import dev.faultline.protocols.quorum.Votes;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
+import java.util.List;
 import org.apiguardian.api.API;
 
 /**
@@ -23,9 +24,17 @@ public record Electorate(Configuration configuration, QuorumSystem quorums) {
   public record Tally(Configuration configuration, Votes votes) {
     /** Counts a voter's vote once. Ignores non-voters, including a former voter with a new disk. */
     public void add(Member voter) {
-      if (configuration.voters().contains(voter)) {
+      if (isVoter(voter)) {
         votes.add(voter.server());
       }
+    }
+
+    /** Quorum systems keep the order of the voters, so a voter is found without a search. */
+    private boolean isVoter(Member member) {
+      List<Member> voters = configuration.voters();
+      int position = Long.numberOfTrailingZeros(votes.members().bit(member.server()));
+      return (position < voters.size() && voters.get(position).equals(member))
+          || voters.contains(member);
     }
 
     /** Returns whether the votes so far form a quorum. */

@@ -199,7 +199,7 @@ final class Leader {
       learner.catchUpWith(from.server(), answer.chosen());
       replication.receive(from, answer);
       count(from, answer.firstSlot(), answer.count());
-      replication.sendNew();
+      replication.sendNewAfterAnswer(from);
     }
   }
 

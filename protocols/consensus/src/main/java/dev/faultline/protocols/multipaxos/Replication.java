@@ -20,15 +20,19 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the leader's proposals to the followers in pipelined batches. Unacknowledged batches are
  * resent with a later heartbeat.
  */
 final class Replication implements LeaderReads.Leadership {
+  private static final long NEVER = -1;
+
   private final Context<MultiPaxosMessage> context;
   private final MultiPaxosRules rules;
   private final Storage storage;
@@ -44,6 +48,14 @@ final class Replication implements LeaderReads.Leadership {
   private final Lease lease;
   private Configuration joining = Configuration.NONE;
   private long round;
+
+  /** The version of the log when all followers were last sent what their pipelines could take. */
+  private long sentVersion = NEVER;
+
+  /** The tally of the round that was last asked about; each answer adds to it. */
+  private @Nullable RoundTally roundTally;
+
+  private record RoundTally(long round, Electorate electorate, Tally tally) {}
 
   Replication(
       Context<MultiPaxosMessage> context,
@@ -104,7 +116,9 @@ final class Replication implements LeaderReads.Leadership {
     }
     members.addAll(joining.members());
     members.removeIf(state.member()::equals);
-    followers.keySet().retainAll(members);
+    sentVersion = NEVER;
+    roundTally = null;
+    followers.keySet().retainAll(new HashSet<>(members));
     members.forEach(
         member -> followers.computeIfAbsent(member, one -> new FollowerProgress(one, chosen)));
   }
@@ -209,6 +223,17 @@ final class Replication implements LeaderReads.Leadership {
   /** Sends new proposals to every follower whose pipeline has room. */
   void sendNew() {
     followers.values().forEach(this::sendNew);
+    sentVersion = storage.slots().version();
+  }
+
+  /** Like {@link #sendNew()}; but unless the log has changed, only this follower can take more. */
+  void sendNewAfterAnswer(Member from) {
+    FollowerProgress follower = followers.get(from);
+    if (sentVersion != storage.slots().version()) {
+      sendNew();
+    } else if (follower != null) {
+      sendNew(follower);
+    }
   }
 
   private void sendNew(FollowerProgress follower) {
@@ -241,20 +266,28 @@ final class Replication implements LeaderReads.Leadership {
    */
   @Override
   public boolean isConfirmed(long confirmedRound) {
-    Tally tally = configurations.at(storage.slots().chosen() + 1).tally(Phase.ACCEPT);
-    tally.add(state.member());
-    for (FollowerProgress follower : followers.values()) {
-      if (follower.round() >= confirmedRound) {
-        tally.add(follower.member());
-      }
+    Electorate electorate = configurations.at(storage.slots().chosen() + 1);
+    if (roundTally == null
+        || roundTally.round() != confirmedRound
+        || !roundTally.electorate().equals(electorate)) {
+      roundTally = new RoundTally(confirmedRound, electorate, electorate.tally(Phase.ACCEPT));
+      roundTally.tally().add(state.member());
+      followers.values().forEach(this::countForRound);
     }
-    return rules.isStillLeader(tally.isQuorum());
+    return rules.isStillLeader(roundTally.tally().isQuorum());
+  }
+
+  private void countForRound(FollowerProgress follower) {
+    if (roundTally != null && follower.round() >= roundTally.round()) {
+      roundTally.tally().add(follower.member());
+    }
   }
 
   void receive(Member from, Accepted answer) {
     FollowerProgress follower = followers.get(from);
     if (follower != null) {
       follower.answered(answer);
+      countForRound(follower);
     }
   }
 

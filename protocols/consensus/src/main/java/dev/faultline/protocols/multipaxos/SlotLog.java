@@ -11,6 +11,12 @@ final class SlotLog {
   private final ArrayList<@Nullable Acceptance> slots = new ArrayList<>();
   private long first = 1;
   private long chosen;
+  private long version;
+
+  /** Returns a number that changes whenever a slot is written or discarded. */
+  long version() {
+    return version;
+  }
 
   /** Returns the first retained slot; earlier ones are compacted into a snapshot. */
   long first() {
@@ -61,6 +67,7 @@ final class SlotLog {
     while (last() < slot) {
       slots.add(null);
     }
+    version++;
     slots.set((int) (slot - first), acceptance);
   }
 
@@ -80,6 +87,7 @@ final class SlotLog {
   void startAfter(long slot) {
     slots.subList(0, (int) Math.min(slots.size(), Math.max(0, slot + 1 - first))).clear();
     first = Math.max(first, slot + 1);
+    version++;
     chosenTo(slot);
   }
 

@@ -252,7 +252,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
           replication.receive(from, answer);
           transfer.proceed();
           maybeCommit();
-          sendNewEntries();
+          sendNewEntriesAfterAnswer(from);
         }
       }
       case AskReadIndex question -> {
@@ -388,9 +388,9 @@ public final class RaftNode implements LogServer<RaftMessage> {
     maybeCommit();
   }
 
-  private void sendNewEntries() {
+  private void sendNewEntriesAfterAnswer(NodeId from) {
     if (state.leads()) {
-      replication.sendNewEntries();
+      replication.sendNewEntriesAfterAnswer(from);
     }
   }
 

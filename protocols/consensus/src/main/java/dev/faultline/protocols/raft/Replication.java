@@ -33,6 +33,8 @@ final class Replication implements LeaderReads.Leadership {
   /** Caps {@code entriesPerAppend}, so that adding it to a list position cannot overflow. */
   private static final int MAX_ENTRIES = Integer.MAX_VALUE / 2;
 
+  private static final long NEVER = -1;
+
   private final Context<RaftMessage> context;
   private final RaftRules rules;
   private final Storage storage;
@@ -45,6 +47,12 @@ final class Replication implements LeaderReads.Leadership {
   private final ProgressTracker followers;
   private final Lease lease;
   private long round;
+
+  /**
+   * The last index of the log when all followers were sent what they could take, or {@link #NEVER}
+   * if one may have been set back since.
+   */
+  private long sentIndex = NEVER;
 
   /** The heartbeat round that first carried the commit of a removal to the removed followers. */
   private long removalRound = Long.MAX_VALUE;
@@ -92,6 +100,7 @@ final class Replication implements LeaderReads.Leadership {
     round = 0;
     lease.start();
     followers.start(log.lastIndex());
+    sentIndex = NEVER;
     removalRound = Long.MAX_VALUE;
     heartbeat.restart(interval);
   }
@@ -104,6 +113,7 @@ final class Replication implements LeaderReads.Leadership {
   void adoptMembers() {
     round++;
     followers.adopt(log.lastIndex(), round);
+    sentIndex = NEVER;
     removalRound = Long.MAX_VALUE;
   }
 
@@ -136,12 +146,33 @@ final class Replication implements LeaderReads.Leadership {
 
   /** Sends new entries to every follower that can take more. */
   void sendNewEntries() {
+    sentIndex = log.lastIndex();
     for (Progress follower : followers.all()) {
-      boolean sends = true;
-      while (sends && !follower.isPaused() && follower.nextUnsent() <= log.lastIndex()) {
-        sends = sendNext(follower);
+      sendNewEntries(follower);
+    }
+  }
+
+  /** Like {@link #sendNewEntries()}, but skips the other followers if nothing changed for them. */
+  void sendNewEntriesAfterAnswer(NodeId from) {
+    Progress follower = followers.get(from);
+    if (sentIndex != log.lastIndex()) {
+      sendNewEntries();
+    } else if (follower != null) {
+      sendNewEntries(follower);
+    }
+  }
+
+  private void sendNewEntries(Progress follower) {
+    while (canTakeMore(follower)) {
+      if (!sendNext(follower)) {
+        sentIndex = NEVER;
+        return;
       }
     }
+  }
+
+  private boolean canTakeMore(Progress follower) {
+    return !follower.isPaused() && follower.nextUnsent() <= log.lastIndex();
   }
 
   @Override
@@ -229,6 +260,7 @@ final class Replication implements LeaderReads.Leadership {
     if (follower == null) {
       return;
     }
+    sentIndex = NEVER;
     if (follower.retryFrom(earlierIndex(answer))) {
       resend(follower);
     } else if (follower.rejectedOutOfOrder(answer.previousIndex())) {
@@ -238,6 +270,7 @@ final class Replication implements LeaderReads.Leadership {
 
   void receive(NodeId from, SnapshotWanted answer) {
     Progress follower = recordResponse(from, answer.round());
+    sentIndex = NEVER;
     if (follower != null && follower.resumeSnapshot(answer.lastIndex(), answer.offset())) {
       resend(follower);
     }
@@ -276,6 +309,9 @@ final class Replication implements LeaderReads.Leadership {
   private void resend(Progress follower) {
     follower.resetInFlight();
     sendNext(follower);
+    if (canTakeMore(follower)) {
+      sentIndex = NEVER;
+    }
   }
 
   /** Sends the next chunk or batch, or else a heartbeat. Returns whether it sent any data. */

@@ -26,6 +26,12 @@ public final class Votes {
     return (voters & system.members().bit(voter)) != 0;
   }
 
+  /** Returns the members whose votes count. */
+  @API(status = API.Status.INTERNAL)
+  public Members members() {
+    return system.members();
+  }
+
   /** Returns whether the voters form a quorum. */
   public boolean isQuorum() {
     return system.isQuorum(phase, voters);
