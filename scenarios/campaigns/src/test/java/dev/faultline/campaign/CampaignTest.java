@@ -101,6 +101,18 @@ class CampaignTest {
     assertThat(result.groups().getFirst().seeds()).containsExactly(1L, 2L, 3L);
   }
 
+  /** The threads of a new pool start in any order, so a later seed often fails first. */
+  @Test
+  void aLaterFailureDoesNotSkipAnEarlierSeed() {
+    Scenario throwing = scenario(Behaviour.THROWING);
+    for (int attempt = 0; attempt < 100; attempt++) {
+      CampaignResult result = run(settings(16).withJobs(16).stoppingAfter(1), throwing);
+
+      assertThat(result.end()).isEqualTo(new CampaignEnd.EnoughFailures());
+      assertThat(result.groups().getFirst().seeds()).containsExactly(1L);
+    }
+  }
+
   @Test
   void noSeedStartsOnceEnoughEarlierOnesHaveFailed() {
     Scenario throwing = scenario(Behaviour.THROWING);

@@ -13,8 +13,10 @@ import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.BaselineHeadStart;
 import dev.faultline.simulation.Options;
+import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,6 +42,9 @@ class FirstRunTest {
         - { at: 1s, for: 1s, crash: { target: leader } }
         - { at: 4s, for: 1s, pause: { target: n1 } }
       """;
+
+  /** With this setting, {@link #RAFT} breaks an invariant before its end. */
+  private static final String FLAWED = "system.flaw=R30";
 
   /** So many servers shorten the tail to 5 000 events. */
   private static final String BALANCER =
@@ -116,6 +121,45 @@ class FirstRunTest {
     Recording recording = assertPageOfRerun(scenario);
 
     assertThat(recording.steps().size()).isGreaterThan(50_000);
+  }
+
+  @Test
+  void aRunThatStopsAtAViolationIsRecordedUpToIt() {
+    assertThat(assertPageOfRerun(scenario(RAFT, FLAWED)).forgotten()).isZero();
+  }
+
+  @Test
+  void aRunThatGoesOnAfterAViolationIsLeftToASecondRun() {
+    Execution execution = new ClassPathOption().execution(scenario(RAFT, FLAWED), PROTOCOLS, true);
+
+    FirstRun first = FirstRun.runner(true, 1).run(execution, Progress.NONE);
+
+    assertThat(first.run().result().violations()).isNotEmpty();
+    assertThat(first.recording()).isEmpty();
+  }
+
+  @Test
+  void theBaselineDoesNotOvertakeASlowRunThatAViolationStops() {
+    Execution plain = new Execution(scenario(RAFT, FLAWED), PROTOCOLS, false);
+    List<RunResult> alone = new ArrayList<>();
+    // This work gives the other thread the time to simulate the whole baseline.
+    Progress slow =
+        share -> {
+          if (alone.size() < 20) {
+            alone.add(plain.run(Progress.NONE).result());
+          }
+        };
+
+    RunResult result = FirstRun.unrecorded(plain.ofBuiltInCode(), slow).run().result();
+
+    assertThat(result.violations()).isNotEmpty();
+    assertThat(successesOfBaseline(result))
+        .isPositive()
+        .isEqualTo(successesOfBaseline(alone.getFirst()));
+  }
+
+  private static long successesOfBaseline(RunResult result) {
+    return result.traffic().serviceLevels().baseline().succeeded(0, Long.MAX_VALUE);
   }
 
   @Test

@@ -236,6 +236,21 @@ class UsersCollectorsTest {
   }
 
   @Test
+  void anOperationOfTheInstantInWhichAViolationStopsTheRunIsCollected() {
+    NotesOrder collector = new NotesOrder();
+    Stage stage =
+        new Stage()
+            .serving((context, operation, done) -> {
+              done.accept(new Outcome.Failed<>("no"));
+              throw new IllegalStateException("a bug");
+            });
+
+    assertThat(run(stage, collector).verdict()).isEqualTo(Verdict.VIOLATION);
+
+    assertThat(collector.calls).containsExactly("operation");
+  }
+
+  @Test
   void aSecondCollectorOfLostWritesIsRefused() {
     Deployment<?> system =
         new Measured<>(new Stage(), List.of(new LosesOnCrash(), new LosesNothing()));

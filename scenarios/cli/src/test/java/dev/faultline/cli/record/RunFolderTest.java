@@ -1,12 +1,16 @@
 package dev.faultline.cli.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.execution.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +47,30 @@ class RunFolderTest {
     assertThat(folder.path().resolve(RunFolder.TRACE))
         .content()
         .isEqualToNormalizingNewlines(traceOf(run));
+  }
+
+  @Test
+  @DisplayName("a file that another thread cannot write fails the folder, which keeps the last run")
+  void unwritable() throws IOException {
+    Told run = Told.library("raft/flaw-r01-commit-by-counting");
+    RunFolder folder = new RunFolder(out, "again", 1);
+    folder.write(withJson(run, "{}"), place -> {});
+    RunFolder.Contents unencodable = withJson(run, String.valueOf(Character.MIN_SURROGATE));
+    Path comparison = out.resolve("comparison");
+    SequencedMap<Path, RunFolder.Contents> runs = new LinkedHashMap<>();
+    runs.put(ComparisonFolder.ofRun(comparison, 1, "again"), unencodable);
+
+    assertThatIOException().isThrownBy(() -> folder.write(unencodable, place -> {}));
+    assertThatIOException()
+        .isThrownBy(() -> ComparisonFolder.write(comparison, "{}", runs, place -> {}));
+
+    assertThat(folder.path().resolve(RunFolder.RESULT)).hasContent("{}");
+    assertThat(comparison).doesNotExist();
+  }
+
+  private static RunFolder.Contents withJson(Told run, String json) {
+    return new RunFolder.Contents(
+        run.run(), json, "", Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   private String traceOf(Told run) throws IOException {

@@ -66,12 +66,15 @@ public class OwnPolicyTest {
     }
   }
 
-  private RunResult runWith(String provider) throws IOException {
+  private URLClassLoader loaderOf(String provider) throws IOException {
     Path services = Files.createDirectories(folder.resolve("META-INF/services"));
     Files.writeString(
         services.resolve(PolicyProvider.class.getName()), getClass().getName() + "$" + provider);
-    try (URLClassLoader loader =
-        new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
+    return new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader());
+  }
+
+  private RunResult runWith(String provider) throws IOException {
+    try (URLClassLoader loader = loaderOf(provider)) {
       return run(Protocols.visibleTo(loader), "calm", policy("own"), "workload.rate=5/s");
     }
   }
@@ -96,9 +99,12 @@ public class OwnPolicyTest {
 
   @ParameterizedTest
   @CsvSource({"Namesake, but that name is already taken", "Missing, not found"})
-  void oneThatCannotBeUsedIsRefused(String provider, String why) {
-    assertThatThrownBy(() -> runWith(provider))
-        .isInstanceOf(ScenarioException.class)
-        .hasMessageContainingAll("what the class path adds to balancer", provider, why);
+  void oneThatCannotBeUsedIsRefusedBeforeAnyProtocolIsNamed(String provider, String why)
+      throws IOException {
+    try (URLClassLoader loader = loaderOf(provider)) {
+      assertThatThrownBy(() -> Protocols.visibleTo(loader))
+          .isInstanceOf(ScenarioException.class)
+          .hasMessageContainingAll("what the class path adds to balancer", provider, why);
+    }
   }
 }

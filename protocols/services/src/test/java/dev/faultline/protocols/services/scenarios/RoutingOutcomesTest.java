@@ -151,6 +151,20 @@ class RoutingOutcomesTest {
   }
 
   @Test
+  void callsAvoidAConnectionThatIsStillOpeningOnceAnotherIsEstablished() {
+    ObservedRun run =
+        ObservedRun.of(
+            SCENARIO,
+            ".web.replicas=1",
+            ".web.edges.api={ http2: true, policy: round-robin, timeout: 1s }",
+            "faults=[{ at: 0s, pause: { target: api-1 } }]");
+
+    // Only the first call finds no established connection.
+    assertThat(run.edge("web", "api").calls()).isGreaterThan(500);
+    assertThat(run.edge("web", "api").failed()).isLessThanOrEqualTo(1);
+  }
+
+  @Test
   void connectionsMoveWithoutLossInAGracefulRollout() {
     for (String policy : List.of("random", "round-robin")) {
       ObservedRun run =

@@ -3,6 +3,8 @@ package dev.faultline.protocols.services.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.simulation.RunResult;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -50,7 +52,20 @@ class SparseCallerStateTest {
         .isEqualTo(perPair.readings().callGraph().orElseThrow().edges());
   }
 
-  private static RunResult run(int semantics, String edge) {
-    return ObservedRun.of(SCENARIO, "semantics=" + semantics, ".api.edges.store=" + edge).result();
+  @Test
+  void aRestartedProcessHandlesACopyOfWhatItsPredecessorHasHandled() {
+    String[] copiesOutliveRestart = {
+      "network={ latency: 1ms..2s, duplicate: 50% }",
+      "faults=[{ at: 5s, for: 0s, kill: { target: store } }]"
+    };
+
+    assertThat(run(7, "{ timeout: 5s }", copiesOutliveRestart).fingerprint())
+        .isEqualTo(run(6, "{ timeout: 5s }", copiesOutliveRestart).fingerprint());
+  }
+
+  private static RunResult run(int semantics, String edge, String... more) {
+    Stream<String> settings = Stream.of("semantics=" + semantics, ".api.edges.store=" + edge);
+    return ObservedRun.of(SCENARIO, Stream.concat(settings, Stream.of(more)).toArray(String[]::new))
+        .result();
   }
 }
