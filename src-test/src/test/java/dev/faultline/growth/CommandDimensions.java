@@ -24,35 +24,37 @@ final class CommandDimensions {
         new Dimension("validate/servers", 1_000, n -> validate(manyServers(n))),
         new Dimension("validate/faults", 300, n -> validate(listed(n, "faults", CRASH))),
         new Dimension("validate/operations", 300, n -> validate(listed(n, "operations", GET))),
-        // Services are looked up in lists, and the scheduler scores every host for each pod.
         new Dimension(
-                "validate/services", 40, n -> validate(SimulationDimensions.callGraph(n, 1, 1)))
-            .knownToGrow(14),
+            "validate/services", 40, n -> validate(SimulationDimensions.callGraph(n, 1, 1))),
         new Dimension(
-            "files/duration",
-            10,
-            n -> runWithFiles("raft/calm", "duration=" + n + "s", "checks=[raft]")),
+                "files/duration",
+                10,
+                n -> runWithFiles("raft/calm", "duration=" + n + "s", "checks=[raft]"))
+            .withoutFixedCost(),
         new Dimension(
-            "files/faults",
-            20,
-            n ->
-                runWithFiles(
-                    "raft/calm",
-                    "duration=" + n + "s",
-                    "workload.rate=10/s",
-                    "checks=[raft]",
-                    "system.config.snapshotEvery=20",
-                    "faults=[{ every: 1s, for: 500ms, crash: { target: { random: 1 } } }]")),
+                "files/faults",
+                20,
+                n ->
+                    runWithFiles(
+                        "raft/calm",
+                        "duration=" + n + "s",
+                        "workload.rate=10/s",
+                        "checks=[raft]",
+                        "system.config.snapshotEvery=4",
+                        "faults=[{ every: 1s, for: 500ms, crash: { target: { random: 1 } } }]"))
+            .withoutFixedCost(),
         new Dimension(
-            "files/servers",
-            200,
-            n ->
-                runWithFiles(
-                    "balancer/hundred-servers",
-                    "duration=3s",
-                    "measure=null",
-                    "system.nodes=" + n,
-                    "workload.rate=" + 7 * n + "/s")),
+                "files/servers",
+                200,
+                n ->
+                    runWithFiles(
+                        "balancer/hundred-servers",
+                        "duration=3s",
+                        "measure=null",
+                        "checks=[balancer]",
+                        "system.nodes=" + n,
+                        "workload.rate=" + 7 * n + "/s"))
+            .withoutFixedCost(),
         new Dimension("check/operations", 2_500, n -> check(JepsenFiles.register(n))));
   }
 

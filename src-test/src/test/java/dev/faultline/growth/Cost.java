@@ -27,6 +27,11 @@ record Cost(long steps, long allocatedBytes, long retainedBytes) implements Seri
     return new Cost(steps, allocated, Math.max(MIN_RETAINED_BYTES, retained));
   }
 
+  /** Subtracts the work; the difference in retained bytes would be mostly noise. */
+  Cost minus(Cost other) {
+    return new Cost(steps - other.steps, allocatedBytes - other.allocatedBytes, retainedBytes);
+  }
+
   private static long liveBytes() {
     System.gc();
     long bytes = 0;

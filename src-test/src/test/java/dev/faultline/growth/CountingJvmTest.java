@@ -54,6 +54,16 @@ class CountingJvmTest {
   }
 
   @Test
+  void increasesShowWhatAFixedCostHides() throws Exception {
+    Workload workload = size -> () -> sumOfPairs(10 * SIZE) + sumOfPairs(size);
+    Growth growth = jvm.measure(SIZE, workload);
+
+    assertThat(growth.steps()).isLessThan(Growth.LIMIT);
+    assertThat(growth.ofIncreases(jvm.measure(SIZE / 10, workload)).steps())
+        .isGreaterThan(QUADRATIC);
+  }
+
+  @Test
   void loopsOfTheJdkCount() throws Exception {
     assertQuadraticSteps(size -> () -> numbers(size).containsAll(numbers(size)));
     assertQuadraticSteps(size -> {

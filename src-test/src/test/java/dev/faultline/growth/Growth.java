@@ -14,6 +14,14 @@ record Growth(Cost small, Cost large) implements Serializable {
     return new Growth(Cost.of(workload.prepare(size)), Cost.of(workload.prepare(10 * size)));
   }
 
+  /**
+   * Given the growth from a tenth of the smaller size, returns the growth of the two increases in
+   * cost, which contain no fixed cost.
+   */
+  Growth ofIncreases(Growth previous) {
+    return new Growth(previous.large.minus(previous.small), large.minus(small));
+  }
+
   double steps() {
     return (double) large.steps() / small.steps();
   }

@@ -38,6 +38,9 @@ class GrowthTest {
 
   private static void check(Dimension dimension, CountingJvm jvm) throws Exception {
     Growth growth = jvm.measure(dimension.size(), dimension.workload());
+    if (dimension.hasFixedCost()) {
+      growth = growth.ofIncreases(jvm.measure(dimension.size() / 10, dimension.workload()));
+    }
     String note = dimension.limit() > Growth.LIMIT ? ", known limit " + dimension.limit() : "";
     System.out.printf(Locale.ROOT, "%-62s %s%s%n", dimension.name(), growth, note);
     String what = dimension.name() + ": " + growth;

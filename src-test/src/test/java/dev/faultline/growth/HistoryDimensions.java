@@ -60,14 +60,16 @@ final class HistoryDimensions {
     return List.of(
         kv(LINEARIZABLE, Reads.LINEARIZABLE, Load.MIXED, Shape.ONE_KEY, PASS),
         kv(LINEARIZABLE, Reads.LINEARIZABLE, Load.FEW_VALUES, Shape.GROWING_KEYS, PASS),
-        // A refutation also tries the earlier writes of unknown outcome, whose number grows.
-        kv(LINEARIZABLE, Reads.ONCE_STALE, Load.MIXED, Shape.TEN_KEYS, VIOLATION).knownToGrow(14),
+        // A search whose limit grows with the history comes first; a shorter one ends before it.
+        kv(LINEARIZABLE, Reads.ONCE_STALE, Load.MIXED, Shape.TEN_KEYS, VIOLATION).from(10_000),
         kv(SEQUENTIAL, Reads.LINEARIZABLE, Load.MIXED, Shape.ONE_KEY, PASS),
         kv(SEQUENTIAL, Reads.LINEARIZABLE, Load.FEW_VALUES, Shape.ONE_KEY, PASS),
         kv(SEQUENTIAL, Reads.SEQUENTIAL, Load.MIXED, Shape.MANY_CLIENTS, PASS),
         kv(SEQUENTIAL, Reads.SEQUENTIAL, Load.MIXED, Shape.GROWING_KEYS, PASS),
         kv(SEQUENTIAL, Reads.CAUSAL, Load.MIXED, Shape.TEN_KEYS, VIOLATION),
         kv(SEQUENTIAL, Reads.STALE, Load.MIXED, Shape.TEN_KEYS, VIOLATION),
+        // A shorter history violates other models, which takes fewer passes to show.
+        kv(SEQUENTIAL, Reads.STALE, Load.MIXED, Shape.MANY_CLIENTS, VIOLATION).from(30_000),
         kv(SEQUENTIAL, Reads.ONCE_STALE, Load.MIXED, Shape.ONE_KEY, VIOLATION),
         kv(SEQUENTIAL, Reads.ONCE_STALE, Load.MIXED, Shape.GROWING_KEYS, VIOLATION),
         kv(SEQUENTIAL, Reads.ONCE_STALE, Load.SEPARATE_WRITERS, Shape.TEN_KEYS, VIOLATION),

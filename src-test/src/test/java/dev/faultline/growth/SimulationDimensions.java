@@ -46,9 +46,8 @@ final class SimulationDimensions {
             List.of(faults(raft, snapshots), faults(paxos, snapshots)),
             List.of(faults(backup), faults(quorum)),
             List.of(
-                // A leader looks at all followers for each acknowledgement.
-                replicas(raft, "system.nodes").knownToGrow(15),
-                replicas(paxos, "system.nodes").knownToGrow(70),
+                replicas(raft, "system.nodes"),
+                replicas(paxos, "system.nodes"),
                 replicas(backup, "system.nodes.servers"),
                 quorum.with("servers", 5, n -> List.of("system.nodes=" + n, rate(20 * n)))),
             kafka(),
@@ -62,7 +61,7 @@ final class SimulationDimensions {
     String keys = "workload.keys.count=100";
     return List.of(
         store.with("duration", 4, n -> List.of(seconds(n))),
-        store.with("rate", 150, n -> List.of(seconds(5), rate(n), keys)),
+        store.with("rate", 150, n -> List.of(seconds(5), rate(n), keys)).withoutFixedCost(),
         store.with(
             "clients", 200, n -> List.of(seconds(3), rate(n), keys, "workload.clients=" + n)),
         store.with("keys", 300, n -> List.of(seconds(n / 100), "workload.keys.count=" + n)));
@@ -111,15 +110,15 @@ final class SimulationDimensions {
     Base base = new Base("kafka/calm", seconds(5), "measure=null", "checks=[kafka]");
     return List.of(
         base.with("duration", 10, n -> List.of(seconds(n))),
-        base.with("rate", 400, n -> List.of(rate(n))),
-        base.with("partitions and brokers", 60, n -> partitions(n, n / 20)),
-        // A fetch lists every partition that its sender reads from the broker.
-        base.with("partitions on three brokers", 30, n -> partitions(n, 3)).knownToGrow(32));
+        base.with("rate", 400, n -> List.of(rate(n))).withoutFixedCost(),
+        base.with("partitions and brokers", 60, n -> partitions(n, n / 20, 2 * n)),
+        // Each fetch lists a third of the partitions, so the load stays the same.
+        base.with("partitions on three brokers", 30, n -> partitions(n, 3, 60)).withoutFixedCost());
   }
 
-  private static List<String> partitions(int partitions, int brokers) {
+  private static List<String> partitions(int partitions, int brokers, int perSecond) {
     return List.of(
-        rate(2 * partitions),
+        rate(perSecond),
         "workload.keys.count=" + 10 * partitions,
         "system.nodes.brokers=" + brokers,
         "system.config.broker.num.partitions=" + partitions);
@@ -145,7 +144,7 @@ final class SimulationDimensions {
     return new Base("mapreduce/straggler", "duration=4m", "faults=[]", "checks=[mapreduce]")
         .with(
             "tasks on saturated uplinks",
-            20,
+            40,
             n ->
                 List.of(
                     "system.nodes=" + n,
@@ -154,8 +153,8 @@ final class SimulationDimensions {
                     "system.config.job.input=" + 100 * 128 + "MiB",
                     "system.config.job.map={ rate: 20MB/s, outputRatio: " + n / 200.0 + " }",
                     "system.config.job.mapreduce.job.reduces=" + n))
-        // A link that becomes contended, or stops being so, regroups all its transfers.
-        .knownToGrow(14);
+        // A defect: a link that becomes contended, or stops being so, regroups all its transfers.
+        .knownToGrow(23);
   }
 
   /** Divides the workers of MapReduce among five racks, and adds one for its other nodes. */
@@ -168,10 +167,8 @@ final class SimulationDimensions {
 
   private static List<Dimension> services() {
     return List.of(
-        // The scheduler scores every host for each pod, and a request goes through all entry
-        // points.
-        new Dimension("services/services", 40, n -> run(Scenarios.parse(callGraph(n, 3, 2))))
-            .knownToGrow(15),
+        // Like the real one, the scheduler scores each host for each pod, which is quadratic.
+        new Dimension("services/services", 40, n -> run(Scenarios.parse(callGraph(n, 3, 2)))),
         new Dimension("services/replicas", 40, n -> run(Scenarios.parse(callGraph(2, n, 40)))));
   }
 
