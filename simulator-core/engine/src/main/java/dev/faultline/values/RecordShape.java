@@ -383,9 +383,9 @@ public final class RecordShape {
     return value;
   }
 
-  /** Records need not be public. */
+  /** Records need not be public. If their module refuses, using the member reports that. */
   private static <T extends AccessibleObject> T accessible(T member) {
-    member.setAccessible(true);
+    var unused = member.trySetAccessible();
     return member;
   }
 
