@@ -6,6 +6,7 @@ import dev.faultline.cli.support.InterruptHandler;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,7 +56,7 @@ final class JitWarmUp {
     PrintStream out = System.out;
     PrintStream err = System.err;
     // Users' code may print.
-    System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+    System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
     System.setErr(System.out);
     try {
       runInTemporaryFolder(stopped);
