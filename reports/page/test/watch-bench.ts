@@ -3,12 +3,16 @@
 import { execFileSync, execSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { DESK, launch } from './browser.ts';
 import { FAULTLINE, save, scratch, WatchProcess } from './watch-process.ts';
 
 const RAFT = readFileSync('../../scenarios/library/raft/minority-partition.yaml', 'utf8');
 const ROUNDS = 5;
 const RELOADS = 200;
+
+/** The milliseconds that a user takes for the first edit, and for each later one. */
+const THINKING = { first: 20_000, later: 1_000 };
 
 const folder = scratch();
 const scenario = join(folder, 'raft.yaml');
@@ -23,6 +27,7 @@ async function seconds(work: () => unknown): Promise<number> {
 async function compare(words: string[], warmUp: number, rerun: (round: number) => Promise<void>) {
   const ratios: number[] = [];
   for (let round = 1; round <= warmUp + ROUNDS; round++) {
+    await pause(round === 1 ? THINKING.first : THINKING.later);
     const watched = await seconds(() => rerun(round));
     let line = `edit ${round}: ${watched.toFixed(2)} s`;
     if (round > warmUp) {
