@@ -24,11 +24,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code --watch} while the user rebuilds a protocol or a program. */
 @Tag("system")
+@Isolated("a change ends all worker JVMs of this JVM")
 public class WatchClassPathTest {
   /** What the edited protocols have reported, by the folder of their test. */
   private static final Map<String, BlockingQueue<Call>> CALLS = new ConcurrentHashMap<>();

@@ -16,11 +16,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code --watch} while the user edits scenarios and the files that they name. */
 @Tag("system")
+@Isolated("a change ends all worker JVMs of this JVM")
 class WatchTest {
   private static final String SCENARIO =
       """

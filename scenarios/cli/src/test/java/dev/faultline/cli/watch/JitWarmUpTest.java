@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@Isolated
+@Isolated("replaces System.out and System.err")
 class JitWarmUpTest implements InterruptHandler {
   @TempDir private Path folder;
   private final StringWriter printed = new StringWriter();
