@@ -28,6 +28,7 @@ import dev.faultline.cli.command.run.VerificationRerunCommand;
 import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 import dev.faultline.cli.shard.RemoteExecutionCluster;
 import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.CommandLines;
 import dev.faultline.cli.support.CommandPlugin;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
@@ -164,7 +165,7 @@ public final class Faultline {
   private int execute(ParseResult parsed, SecretVariables secrets) {
     Optional<WatchOption> watch = WatchOption.in(parsed, cluster.isPresent());
     if (watch.isPresent() && !environment.listener().isWatching()) {
-      String[] arguments = literally(parsed.expandedArgs());
+      String[] arguments = CommandLines.escaped(parsed.expandedArgs());
       return watch.get().watch(environment, nested -> new Faultline(nested).run(arguments));
     }
     watch.ifPresent(option -> environment.listener().temporaryOutput().ifPresent(option::setOut));
@@ -184,14 +185,7 @@ public final class Faultline {
       return new CommandLine.RunLast().execute(parsed);
     }
     masked.warnings().forEach(environment::warn);
-    return execute(masked.secrets(), literally(masked.arguments()));
-  }
-
-  /** Argument files have been expanded, so a remaining @ is literal and must be escaped. */
-  private static String[] literally(List<String> expanded) {
-    return expanded.stream()
-        .map(each -> each.startsWith("@") ? "@" + each : each)
-        .toArray(String[]::new);
+    return execute(masked.secrets(), CommandLines.escaped(masked.arguments()));
   }
 
   private int usageError(ParameterException exception) {

@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CommandLines;
 import dev.faultline.comparison.ComparedScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
@@ -15,8 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -54,13 +53,7 @@ final class SecretArgumentMasker {
 
   /** Returns the option through which the parsed command gets its protocols, if it has one. */
   static Optional<ClassPathOption> classPath(ParseResult parsed) {
-    return classPaths(parsed.asCommandLineList().getLast().getCommandSpec()).findFirst();
-  }
-
-  private static Stream<ClassPathOption> classPaths(CommandSpec command) {
-    return command.userObject() instanceof ClassPathOption option
-        ? Stream.of(option)
-        : command.mixins().values().stream().flatMap(SecretArgumentMasker::classPaths);
+    return CommandLines.mixin(parsed, ClassPathOption.class);
   }
 
   private List<String> masked(List<String> arguments) {

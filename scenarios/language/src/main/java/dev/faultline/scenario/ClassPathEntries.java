@@ -22,8 +22,12 @@ public final class ClassPathEntries {
    * Returns the entries, with {@code DIR/*} replaced by the jars in that folder, sorted by name.
    */
   public static Stream<String> of(String classPath) {
-    return Stream.of(classPath.split(Pattern.quote(File.pathSeparator), -1))
-        .flatMap(ClassPathEntries::expand);
+    return asWritten(classPath).stream().flatMap(ClassPathEntries::expand);
+  }
+
+  /** Returns the entries with their wildcards. */
+  public static List<String> asWritten(String classPath) {
+    return List.of(classPath.split(Pattern.quote(File.pathSeparator), -1));
   }
 
   /** Returns the entries that exist and those that their manifests add, in search order. */

@@ -52,7 +52,7 @@ final class WatchLoop {
     while (true) {
       try (WatchedRun run = new WatchedRun(environment, files, scenarios, Optional.empty())) {
         int code = run.execute(command);
-        scenarios = run.scenarios();
+        scenarios = run.listener().scenarios();
         // Without a scenario file the command line is wrong, and no edit can fix that.
         if ((scenarios.isEmpty() && !run.wasCancelled())
             || environment.interruption().happened()
@@ -76,13 +76,13 @@ final class WatchLoop {
   }
 
   private void report(WatchedRun run) {
-    Optional<SequencedMap<String, String>> latest = run.figures();
+    Optional<SequencedMap<String, String>> latest = run.listener().figures();
     Optional<FigureChanges> changes =
         latest.flatMap(now -> figures.map(before -> FigureChanges.between(before, now)));
     figures = latest.isPresent() ? latest : figures;
     show(
         latest.isPresent()
-            ? page.withResult(run.output(), changes, run.folders())
+            ? page.withResult(run.output(), changes, run.listener().folders())
             : page.withError(run.output()));
     Rows rows = new Rows(environment.ink());
     changes.ifPresent(each -> rows.row("changed", each.lines()));
@@ -113,8 +113,8 @@ final class WatchLoop {
     // Workers keep the classes of programs, and are still valid after an edit of a scenario.
     // A program may also have been rebuilt while the scenario had an error, or did not name it.
     List<Path> unnoticed = files.startRun();
-    if (!previous.scenarios().containsAll(changed)
-        || !previous.scenarios().containsAll(unnoticed)) {
+    Set<Path> scenarios = previous.listener().scenarios();
+    if (!scenarios.containsAll(changed) || !scenarios.containsAll(unnoticed)) {
       files.forgetEarlier();
       PluginLoader.providers(WorkerJvmSupervisor.class)
           .forEach(WorkerJvmSupervisor::discardWorkers);

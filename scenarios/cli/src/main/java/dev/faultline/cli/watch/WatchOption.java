@@ -1,6 +1,7 @@
 package dev.faultline.cli.watch;
 
 import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.CommandLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,16 +42,9 @@ public final class WatchOption {
    * @throws ParameterException if it cannot be used with the other options
    */
   public static Optional<WatchOption> in(ParseResult parsed, boolean isOnCluster) {
-    Optional<WatchOption> option =
-        mixedInto(parsed.asCommandLineList().getLast().getCommandSpec()).findFirst();
+    Optional<WatchOption> option = CommandLines.mixin(parsed, WatchOption.class);
     option.ifPresent(each -> each.validate(isOnCluster));
     return option.filter(WatchOption::isSet);
-  }
-
-  private static Stream<WatchOption> mixedInto(CommandSpec command) {
-    return command.userObject() instanceof WatchOption option
-        ? Stream.of(option)
-        : command.mixins().values().stream().flatMap(WatchOption::mixedInto);
   }
 
   public boolean isSet() {

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 
 /**
  * The inputs of the runs of a command, each with its state from before it was read.
@@ -60,7 +59,7 @@ final class WatchedFiles {
   }
 
   void addClassPath(String classPath) {
-    for (String entry : classPath.split(Pattern.quote(File.pathSeparator), -1)) {
+    for (String entry : ClassPathEntries.asWritten(classPath)) {
       try {
         // Windows has no path with a wildcard, so there the whole folder is watched.
         add(Path.of(File.separatorChar == '/' ? entry : entry.replaceFirst("\\*$", "")));

@@ -5,6 +5,7 @@ import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.ForegroundRunner;
 import dev.faultline.cli.support.RealSystemPlugin;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.MetricTable;
@@ -47,11 +48,12 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
     Scenario scenario = request.scenario();
     RealKafkaScenario both = new RealKafkaScenario(scenario, request.protocols(), kafka);
     Execution onRealKafka = both.onRealKafka(scenario.seed());
+    ForegroundRunner runner = new ForegroundRunner(environment);
     List<RunResult> model =
         LongStream.range(0, OutcomeComparison.MODEL_SEEDS)
             .mapToObj(i ->
-                environment
-                    .runWatched(
+                runner
+                    .run(
                         "running the model",
                         both.onModel(scenario.seed() + i),
                         request.hangTimeout())
@@ -66,9 +68,7 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
     Optional<PartialLogWriter> logs =
         request.out().map(out -> logWriter(out, scenario, environment));
     CompletedRun real =
-        environment
-            .runPrograms(onRealKafka, request.hangTimeout(), logs, environment::announce)
-            .run();
+        runner.runPrograms(onRealKafka, request.hangTimeout(), logs, runner::announce).run();
 
     Rows rows = new Rows(environment.ink()).gap();
     rows.row(

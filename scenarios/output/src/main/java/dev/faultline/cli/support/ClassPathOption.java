@@ -9,6 +9,7 @@ import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.SecretVariables;
 import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.values.BuiltInCode;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -89,10 +90,13 @@ public final class ClassPathOption {
 
   /** Users' protocols and extensions may also be on the class path of the JVM. */
   private static boolean isBuiltIn(Protocol<?> protocol) {
-    Class<?> type = protocol.getClass();
-    return type.getName().startsWith("dev.faultline.protocols.")
+    return BuiltInCode.includes(protocol)
         && !(protocol instanceof Extensible<?> extensible
-            && type.getClassLoader().getResource(serviceFile(extensible.extensionPoint())) != null);
+            && protocol
+                    .getClass()
+                    .getClassLoader()
+                    .getResource(serviceFile(extensible.extensionPoint()))
+                != null);
   }
 
   private static String serviceFile(Class<?> service) {

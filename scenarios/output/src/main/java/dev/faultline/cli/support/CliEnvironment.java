@@ -1,18 +1,9 @@
 package dev.faultline.cli.support;
 
 import dev.faultline.campaign.ProgressMonitor;
-import dev.faultline.campaign.WatchdogTaskRunner;
-import dev.faultline.cli.record.PartialLogWriter;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.RunProgressReporter;
 import dev.faultline.cli.terminal.TerminalEscapeSanitizer;
-import dev.faultline.execution.CompletedRun;
-import dev.faultline.execution.Execution;
-import dev.faultline.execution.FirstRun;
-import dev.faultline.execution.Progress;
-import dev.faultline.execution.RunRecording;
-import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.scenario.ScenarioException;
 import java.io.BufferedWriter;
 import java.io.InputStream;
@@ -23,11 +14,9 @@ import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi;
 
@@ -61,9 +50,6 @@ public record CliEnvironment(
     InterruptHandler interruption,
     CommandListener listener)
     implements ProgressMonitor {
-  /** The baseline of a run that took longer may keep the user waiting. */
-  private static final long LONG_RUN_NANOS = 2_000_000_000L;
-
   /** Returns this process's environment; {@code verbatim} leaves stdout unescaped, in UTF-8. */
   public static CliEnvironment ofProcess(
       String version, InterruptHandler interruption, boolean verbatim) {
@@ -93,30 +79,27 @@ public record CliEnvironment(
   /** Returns the environment of a command that another one runs. */
   public CliEnvironment nested(
       PrintWriter out, PrintWriter err, InterruptHandler interruption, CommandListener listener) {
+    return with(out, err, interactive, interruption, listener);
+  }
+
+  /** Returns the environment of a command whose output nobody reads. */
+  public CliEnvironment silent(InterruptHandler interruption) {
+    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+    return with(nowhere, nowhere, false, interruption, listener);
+  }
+
+  private CliEnvironment with(
+      PrintWriter out,
+      PrintWriter err,
+      boolean interactive,
+      InterruptHandler interruption,
+      CommandListener listener) {
     return new CliEnvironment(
         in,
         out,
         err,
         ink,
         interactive,
-        library,
-        folder,
-        command,
-        version,
-        variables,
-        interruption,
-        listener);
-  }
-
-  /** Returns the environment of a command whose output nobody reads. */
-  public CliEnvironment silent(InterruptHandler interruption) {
-    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-    return new CliEnvironment(
-        in,
-        nowhere,
-        nowhere,
-        ink,
-        false,
         library,
         folder,
         command,
@@ -163,107 +146,6 @@ public record CliEnvironment(
     }
     listener.onScenario(file);
     return file;
-  }
-
-  /** Executes a run with a progress bar, under a watchdog that throws if the run hangs. */
-  public CompletedRun runWatched(String task, Execution execution, Duration hangTimeout) {
-    return runWatched(task, execution, hangTimeout, FirstRun::unrecorded).run();
-  }
-
-  /** Like {@link #runWatched}; unless it is a run of programs, {@code runner} may record it. */
-  public FirstRun runWatched(
-      String task, Execution execution, Duration hangTimeout, FirstRun.Runner runner) {
-    return execution.scenario().system().hasExternalProcesses()
-        ? runPrograms(execution, hangTimeout, Optional.empty(), this::announce)
-        : runProtocol(task, execution, hangTimeout, runner, this::announce);
-  }
-
-  /**
-   * Like {@link #runWatched} for a protocol's nodes.
-   *
-   * @param runner makes the run, with or without a recording
-   * @param onVerdict gets the run before the run without faults, which can take as long again
-   */
-  public FirstRun runProtocol(
-      String task,
-      Execution execution,
-      Duration hangTimeout,
-      FirstRun.Runner runner,
-      Consumer<CompletedRun> onVerdict) {
-    // The bar is removed before the verdict is printed, and also if the run hangs.
-    DelayedProgressBar bar = startTask(task);
-    try {
-      return WatchdogTaskRunner.call(
-          hangTimeout,
-          watchdog -> {
-            FirstRun first = runner.run(execution.withListener(watchdog), bar);
-            bar.close();
-            onVerdict.accept(first.run());
-            // The summary may need the run without faults, which can hang too.
-            new ServiceLevelFormatter(first.run().result()).simulateBaselineIfNeeded();
-            return first;
-          });
-    } finally {
-      bar.close();
-    }
-  }
-
-  /**
-   * Like {@link #runWatched} for programs; a run that writes its logs also records itself.
-   *
-   * @param onVerdict gets the run before the run without faults, which can take as long again
-   */
-  public FirstRun runPrograms(
-      Execution execution,
-      Duration hangTimeout,
-      Optional<PartialLogWriter> logs,
-      Consumer<CompletedRun> onVerdict) {
-    try (RunProgressReporter progress =
-        startProgress(logs.map(each -> "the logs so far are in " + each.folder()))) {
-      return WatchdogTaskRunner.call(
-          hangTimeout,
-          watchdog -> {
-            Execution watched = execution.withListener(watchdog.and(progress));
-            FirstRun first =
-                logs.map(each -> FirstRun.ofPrograms(watched, each, Progress.NONE))
-                    .orElseGet(() -> new FirstRun(watched.run(Progress.NONE), Optional.empty()));
-            progress.ended();
-            onVerdict.accept(first.run());
-            new ServiceLevelFormatter(first.run().result()).simulateBaselineIfNeeded();
-            return first;
-          });
-    }
-  }
-
-  /** Records a run and shows its progress, under a watchdog that throws if the run hangs. */
-  public RunRecording recordWatched(Execution execution, Duration hangTimeout) {
-    if (execution.scenario().system().hasExternalProcesses()) {
-      try (RunProgressReporter progress = startProgress(Optional.empty())) {
-        return WatchdogTaskRunner.call(
-            hangTimeout,
-            watchdog -> execution.withListener(watchdog.and(progress)).record(Progress.NONE));
-      }
-    }
-    try (DelayedProgressBar bar = startTask("running")) {
-      return WatchdogTaskRunner.call(
-          hangTimeout, watchdog -> execution.withListener(watchdog).record(bar));
-    }
-  }
-
-  private static RunProgressReporter startProgress(Optional<String> firstNote) {
-    return new RunProgressReporter(
-        CliEnvironment::printProgress, RunProgressReporter.FIRST_DELAY, firstNote);
-  }
-
-  /** Prints the verdict as progress, if the summary has to wait for the run without faults. */
-  public void announce(CompletedRun run) {
-    if (listener.isCancelled()) {
-      return;
-    }
-    if (run.scenario().system().hasExternalProcesses()
-        || (interactive && run.wallNanos() > LONG_RUN_NANOS)) {
-      RunProgressReporter.earlyVerdict(run.result()).ifPresent(CliEnvironment::printProgress);
-    }
   }
 
   /** Prints a line of progress. Like a bar, it is no result, and so bypasses {@link #err}. */

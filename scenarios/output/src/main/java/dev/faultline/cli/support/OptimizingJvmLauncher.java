@@ -109,8 +109,7 @@ public final class OptimizingJvmLauncher {
     command.addAll(List.of(options.split(",")));
     command.add("-D" + PARENT + "=" + ProcessHandle.current().pid());
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), DeterminismCheckJvm.MAIN));
-    // Argument files have been expanded, so a remaining @ is literal and must be escaped.
-    arguments.forEach(each -> command.add(each.startsWith("@") ? "@" + each : each));
+    command.addAll(List.of(CommandLines.escaped(arguments)));
     return command;
   }
 }

@@ -22,8 +22,12 @@ public final class MainFigures {
   private MainFigures() {}
 
   public static SequencedMap<String, String> of(CompletedRun run) {
+    return of(new Side("", run));
+  }
+
+  private static SequencedMap<String, String> of(Side side) {
+    CompletedRun run = side.run();
     RunResult result = run.result();
-    Side side = new Side("", run);
     Measures measures = side.measures();
     SequencedMap<String, String> figures = new LinkedHashMap<>();
     figures.put("verdict", ComparisonTable.verdict(run));
@@ -60,7 +64,7 @@ public final class MainFigures {
   public static SequencedMap<String, String> of(List<Side> sides) {
     SequencedMap<String, String> figures = new LinkedHashMap<>();
     for (Side side : sides) {
-      of(side.run()).forEach((name, value) -> figures.put(side.name() + ": " + name, value));
+      of(side).forEach((name, value) -> figures.put(side.name() + ": " + name, value));
     }
     return figures;
   }

@@ -4,6 +4,7 @@ import dev.faultline.campaign.HangException;
 import dev.faultline.campaign.HungRunRecorder;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.ForegroundRunner;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.SelectedScenario;
@@ -57,7 +58,8 @@ public final class ExplainCommand implements Callable<Integer> {
     String explanation;
     try {
       Execution execution = new Execution(selected.scenario(), selected.protocols(), false);
-      RunRecording recorded = environment.recordWatched(execution, hangTimeout.duration());
+      RunRecording recorded =
+          new ForegroundRunner(environment).record(execution, hangTimeout.duration());
       explanation =
           ExplanationFormatter.of(recorded.account(), recorded.run().names(), environment.ink());
     } catch (HangException hung) {

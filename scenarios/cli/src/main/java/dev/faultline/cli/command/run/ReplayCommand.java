@@ -7,6 +7,7 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.ForegroundRunner;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.DelayedProgressBar;
@@ -103,7 +104,8 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   private FirstRun replay(Execution execution) {
-    return environment.runWatched("replaying", execution, hangTimeout.duration(), whatIf.runner());
+    return new ForegroundRunner(environment)
+        .run("replaying", execution, hangTimeout.duration(), whatIf.runner());
   }
 
   /** Replays with the settings of {@code --set}, after a warning if the plain replay diverged. */

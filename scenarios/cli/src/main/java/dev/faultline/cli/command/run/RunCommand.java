@@ -8,6 +8,7 @@ import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.ForegroundRunner;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.OptimizingJvmLauncher;
 import dev.faultline.cli.support.RealSystemPlugin;
@@ -58,6 +59,7 @@ import picocli.CommandLine.Spec;
 public final class RunCommand implements Callable<Integer> {
 
   private final CliEnvironment environment;
+  private final ForegroundRunner runner;
 
   @Mixin private ScenarioOptions options;
 
@@ -105,6 +107,7 @@ public final class RunCommand implements Callable<Integer> {
 
   public RunCommand(CliEnvironment environment) {
     this.environment = environment;
+    this.runner = new ForegroundRunner(environment);
   }
 
   @Override
@@ -217,7 +220,7 @@ public final class RunCommand implements Callable<Integer> {
 
   private FirstRun execute(Execution execution, Optional<PartialLogWriter> logs) {
     if (!execution.scenario().system().hasExternalProcesses()) {
-      return environment.runProtocol(
+      return runner.runProtocol(
           "running",
           execution,
           hangTimeout.duration(),
@@ -225,7 +228,7 @@ public final class RunCommand implements Callable<Integer> {
           this::printVerdict);
     }
     try {
-      return environment.runPrograms(execution, hangTimeout.duration(), logs, this::printVerdict);
+      return runner.runPrograms(execution, hangTimeout.duration(), logs, this::printVerdict);
     } catch (RuntimeException e) {
       logs.map(PartialLogWriter::folder)
           .filter(Files::exists)
@@ -238,7 +241,7 @@ public final class RunCommand implements Callable<Integer> {
     if (printsVerdictEarly(run)) {
       environment.print(RunSummaryFormatter.verdict(run, environment.ink()));
     } else {
-      environment.announce(run);
+      runner.announce(run);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.ForegroundRunner;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.CounterfactualSummary;
 import dev.faultline.cli.terminal.DelayedProgressBar;
@@ -54,8 +55,8 @@ record WhatIfReplay(
     }
     Execution execution = classPath.execution(changed, protocols, recorded.keepGoing());
     FirstRun withChange =
-        environment.runWatched(
-            "replaying with the change", execution, hangTimeout, whatIf.runner());
+        new ForegroundRunner(environment)
+            .run("replaying with the change", execution, hangTimeout, whatIf.runner());
     CompletedRun modified = withChange.run();
     Optional<FirstDifference> firstDifference = firstDifference(recorded, changed);
     List<Side> sides =
