@@ -165,12 +165,15 @@ public final class Faultline {
   private int execute(ParseResult parsed, SecretVariables secrets) {
     Optional<WatchOption> watch = WatchOption.in(parsed, cluster.isPresent());
     if (watch.isPresent() && !environment.listener().isWatching()) {
-      String[] arguments = CommandLines.escaped(parsed.expandedArgs());
-      return watch.get().watch(environment, nested -> new Faultline(nested).run(arguments));
+      return watch.get().watch(environment, Faultline::runExpanded, parsed.expandedArgs());
     }
     watch.ifPresent(option -> environment.listener().temporaryOutput().ifPresent(option::setOut));
     SecretArgumentMasker.classPath(parsed).ifPresent(option -> option.use(environment.listener()));
     return executeWithoutSecrets(parsed, secrets);
+  }
+
+  static int runExpanded(CliEnvironment environment, List<String> arguments) {
+    return new Faultline(environment).run(CommandLines.escaped(arguments));
   }
 
   private int executeWithoutSecrets(ParseResult parsed, SecretVariables secrets) {

@@ -1,12 +1,13 @@
 package dev.faultline.cli;
 
 import dev.faultline.cli.support.CliEnvironment;
+import java.util.List;
 
 /** Runs commands for the tests of other packages. */
 public final class Commands {
   private Commands() {}
 
-  public static int run(CliEnvironment environment, String... arguments) {
-    return new Faultline(environment).run(arguments);
+  public static int run(CliEnvironment environment, List<String> arguments) {
+    return Faultline.runExpanded(environment, arguments);
   }
 }

@@ -213,7 +213,7 @@ public class WatchClassPathTest {
     build(reportOnce());
     try (RunningWatch watch = watch("run")) {
       Thread simulating = nextCall().thread();
-      Files.writeString(scenario, text);
+      Files.move(shell.write("next", text), scenario, StandardCopyOption.ATOMIC_MOVE);
 
       assertThat(watch.next()).contains("mine.yaml changed; cancelled the run", "10 s simulated");
       assertEnds(simulating);

@@ -4,9 +4,6 @@ import dev.faultline.cli.record.AtomicDirectoryWriter;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.InterruptHandler;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,14 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.ToIntFunction;
 
 /**
  * Repeats a short command silently while the user edits. The JIT compilers need about ten runs of
  * it, which would otherwise be the user's first ten edits.
  */
 final class JitWarmUp {
-  /** The launcher sets it. Other JVMs may lack C2, or have other threads that print. */
+  /** The launcher sets it. Other JVMs may lack C2. */
   static final String PROPERTY = "faultline.warmUp";
 
   static final int RUNS = 12;
@@ -29,57 +25,63 @@ final class JitWarmUp {
   /** The time for all runs, whether silent or not; a long run warms the JVM by itself. */
   private static final Duration BUDGET = Duration.ofSeconds(25);
 
+  /**
+   * Replaces a command that runs the user's code. That may have side effects, and each run loads it
+   * anew, so only the simulator and the reports can stay compiled.
+   */
+  static final List<String> SAMPLE = List.of("run", "raft/minority-partition", "--watch");
+
   private final CliEnvironment environment;
-  private final ToIntFunction<CliEnvironment> command;
+  private final Application application;
+  private final List<String> arguments;
   private int runsLeft;
   private long nanosLeft = BUDGET.toNanos();
   private long latestNanos;
 
-  JitWarmUp(CliEnvironment environment, ToIntFunction<CliEnvironment> command, boolean isWanted) {
+  JitWarmUp(
+      CliEnvironment environment,
+      Application application,
+      List<String> arguments,
+      boolean isWanted) {
     this.environment = environment;
-    this.command = command;
+    this.application = application;
+    this.arguments = arguments;
     this.runsLeft = isWanted && Boolean.getBoolean(PROPERTY) ? RUNS : 0;
   }
 
-  /** Counts a run that has ended. */
-  void count(WatchedRun run) {
-    runsLeft = Math.max(0, runsLeft - 1);
-    latestNanos = run.nanos();
-    nanosLeft -= latestNanos;
-  }
-
-  /** Runs the command until the JVM is warm, or {@code stopped} returns true. */
-  void runUntil(BooleanSupplier stopped) {
+  /** Runs a command until the JVM is warm, or {@code stopped} returns true. */
+  void runAfter(WatchedRun visible, BooleanSupplier stopped) {
+    count(visible);
     if (isDone()) {
       return;
     }
-    PrintStream out = System.out;
-    PrintStream err = System.err;
-    // Users' code may print.
-    System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
-    System.setErr(System.out);
     try {
-      runInTemporaryFolder(stopped);
+      runInTemporaryFolder(visible.listener().hasUserCode() ? SAMPLE : arguments, stopped);
     } catch (IOException e) {
       runsLeft = 0; // later runs are only slower
-    } finally {
-      System.setOut(out);
-      System.setErr(err);
     }
+  }
+
+  private void count(WatchedRun run) {
+    // Each repetition of an internal error would leave a file with its stack.
+    runsLeft = run.hasResult() || run.wasCancelled() ? Math.max(0, runsLeft - 1) : 0;
+    latestNanos = run.nanos();
+    nanosLeft -= latestNanos;
   }
 
   private boolean isDone() {
     return runsLeft == 0 || nanosLeft < latestNanos;
   }
 
-  private void runInTemporaryFolder(BooleanSupplier stopped) throws IOException {
+  private void runInTemporaryFolder(List<String> repeated, BooleanSupplier stopped)
+      throws IOException {
     Path folder = Files.createTempDirectory("faultline-warm-up-");
     CliEnvironment silent = environment.silent(stoppedBy(stopped));
     try {
       while (!isDone() && !stopped.getAsBoolean()) {
         WatchedFiles files = new WatchedFiles(List.of(folder));
         try (WatchedRun run = new WatchedRun(silent, files, Set.of(), Optional.of(folder))) {
-          run.execute(command);
+          run.execute(application, repeated);
           count(run);
         }
       }

@@ -31,6 +31,7 @@ final class RunListener implements CommandListener {
   private final Queue<DisposableClassLoader> loaders = new ConcurrentLinkedQueue<>();
   private final List<Supplier<SequencedMap<String, String>>> figures = new ArrayList<>();
   private final List<Path> folders = new ArrayList<>();
+  private volatile boolean hasUserCode;
 
   RunListener(WatchedFiles files, BooleanSupplier cancelled, Optional<Path> temporaryOutput) {
     this.files = files;
@@ -44,6 +45,10 @@ final class RunListener implements CommandListener {
 
   List<Path> folders() {
     return List.copyOf(folders);
+  }
+
+  boolean hasUserCode() {
+    return hasUserCode;
   }
 
   boolean hasFigures() {
@@ -117,6 +122,11 @@ final class RunListener implements CommandListener {
   @Override
   public void onClassPath(String classPath) {
     files.addClassPath(classPath);
+  }
+
+  @Override
+  public void onUserCode() {
+    hasUserCode = true;
   }
 
   @Override

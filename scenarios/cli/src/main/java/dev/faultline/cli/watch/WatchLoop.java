@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 
 /** Repeats a command whenever its files change, and reports what each run has changed. */
 final class WatchLoop {
@@ -46,12 +45,12 @@ final class WatchLoop {
   }
 
   /** Runs until Ctrl-C, and returns the exit code of the last run. */
-  int run(ToIntFunction<CliEnvironment> command, JitWarmUp warmUp) {
+  int run(Application application, List<String> arguments, JitWarmUp warmUp) {
     environment.interruption().listen();
     Set<Path> scenarios = Set.of();
     while (true) {
       try (WatchedRun run = new WatchedRun(environment, files, scenarios, Optional.empty())) {
-        int code = run.execute(command);
+        int code = run.execute(application, arguments);
         scenarios = run.listener().scenarios();
         // Without a scenario file the command line is wrong, and no edit can fix that.
         if ((scenarios.isEmpty() && !run.wasCancelled())
@@ -63,8 +62,7 @@ final class WatchLoop {
           report(run);
         }
         if (run.hasResult()) {
-          warmUp.count(run);
-          warmUp.runUntil(() -> run.hasSeenChange() || environment.interruption().happened());
+          warmUp.runAfter(run, () -> run.hasSeenChange() || environment.interruption().happened());
         }
         List<Path> changed = run.awaitChange();
         if (changed.isEmpty()) {

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -73,7 +72,7 @@ public final class WatchOption {
    *
    * @return the exit code of its last run
    */
-  public int watch(CliEnvironment environment, ToIntFunction<CliEnvironment> command) {
+  public int watch(CliEnvironment environment, Application application, List<String> arguments) {
     List<Path> outputs =
         Stream.of("--out", "--junit-xml")
             .flatMap(
@@ -85,7 +84,7 @@ public final class WatchOption {
       // A campaign or a sweep has enough runs of its own, and --verify spends its time elsewhere.
       boolean warmsUp = List.of("run", "compare").contains(spec.name()) && !has("--verify");
       return new WatchLoop(environment, server, outputs, has("--json"), has("--open"))
-          .run(command, new JitWarmUp(environment, command, warmsUp));
+          .run(application, arguments, new JitWarmUp(environment, application, arguments, warmsUp));
     } catch (IOException e) {
       throw error(
           port == null

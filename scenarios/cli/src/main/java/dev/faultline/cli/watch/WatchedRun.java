@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToIntFunction;
 
 /**
  * One run of a watched command, and the wait for the next change. The command runs on the calling
@@ -36,6 +35,7 @@ final class WatchedRun implements InterruptHandler, AutoCloseable {
   private volatile boolean handlesCtrlC;
   private volatile boolean hasSeenChange;
   private long nanos;
+  private int code;
 
   /**
    * @param files receives the inputs of this run
@@ -54,17 +54,18 @@ final class WatchedRun implements InterruptHandler, AutoCloseable {
   }
 
   /** Runs the command, and returns its exit code. */
-  int execute(ToIntFunction<CliEnvironment> work) {
+  int execute(Application application, List<String> arguments) {
     poller.start();
     long start = System.nanoTime();
     try {
-      int code =
-          work.applyAsInt(
+      code =
+          application.run(
               environment.nested(
                   transcript.copying(environment.out()),
                   transcript.copying(environment.err()),
                   this,
-                  listener));
+                  listener),
+              arguments);
       return cancelled ? ExitCode.UNDECIDED : code;
     } finally {
       nanos = System.nanoTime() - start;
@@ -148,7 +149,7 @@ final class WatchedRun implements InterruptHandler, AutoCloseable {
 
   /** Returns whether the command has ended with a result that is still wanted. */
   boolean hasResult() {
-    return !cancelled && listener.hasFigures();
+    return !cancelled && listener.hasFigures() && code != ExitCode.INTERNAL_ERROR;
   }
 
   /** Returns how long the command took. */

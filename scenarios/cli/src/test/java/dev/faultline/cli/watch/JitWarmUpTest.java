@@ -5,30 +5,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.cli.Commands;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.CommandListener;
+import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.InterruptHandler;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.simulation.Protocol;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-@Isolated("replaces System.out and System.err")
+@Isolated("sets a system property")
 class JitWarmUpTest implements InterruptHandler {
+  private static final List<String> COMMAND = List.of("run", "a.yaml");
+
   @TempDir private Path folder;
   private final StringWriter printed = new StringWriter();
-  private final List<Path> outputs = new ArrayList<>();
+  private final List<List<String>> commands = new ArrayList<>();
   private CliEnvironment environment;
 
   @BeforeEach
@@ -64,45 +72,98 @@ class JitWarmUpTest implements InterruptHandler {
     return false;
   }
 
-  private int note(CliEnvironment nested) {
-    outputs.add(nested.listener().temporaryOutput().orElseThrow());
-    return 0;
+  /** Runs a command as the watch does, and then the warm-up until {@code stopped} returns true. */
+  private void runAndWarmUp(
+      JitWarmUp warmUp, Application application, List<String> arguments, BooleanSupplier stopped) {
+    WatchedFiles files = new WatchedFiles(List.of());
+    try (WatchedRun run = new WatchedRun(environment, files, Set.of(), Optional.empty())) {
+      run.execute(application, arguments);
+      printed.getBuffer().setLength(0);
+      warmUp.runAfter(run, stopped);
+    }
+  }
+
+  private void runAndWarmUp(
+      Application application, List<String> arguments, BooleanSupplier stopped) {
+    runAndWarmUp(
+        new JitWarmUp(environment, application, arguments, true), application, arguments, stopped);
+  }
+
+  private int succeed(CliEnvironment nested, List<String> arguments) {
+    nested.listener().onFigures(LinkedHashMap::new);
+    commands.add(arguments);
+    return ExitCode.AS_EXPECTED;
+  }
+
+  private String scenario() throws IOException {
+    return Files.writeString(folder.resolve("a.yaml"), "duration: 1s\nsystem: { protocol: raft }\n")
+        .toString();
   }
 
   @Test
   void aChangeEndsTheRunsAndTheRestFollowLater() {
-    JitWarmUp warmUp = new JitWarmUp(environment, this::note, true);
-    warmUp.runUntil(() -> outputs.size() >= 3);
-    assertThat(outputs).hasSize(3);
+    JitWarmUp warmUp = new JitWarmUp(environment, this::succeed, COMMAND, true);
+    runAndWarmUp(warmUp, this::succeed, COMMAND, () -> commands.size() >= 3);
+    assertThat(commands).hasSize(3);
 
-    warmUp.runUntil(() -> false);
-    warmUp.runUntil(() -> false);
-    assertThat(outputs).hasSize(JitWarmUp.RUNS);
+    runAndWarmUp(warmUp, this::succeed, COMMAND, () -> false);
+    assertThat(commands).hasSize(JitWarmUp.RUNS).containsOnly(COMMAND);
+  }
+
+  @Test
+  void anInternalErrorIsNotRepeated() {
+    runAndWarmUp(
+        (nested, arguments) -> {
+          int code = succeed(nested, arguments);
+          return commands.size() < 2 ? code : ExitCode.INTERNAL_ERROR;
+        },
+        COMMAND,
+        () -> false);
+
+    assertThat(commands).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"run", "compare --with network.latency=2ms"})
+  void aCommandWithTheUsersCodeIsNotRepeated(String command) throws IOException {
+    List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
+    Path services = Files.createDirectories(folder.resolve("classes/META-INF/services"));
+    Files.writeString(services.resolve(Protocol.class.getName()), "");
+    arguments.addAll(
+        List.of(scenario(), "--watch", "--no-files", "-cp=" + folder.resolve("classes")));
+    runAndWarmUp(
+        (nested, words) ->
+            nested.listener().temporaryOutput().isEmpty()
+                ? Commands.run(nested, words)
+                : succeed(nested, words),
+        arguments,
+        () -> false);
+
+    assertThat(commands).containsOnly(JitWarmUp.SAMPLE);
   }
 
   @Test
   void aRunPrintsNothingAndWritesOnlyToAFolderThatIsThenDeleted() throws IOException {
-    Path scenario =
-        Files.writeString(folder.resolve("a.yaml"), "duration: 1s\nsystem: { protocol: raft }\n");
-    PrintStream out = System.out;
-    List<Object> seen = new ArrayList<>();
-    new JitWarmUp(
-            environment,
-            nested -> {
-              Commands.run(
-                  nested, "run", scenario.toString(), "--watch", "--out=" + folder.resolve("out"));
-              note(nested);
-              seen.add(Files.exists(outputs.getLast().resolve("a/seed-1/report.html")));
-              seen.add(System.out != out);
-              return 0;
-            },
-            true)
-        .runUntil(() -> !outputs.isEmpty());
+    Path out = folder.resolve("out");
+    List<Path> reports = new ArrayList<>();
+    runAndWarmUp(
+        (nested, arguments) -> {
+          Optional<Path> temporary = nested.listener().temporaryOutput();
+          if (temporary.isEmpty()) {
+            return succeed(nested, arguments);
+          }
+          int code = Commands.run(nested, arguments);
+          temporary
+              .map(each -> each.resolve("a/seed-1/report.html"))
+              .filter(Files::exists)
+              .ifPresent(reports::add);
+          return code;
+        },
+        List.of("run", scenario(), "--watch", "--out=" + out),
+        () -> !reports.isEmpty());
 
-    assertThat(seen).containsExactly(true, true);
     assertThat(printed.toString()).isEmpty();
-    assertThat(System.out).isSameAs(out);
-    assertThat(outputs.getFirst()).doesNotExist();
-    assertThat(folder.resolve("out")).doesNotExist();
+    assertThat(reports).singleElement().satisfies(report -> assertThat(report).doesNotExist());
+    assertThat(out).doesNotExist();
   }
 }

@@ -83,9 +83,11 @@ public final class ClassPathOption {
   /** Returns the execution of a scenario, which knows whether any code in it is the user's. */
   public Execution execution(Scenario scenario, Protocols protocols, boolean keepGoing) {
     Execution execution = new Execution(scenario, protocols, keepGoing);
-    return path == null && isBuiltIn(protocols.require(scenario.system().protocol()))
-        ? execution.ofBuiltInCode()
-        : execution;
+    if (path == null && isBuiltIn(protocols.require(scenario.system().protocol()))) {
+      return execution.ofBuiltInCode();
+    }
+    listener.onUserCode();
+    return execution;
   }
 
   /** Users' protocols and extensions may also be on the class path of the JVM. */

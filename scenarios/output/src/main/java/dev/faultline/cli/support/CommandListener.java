@@ -33,6 +33,9 @@ public interface CommandListener {
   /** Is called with the value of {@code --classpath} before its entries are read. */
   default void onClassPath(String classPath) {}
 
+  /** Is called before a run that may execute a protocol, an extension or a program of the user. */
+  default void onUserCode() {}
+
   /** Returns the folder that replaces {@code --out}, if the command's files are not wanted. */
   default Optional<Path> temporaryOutput() {
     return Optional.empty();

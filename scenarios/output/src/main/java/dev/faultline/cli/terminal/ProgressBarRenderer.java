@@ -41,9 +41,14 @@ final class ProgressBarRenderer implements ProgressBarConsumer {
 
   /** Closes a bar and erases it. */
   static void erase(ProgressBar bar) {
+    // The library would swallow the interrupt that cancels a command.
+    boolean isInterrupted = Thread.interrupted();
     bar.close();
     // If the library had not drawn the bar yet, the first call has drawn it instead.
     bar.close();
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   @Override

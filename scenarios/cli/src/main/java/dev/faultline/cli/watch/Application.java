@@ -1,0 +1,11 @@
+package dev.faultline.cli.watch;
+
+import dev.faultline.cli.support.CliEnvironment;
+import java.util.List;
+
+/** Runs a command line in this JVM. */
+@FunctionalInterface
+public interface Application {
+  /** Returns the exit code. Argument files must have been expanded. */
+  int run(CliEnvironment environment, List<String> arguments);
+}
