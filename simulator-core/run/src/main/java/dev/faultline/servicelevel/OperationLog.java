@@ -108,7 +108,7 @@ public final class OperationLog {
   }
 
   private void makeRoom() {
-    if (unencoded.size() == MAX_UNENCODED || size == capacity) {
+    if (size >= MAX_UNENCODED || size == capacity) {
       encodeAttributes();
     }
     while (size == capacity) {
