@@ -273,7 +273,7 @@ faultline_runs_programs() {
 faultline_tune_campaign() {
   # Seeds retain little. By default the young generation would grow to gigabytes, to save 1 % of the time.
   faultline_options="$faultline_options -XX:GCTimeRatio=9"
-  # JIT compilation is most of the cost of a short campaign. With little inlining, and no speculation that the
+  # JIT compilation is much of the cost of a short campaign. With little inlining, and no speculation that the
   # next seed's settings refute, it takes a third less CPU time; the compiled code is a third slower.
   if [ "$1" != score ] && faultline_is_short "$@"; then
     faultline_options="$faultline_options -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=500 -XX:FreqInlineSize=60"

@@ -20,7 +20,10 @@ public final class OperationLog {
 
   private static final int FIRST_CAPACITY = 128;
 
-  /** Most runs of a campaign are shorter and never analysed, so they never encode attributes. */
+  /**
+   * Most runs of a campaign are shorter and never analysed, so they never encode attributes. Later
+   * rows are encoded at once, while they are in the CPU cache.
+   */
   private static final int MAX_UNENCODED = 16_384;
 
   private final OperationDictionary dictionary;

@@ -17,41 +17,40 @@ import java.util.function.BooleanSupplier;
  * it, which would otherwise be the user's first ten edits.
  */
 final class JitWarmUp {
-  /** The launcher sets it. Other JVMs may lack C2. */
-  static final String PROPERTY = "faultline.warmUp";
-
   static final int RUNS = 12;
 
   /** The time for all runs, whether silent or not; a long run warms the JVM by itself. */
-  private static final Duration BUDGET = Duration.ofSeconds(25);
+  static final Duration BUDGET = Duration.ofSeconds(25);
 
   /**
    * Replaces a command that runs the user's code. That may have side effects, and each run loads it
-   * anew, so only the simulator and the reports can stay compiled.
+   * anew, so only the simulator and the reports can stay compiled. {@link WatchOption} redirects
+   * its files.
    */
   static final List<String> SAMPLE = List.of("run", "raft/minority-partition", "--watch");
 
   private final CliEnvironment environment;
   private final Application application;
   private final List<String> arguments;
-  private int runsLeft;
-  private long nanosLeft = BUDGET.toNanos();
+  private int runsLeft = RUNS;
+  private long nanosLeft;
   private long latestNanos;
 
   JitWarmUp(
       CliEnvironment environment,
       Application application,
       List<String> arguments,
-      boolean isWanted) {
+      Duration budget) {
     this.environment = environment;
     this.application = application;
     this.arguments = arguments;
-    this.runsLeft = isWanted && Boolean.getBoolean(PROPERTY) ? RUNS : 0;
+    this.nanosLeft = budget.toNanos();
   }
 
   /** Runs a command until the JVM is warm, or {@code stopped} returns true. */
   void runAfter(WatchedRun visible, BooleanSupplier stopped) {
     count(visible);
+    visible.release();
     if (isDone()) {
       return;
     }
@@ -64,13 +63,13 @@ final class JitWarmUp {
 
   private void count(WatchedRun run) {
     // Each repetition of an internal error would leave a file with its stack.
-    runsLeft = run.hasResult() || run.wasCancelled() ? Math.max(0, runsLeft - 1) : 0;
+    runsLeft = run.hadInternalError() ? 0 : Math.max(0, runsLeft - 1);
     latestNanos = run.nanos();
     nanosLeft -= latestNanos;
   }
 
   private boolean isDone() {
-    return runsLeft == 0 || nanosLeft < latestNanos;
+    return runsLeft == 0 || nanosLeft <= latestNanos;
   }
 
   private void runInTemporaryFolder(List<String> repeated, BooleanSupplier stopped)
@@ -83,6 +82,9 @@ final class JitWarmUp {
         try (WatchedRun run = new WatchedRun(silent, files, Set.of(), Optional.of(folder))) {
           run.execute(application, repeated);
           count(run);
+          if (!run.hasResult()) {
+            return;
+          }
         }
       }
     } finally {

@@ -126,6 +126,10 @@ final class RunListener implements CommandListener {
 
   @Override
   public void onUserCode() {
+    if (temporaryOutput.isPresent()) {
+      // The scenario was edited since the visible run, and the change has not been polled yet.
+      throw new ScenarioException("a warm-up must not run the user's code");
+    }
     hasUserCode = true;
   }
 

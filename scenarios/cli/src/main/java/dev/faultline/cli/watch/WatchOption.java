@@ -4,6 +4,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.CommandLines;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,6 +19,9 @@ import picocli.CommandLine.Spec;
 /** The options {@code --watch} and {@code --port}, and the rules for the options beside them. */
 public final class WatchOption {
   private static final int MAX_PORT = 65_535;
+
+  /** The launcher sets it. Other JVMs may lack C2. */
+  private static final String WARM_UP_PROPERTY = "faultline.warmUp";
 
   @Option(
       names = "--watch",
@@ -81,16 +85,22 @@ public final class WatchOption {
             .flatMap(Stream::ofNullable)
             .toList();
     try (ReportServer server = new ReportServer(port == null ? 0 : port)) {
-      // A campaign or a sweep has enough runs of its own, and --verify spends its time elsewhere.
-      boolean warmsUp = List.of("run", "compare").contains(spec.name()) && !has("--verify");
+      Duration budget = warmsUp() ? JitWarmUp.BUDGET : Duration.ZERO;
       return new WatchLoop(environment, server, outputs, has("--json"), has("--open"))
-          .run(application, arguments, new JitWarmUp(environment, application, arguments, warmsUp));
+          .run(application, arguments, new JitWarmUp(environment, application, arguments, budget));
     } catch (IOException e) {
       throw error(
           port == null
               ? "--watch: cannot listen on the loopback interface: " + e.getMessage()
               : "--port: cannot listen on port " + port + ": " + e.getMessage());
     }
+  }
+
+  /** A campaign or a sweep has enough runs of its own, and --verify spends its time elsewhere. */
+  private boolean warmsUp() {
+    return Boolean.getBoolean(WARM_UP_PROPERTY)
+        && List.of("run", "compare").contains(spec.name())
+        && !has("--verify");
   }
 
   /** Makes the command write to this folder instead of that of {@code --out}. */

@@ -78,10 +78,15 @@ final class WatchedRun implements InterruptHandler, AutoCloseable {
     var unused = Thread.interrupted();
   }
 
-  /** Waits for a change, and returns the changed files; none after Ctrl-C. */
-  List<Path> awaitChange() {
+  /** Releases the results and the user's classes. */
+  void release() {
     listener.forgetFigures();
     listener.closeLoaders();
+  }
+
+  /** Waits for a change, and returns the changed files; none after Ctrl-C. */
+  List<Path> awaitChange() {
+    release();
     boolean isIdle =
         changed
             .thenApply(found -> false)
@@ -149,7 +154,11 @@ final class WatchedRun implements InterruptHandler, AutoCloseable {
 
   /** Returns whether the command has ended with a result that is still wanted. */
   boolean hasResult() {
-    return !cancelled && listener.hasFigures() && code != ExitCode.INTERNAL_ERROR;
+    return !cancelled && listener.hasFigures();
+  }
+
+  boolean hadInternalError() {
+    return code == ExitCode.INTERNAL_ERROR;
   }
 
   /** Returns how long the command took. */

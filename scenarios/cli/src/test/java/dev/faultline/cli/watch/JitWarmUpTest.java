@@ -1,6 +1,7 @@
 package dev.faultline.cli.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.cli.Commands;
 import dev.faultline.cli.support.CliEnvironment;
@@ -8,6 +9,7 @@ import dev.faultline.cli.support.CommandListener;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.InterruptHandler;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.scenario.ScenarioException;
 import dev.faultline.simulation.Protocol;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +17,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,17 +25,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Isolated("sets a system property")
+@Tag("system")
 class JitWarmUpTest implements InterruptHandler {
   private static final List<String> COMMAND = List.of("run", "a.yaml");
+  private static final Duration BUDGET = Duration.ofDays(1);
 
   @TempDir private Path folder;
   private final StringWriter printed = new StringWriter();
@@ -40,8 +44,7 @@ class JitWarmUpTest implements InterruptHandler {
   private CliEnvironment environment;
 
   @BeforeEach
-  void enable() {
-    System.setProperty(JitWarmUp.PROPERTY, "true");
+  void createEnvironment() {
     PrintWriter terminal = new PrintWriter(printed);
     environment =
         new CliEnvironment(
@@ -50,18 +53,13 @@ class JitWarmUpTest implements InterruptHandler {
             terminal,
             Ink.PLAIN,
             false,
-            Optional.empty(),
+            Optional.of(Path.of("../library")),
             folder,
             "faultline",
             "9.9",
             Map.of(),
             this,
             CommandListener.NONE);
-  }
-
-  @AfterEach
-  void disable() {
-    System.clearProperty(JitWarmUp.PROPERTY);
   }
 
   @Override
@@ -86,7 +84,10 @@ class JitWarmUpTest implements InterruptHandler {
   private void runAndWarmUp(
       Application application, List<String> arguments, BooleanSupplier stopped) {
     runAndWarmUp(
-        new JitWarmUp(environment, application, arguments, true), application, arguments, stopped);
+        new JitWarmUp(environment, application, arguments, BUDGET),
+        application,
+        arguments,
+        stopped);
   }
 
   private int succeed(CliEnvironment nested, List<String> arguments) {
@@ -102,7 +103,7 @@ class JitWarmUpTest implements InterruptHandler {
 
   @Test
   void aChangeEndsTheRunsAndTheRestFollowLater() {
-    JitWarmUp warmUp = new JitWarmUp(environment, this::succeed, COMMAND, true);
+    JitWarmUp warmUp = new JitWarmUp(environment, this::succeed, COMMAND, BUDGET);
     runAndWarmUp(warmUp, this::succeed, COMMAND, () -> commands.size() >= 3);
     assertThat(commands).hasSize(3);
 
@@ -143,18 +144,40 @@ class JitWarmUpTest implements InterruptHandler {
   }
 
   @Test
-  void aRunPrintsNothingAndWritesOnlyToAFolderThatIsThenDeleted() throws IOException {
+  void aScenarioThatNowHasTheUsersCodeEndsTheRuns() {
+    runAndWarmUp(
+        (nested, arguments) -> {
+          if (!commands.isEmpty()) {
+            assertThatThrownBy(nested.listener()::onUserCode).isInstanceOf(ScenarioException.class);
+            commands.add(arguments);
+            return ExitCode.BAD_INPUT;
+          }
+          return succeed(nested, arguments);
+        },
+        COMMAND,
+        () -> false);
+
+    assertThat(commands).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, a", "true, raft-minority-partition"})
+  void aRunPrintsNothingAndWritesOnlyToAFolderThatIsThenDeleted(boolean hasUserCode, String name)
+      throws IOException {
     Path out = folder.resolve("out");
     List<Path> reports = new ArrayList<>();
     runAndWarmUp(
         (nested, arguments) -> {
           Optional<Path> temporary = nested.listener().temporaryOutput();
           if (temporary.isEmpty()) {
+            if (hasUserCode) {
+              nested.listener().onUserCode();
+            }
             return succeed(nested, arguments);
           }
           int code = Commands.run(nested, arguments);
           temporary
-              .map(each -> each.resolve("a/seed-1/report.html"))
+              .map(each -> each.resolve(name + "/seed-1/report.html"))
               .filter(Files::exists)
               .ifPresent(reports::add);
           return code;
