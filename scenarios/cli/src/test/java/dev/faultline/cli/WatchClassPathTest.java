@@ -134,7 +134,10 @@ public class WatchClassPathTest {
     try (RunningWatch watch = watch("run")) {
       assertThat(watch.next()).contains("PASS  mine");
       build(failing.formatted("one edit"));
-      assertThat(watch.next()).contains("mine.jar changed", "one edit", "PASS → VIOLATION");
+      assertThat(watch.next())
+          .contains("mine.jar changed", "one edit", "PASS → VIOLATION")
+          .containsPattern("check \\S+ +- → broken")
+          .containsPattern("simulated +10 s → .*, stopped early");
       // The JDK's caches may refer to the classes that were the last to pass, or to fail.
       build(failing.formatted("another edit"));
       assertThat(watch.next()).contains("another edit");

@@ -73,7 +73,7 @@ class WatchTest {
     assertThat(second)
         .contains("faultline: edited.yaml changed\n")
         .contains(separate.out().substring(separate.out().indexOf('\n')))
-        .containsPattern("changed +verdict +PASS → VIOLATION\n +check latency.p50 +- → broken\n")
+        .containsPattern("changed +verdict +PASS → VIOLATION\n +check latency.p50 +held → broken\n")
         .containsPattern("p50 of successes +\\d\\.\\d+ ms → \\d{3} ms");
     assertThat(names.stream().map(results::resolve).map(Shell::read)).isEqualTo(watched);
   }

@@ -34,6 +34,9 @@ final class FileSnapshot {
   /** The coarsest resolution of modification times in common use, which is that of FAT. */
   private static final Duration TIME_RESOLUTION = Duration.ofSeconds(2);
 
+  /** How long a file may be empty between the truncation and the write of a save in place. */
+  private static final Duration SAVE_TIME = Duration.ofMillis(500);
+
   private static final long MAX_REREAD_BYTES = 1 << 20;
 
   private final Instant taken = Instant.now();
@@ -79,9 +82,16 @@ final class FileSnapshot {
     next.scan();
     Version file = next.versions.get(input);
     if (file != null) {
+      if (checksum.isPresent() && isBeingSaved(file)) {
+        return this;
+      }
       next.checksum = isChecksumValidFor(file) ? checksum : checksum(input);
     }
     return next;
+  }
+
+  private static boolean isBeingSaved(Version file) {
+    return file.size() == 0 && file.modified().toInstant().plus(SAVE_TIME).isAfter(Instant.now());
   }
 
   /** A file that was new when it was read may be written again with the same size and time. */

@@ -8,6 +8,8 @@ import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.WorkerJvmSupervisor;
 import dev.faultline.values.NumberFormats;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -99,8 +101,9 @@ final class WatchLoop {
   }
 
   private void prepare(List<Path> changed, WatchedRun previous) {
+    // The shortest name is that of a class, and not of one of its nested classes.
     String cause =
-        shown(changed.getFirst())
+        shown(Collections.min(changed, Comparator.comparingInt(file -> file.toString().length())))
             + (changed.size() == 1
                 ? ""
                 : " and " + NumberFormats.count(changed.size() - 1L, "other file"))

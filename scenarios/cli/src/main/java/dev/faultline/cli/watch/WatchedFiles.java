@@ -30,6 +30,9 @@ final class WatchedFiles {
 
   private static final Duration MAX_INTERVAL = Duration.ofSeconds(2);
 
+  /** The time between two class files of one compilation. */
+  private static final Duration COMPILER_PAUSE = Duration.ofMillis(100);
+
   private final List<Path> outputs;
   private final Map<Path, FileSnapshot> snapshots = new ConcurrentHashMap<>();
 
@@ -158,9 +161,15 @@ final class WatchedFiles {
           changed.isEmpty()
               ? Duration.ofNanos(
                   Math.clamp(interval, MIN_INTERVAL.toNanos(), MAX_INTERVAL.toNanos()))
-              : MIN_INTERVAL);
+              : quietTime(changed));
     }
     return List.of();
+  }
+
+  private static Duration quietTime(Set<Path> changed) {
+    return changed.stream().anyMatch(file -> file.toString().endsWith(".class"))
+        ? COMPILER_PAUSE
+        : MIN_INTERVAL;
   }
 
   /** Returns the files of the current run that have changed since the previous poll. */

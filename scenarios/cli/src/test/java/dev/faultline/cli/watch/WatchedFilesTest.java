@@ -50,6 +50,20 @@ class WatchedFilesTest {
   }
 
   @Test
+  void aFileChangesOnlyOnceItHasBeenEmptyForLongerThanASaveTakes() throws IOException {
+    Path file = write("a.yaml", "one");
+    files.add(file);
+    Files.setLastModifiedTime(
+        write("a.yaml", ""), FileTime.from(Instant.now().plus(Duration.ofDays(1))));
+    assertThat(files.poll()).isEmpty();
+    write("a.yaml", "one");
+    assertThat(files.poll()).isEmpty();
+
+    Files.setLastModifiedTime(write("a.yaml", ""), FileTime.from(Instant.EPOCH));
+    assertThat(files.poll()).containsExactly(file);
+  }
+
+  @Test
   void aNewFileChangesEvenIfItKeepsItsSizeAndTime() throws IOException {
     FileTime time = FileTime.from(Instant.now().plus(Duration.ofDays(1)));
     Path file = Files.setLastModifiedTime(write("a.yaml", "one"), time);

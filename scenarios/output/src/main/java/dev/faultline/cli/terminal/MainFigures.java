@@ -31,12 +31,16 @@ public final class MainFigures {
     Measures measures = side.measures();
     SequencedMap<String, String> figures = new LinkedHashMap<>();
     figures.put("verdict", ComparisonTable.verdict(run));
-    result.checks().stream()
-        .filter(check -> check.verdict() != Verdict.PASS)
-        .forEach(check ->
-            figures.put(
-                "check " + check.name(),
-                check.verdict() == Verdict.VIOLATION ? "broken" : "undecided"));
+    result
+        .checks()
+        .forEach(check -> figures.put("check " + check.name(), outcome(check.verdict())));
+    // An exception is the violation of no listed check.
+    result.violations().forEach(each -> figures.putIfAbsent("check " + each.check(), "broken"));
+    // A run that stops early has other figures for that reason alone.
+    figures.put(
+        "simulated",
+        NumberFormats.duration(Math.min(result.end(), result.duration()))
+            + (result.end() < result.duration() ? ", stopped early" : ""));
     if (!result.endedInWarmUp()) {
       figures.put("availability", ComparisonTable.availability(measures));
       if (measures.longestOutage() > 0) {
@@ -59,6 +63,14 @@ public final class MainFigures {
         .forEach(value -> figures.putIfAbsent(value.metric().name(), value.text()));
     figures.put("fingerprint", FingerprintFormat.text(result.fingerprint()));
     return figures;
+  }
+
+  private static String outcome(Verdict verdict) {
+    return switch (verdict) {
+      case PASS -> "held";
+      case VIOLATION -> "broken";
+      case UNDECIDED -> "undecided";
+    };
   }
 
   public static SequencedMap<String, String> of(List<Side> sides) {

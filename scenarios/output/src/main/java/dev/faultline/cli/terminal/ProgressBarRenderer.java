@@ -1,10 +1,12 @@
 package dev.faultline.cli.terminal;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarConsumer;
+import org.jline.nativ.JLineNativeLoader;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
@@ -33,9 +35,19 @@ final class ProgressBarRenderer implements ProgressBarConsumer {
               .dumb(true)
               .nativeSignals(false)
               .build();
+      deleteExtractedLibrary();
       return new ProgressBarRenderer(System.err, terminal);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** JLine leaves it to {@code deleteOnExit}, which {@code Runtime.halt} after Ctrl-C skips. */
+  private static void deleteExtractedLibrary() {
+    String library = JLineNativeLoader.getNativeLibraryPath();
+    // Only an extracted library has a lock file. Windows refuses to delete a loaded one.
+    if (library != null && new File(library + ".lck").delete()) {
+      var unused = new File(library).delete();
     }
   }
 

@@ -79,7 +79,9 @@ public final class RunCommand implements Callable<Integer> {
       description = "writes the last steps to trace.jsonl even if there is no violation")
   private boolean trace;
 
-  @Option(names = "--open", description = "opens report.html in the browser")
+  @Option(
+      names = "--open",
+      description = "opens report.html, or the page of --watch, in the browser")
   private boolean open;
 
   @Option(names = "--json", description = "prints the result as one JSON object")
