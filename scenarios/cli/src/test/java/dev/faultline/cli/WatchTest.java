@@ -79,6 +79,16 @@ class WatchTest {
   }
 
   @Test
+  void aCheckThatCannotBeEvaluatedNoLongerCountsAsHeld() throws Exception {
+    try (RunningWatch watch = new RunningWatch(shell, "run", file, "--no-files")) {
+      watch.next();
+      save("edited.yaml", SCENARIO.replace("duration: 2s", "duration: 1us"));
+
+      assertThat(watch.next()).containsPattern("check latency.p50 +held → undecided\n");
+    }
+  }
+
+  @Test
   void anErrorIsShownAndTheNextResultIsComparedWithTheLastOne() throws Exception {
     try (RunningWatch watch = new RunningWatch(shell, "run", file, "--no-files")) {
       watch.next();

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +45,7 @@ class JitWarmUpTest implements InterruptHandler {
   private final StringWriter printed = new StringWriter();
   private final List<List<String>> commands = new ArrayList<>();
   private CliEnvironment environment;
+  private volatile boolean pressedCtrlC;
 
   @BeforeEach
   void createEnvironment() {
@@ -67,7 +71,7 @@ class JitWarmUpTest implements InterruptHandler {
 
   @Override
   public boolean happened() {
-    return false;
+    return pressedCtrlC;
   }
 
   /** Runs a command as the watch does, and then the warm-up until {@code stopped} returns true. */
@@ -109,6 +113,47 @@ class JitWarmUpTest implements InterruptHandler {
 
     runAndWarmUp(warmUp, this::succeed, COMMAND, () -> false);
     assertThat(commands).hasSize(JitWarmUp.RUNS).containsOnly(COMMAND);
+  }
+
+  @Test
+  void aChangeCancelsARunThatDoesNotReadTheChangedFile() throws IOException {
+    Path file = Path.of(scenario());
+    List<Boolean> cancellations = new ArrayList<>();
+    Application application =
+        (nested, arguments) -> {
+          if (nested.listener().temporaryOutput().isPresent()) {
+            cancellations.add(isInterruptedAfterDeleting(file));
+            return ExitCode.UNDECIDED;
+          }
+          pressedCtrlC = !commands.isEmpty(); // in the second visible run
+          nested.listener().onScenario(file);
+          return succeed(nested, arguments);
+        };
+    try (ReportServer server = new ReportServer(0)) {
+      new WatchLoop(environment, server, List.of(), false, false)
+          .run(application, COMMAND, new JitWarmUp(environment, application, COMMAND, BUDGET));
+    }
+
+    assertThat(cancellations).containsExactly(true);
+  }
+
+  private static boolean isInterruptedAfterDeleting(Path file) {
+    try {
+      Files.delete(file);
+      return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+    } catch (InterruptedException e) {
+      return true;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  void nothingIsRepeatedWithoutABudget() {
+    JitWarmUp warmUp = new JitWarmUp(environment, this::succeed, COMMAND, Duration.ZERO);
+    runAndWarmUp(warmUp, this::succeed, COMMAND, () -> false);
+
+    assertThat(commands).hasSize(1);
   }
 
   @Test
