@@ -31,7 +31,7 @@ class WatchTest {
       system: { protocol: raft, nodes: 3 }
       network: { latency: 1ms }
       workload: { clients: 2, rate: 20/s }
-      checks: [{ latency: { p50: "< 30ms" } }]
+      checks: [{ latency: { p50: "< 30ms" } }, { latency: { p50: "< 1h" } }]
       """;
   private static final String SLOWER = SCENARIO.replace("latency: 1ms", "latency: 20ms");
 

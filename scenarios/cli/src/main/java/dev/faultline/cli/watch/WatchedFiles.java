@@ -47,7 +47,10 @@ final class WatchedFiles {
   /** Adds a file, a folder or {@code DIR/*}, and the libraries that manifests name. */
   void add(Path input) {
     Path path = absolute(input);
-    if (current.contains(path)) {
+    if (path.toFile().isFile() && path.toFile().length() == 0) {
+      // Polls ignore the truncation of a save in place, but this run reads the empty file.
+      snapshots.remove(path);
+    } else if (current.contains(path)) {
       return;
     }
     FileSnapshot snapshot = take(path);

@@ -158,7 +158,7 @@ final class WatchedRun implements InterruptHandler, AutoCloseable {
   }
 
   boolean hadInternalError() {
-    return code == ExitCode.INTERNAL_ERROR;
+    return !cancelled && code == ExitCode.INTERNAL_ERROR;
   }
 
   /** Returns how long the command took. */

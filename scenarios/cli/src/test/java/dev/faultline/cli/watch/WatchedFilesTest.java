@@ -64,6 +64,19 @@ class WatchedFilesTest {
   }
 
   @Test
+  void aFileThatWasReadDuringASaveChangesWhenItsContentIsBack() throws IOException {
+    Path file = write("a.csv", "one");
+    files.add(file);
+    Files.setLastModifiedTime(
+        write("a.csv", ""), FileTime.from(Instant.now().plus(Duration.ofDays(1))));
+    files.startRun();
+    files.add(file);
+    write("a.csv", "one");
+
+    assertThat(files.poll()).containsExactly(file);
+  }
+
+  @Test
   void aNewFileChangesEvenIfItKeepsItsSizeAndTime() throws IOException {
     FileTime time = FileTime.from(Instant.now().plus(Duration.ofDays(1)));
     Path file = Files.setLastModifiedTime(write("a.yaml", "one"), time);

@@ -3,7 +3,7 @@ package dev.faultline.cli.terminal;
 import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.publish.CampaignReport;
 import dev.faultline.campaign.publish.Finding;
-import dev.faultline.check.Verdict;
+import dev.faultline.check.CheckResult;
 import dev.faultline.comparison.Measures;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 
 /** The figures of a result that {@code --watch} compares, by name, the most important first. */
 public final class MainFigures {
+  private static final String HELD = "held";
+  private static final String BROKEN = "broken";
+
   private MainFigures() {}
 
   public static SequencedMap<String, String> of(CompletedRun run) {
@@ -31,16 +34,12 @@ public final class MainFigures {
     Measures measures = side.measures();
     SequencedMap<String, String> figures = new LinkedHashMap<>();
     figures.put("verdict", ComparisonTable.verdict(run));
-    result
-        .checks()
-        .forEach(check -> figures.put("check " + check.name(), outcome(check.verdict())));
-    // An exception is the violation of no listed check.
-    result.violations().forEach(each -> figures.putIfAbsent("check " + each.check(), "broken"));
     // A run that stops early has other figures for that reason alone.
     figures.put(
         "simulated",
         NumberFormats.duration(Math.min(result.end(), result.duration()))
             + (result.end() < result.duration() ? ", stopped early" : ""));
+    figures.putAll(checks(run));
     if (!result.endedInWarmUp()) {
       figures.put("availability", ComparisonTable.availability(measures));
       if (measures.longestOutage() > 0) {
@@ -65,10 +64,26 @@ public final class MainFigures {
     return figures;
   }
 
-  private static String outcome(Verdict verdict) {
-    return switch (verdict) {
-      case PASS -> "held";
-      case VIOLATION -> "broken";
+  /** Of several checks with one name, the worst outcome counts. */
+  private static SequencedMap<String, String> checks(CompletedRun run) {
+    SequencedMap<String, String> outcomes = new LinkedHashMap<>();
+    for (CheckResult check : run.result().checks()) {
+      outcomes.merge(
+          "check " + check.name(),
+          outcome(check, run),
+          (first, next) -> first.equals(HELD) || next.equals(BROKEN) ? next : first);
+    }
+    // An exception is the violation of no listed check.
+    run.result()
+        .violations()
+        .forEach(each -> outcomes.putIfAbsent("check " + each.check(), BROKEN));
+    return outcomes;
+  }
+
+  private static String outcome(CheckResult check, CompletedRun run) {
+    return switch (check.verdict()) {
+      case PASS -> run.waiver(check).isPresent() ? "held in part" : HELD;
+      case VIOLATION -> BROKEN;
       case UNDECIDED -> "undecided";
     };
   }
