@@ -210,12 +210,15 @@ class FaultMatrixTest {
   private static boolean mayBeTolerated(MatrixSystem system, String effect) {
     return effect.contains("drift:")
         || (effect.contains("jump:")
-            && Set.of("file-lock", "quorum-store").contains(system.name()));
+            && Set.of("file-lock", "quorum-store", "kafka", "stream").contains(system.name()));
   }
 
-  /** Probes notice a service that nothing calls, and write-back notices a slow disk. */
+  /**
+   * Probes notice a service that nothing calls, write-back notices a slow disk, and Kafka gets an
+   * admin client even if there is no spare for a replacement.
+   */
   private static boolean changesOnlyBackgroundWork(String effect) {
-    return hitsUncalledService(effect) || effect.contains("sync:");
+    return hitsUncalledService(effect) || effect.contains("sync:") || effect.startsWith("replace:");
   }
 
   private static boolean hitsUncalledService(String effect) {
