@@ -192,7 +192,7 @@ class FaultMatrixTest {
     List<IdleFault> idle = faulty.result().idleFaults();
     if (!idle.isEmpty()) {
       boolean areRequestsUnchanged = requests(faulty).equals(requests(calm));
-      return !isChanged || (changesOnlyBackgroundWork(effect) && areRequestsUnchanged)
+      return !isChanged || (changesOnlyBackgroundWork(system, effect) && areRequestsUnchanged)
           ? Outcome.WARNED
           : Outcome.FALSE_WARNING;
     }
@@ -217,8 +217,10 @@ class FaultMatrixTest {
    * Probes notice a service that nothing calls, write-back notices a slow disk, and Kafka gets an
    * admin client even if there is no spare for a replacement.
    */
-  private static boolean changesOnlyBackgroundWork(String effect) {
-    return hitsUncalledService(effect) || effect.contains("sync:") || effect.startsWith("replace:");
+  private static boolean changesOnlyBackgroundWork(MatrixSystem system, String effect) {
+    return hitsUncalledService(effect)
+        || effect.contains("sync:")
+        || (effect.startsWith("replace:") && system.name().equals("kafka"));
   }
 
   private static boolean hitsUncalledService(String effect) {
