@@ -182,11 +182,12 @@ final class WatchedFiles {
 
   private List<Path> poll(Set<Path> inputs) {
     Set<Path> changed = new TreeSet<>();
-    for (Map.Entry<Path, FileSnapshot> entry : snapshots.entrySet()) {
+    for (Map.Entry<Path, FileSnapshot> entry : Map.copyOf(snapshots).entrySet()) {
       if (inputs.contains(entry.getKey())) {
         FileSnapshot now = entry.getValue().refreshed();
         changed.addAll(now.differingFrom(entry.getValue()));
-        entry.setValue(now);
+        // The command may have replaced the snapshot in the meantime.
+        snapshots.replace(entry.getKey(), entry.getValue(), now);
       }
     }
     return List.copyOf(changed);
