@@ -24,6 +24,7 @@
     <module>protocols</module>
     <module>assertions</module>
     <module>programs</module>
+    <module>maelstrom</module>
     <module>standins</module>
     <module>histories</module>
     <module>reports</module>
@@ -226,6 +227,11 @@
       <dependency>
         <groupId>dev.faultline</groupId>
         <artifactId>programs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>maelstrom</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

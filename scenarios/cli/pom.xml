@@ -39,6 +39,10 @@
       <artifactId>programs</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>maelstrom</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
