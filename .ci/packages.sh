@@ -1,0 +1,21 @@
+# Functions that install what the checks need, for the other scripts here.
+
+# Installs packages of Debian: install PACKAGE…
+install() {
+  if [[ $EUID -ne 0 ]] || ! command -v apt-get >/dev/null; then
+    echo "ci: the checks need $*: install it first" >&2
+    exit 1
+  fi
+  echo "ci: installing $*"
+  apt-get -qq update
+  DEBIAN_FRONTEND=noninteractive apt-get -qq install --no-install-recommends "$@" >/dev/null
+}
+
+# Is one of these programs here?
+have() {
+  local program
+  for program; do
+    if command -v "$program" >/dev/null; then return 0; fi
+  done
+  return 1
+}
