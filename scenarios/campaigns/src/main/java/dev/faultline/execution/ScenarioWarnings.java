@@ -19,6 +19,7 @@ import dev.faultline.simulation.MetricCollectorLookup;
 import dev.faultline.simulation.PlacedReplicaSets;
 import dev.faultline.simulation.Retention;
 import dev.faultline.values.NodeId;
+import dev.faultline.workload.Pacing;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +75,7 @@ public final class ScenarioWarnings {
             ByzantineBudgetCheck.warning(run.settings(), protocol, run.deployment()).stream(),
             arrivals.stream(),
             resolution.stream(),
+            pacingWarning(scenario).stream(),
             replacedLoadWarnings(scenario, key -> !scenario.isStored()),
             faults.stream())
         .flatMap(all -> all)
@@ -103,12 +105,30 @@ public final class ScenarioWarnings {
             Stream.of(
                 load.rate().map(set -> "workload.rate"),
                 load.arrivals().map(set -> "workload.arrivals"),
-                load.think().map(set -> "workload.think")))
+                load.think().map(set -> "workload.think"),
+                // For other scenarios, pacingWarning says so.
+                scenario
+                    .extensions()
+                    .get(Pacing.class)
+                    .filter(set -> scenario.isStored())
+                    .map(set -> Pacing.KEY)))
         .flatMap(Optional::stream)
         .filter(isSetByUser)
         .map(key ->
             key
                 + " does not change listed or recorded operations, which replace the generated load");
+  }
+
+  private static Optional<String> pacingWarning(Scenario scenario) {
+    boolean hasClosedLoop =
+        scenario.drawsOperations()
+            && scenario.workload().filter(WorkloadSettings::isClosedLoop).isPresent();
+    return scenario
+        .extensions()
+        .get(Pacing.class)
+        .filter(any -> !hasClosedLoop && !scenario.isStored())
+        .map(any ->
+            "pacing has no effect: it needs a workload without 'rate', 'arrivals' and listed operations");
   }
 
   private static Optional<String> historyWarning(Scenario scenario, PreparedRun run) {

@@ -4,6 +4,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.fault.AddPartitions;
 import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.PartitionNemesis;
 import dev.faultline.scenario.fault.CustomFaultEffectCodec;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
@@ -15,6 +16,7 @@ import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.values.About;
 import dev.faultline.values.RecordExtensions;
+import dev.faultline.workload.Pacing;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -50,7 +52,9 @@ public final class LanguageExtensions {
     LanguageExtensions all =
         new LanguageExtensions(List.of(), List.of(), List.of())
             .withSection(SloSectionValidator.KEY, ServiceLevelObjective.class)
-            .withFault(AddPartitions.KEY, AddPartitions.class);
+            .withSection(Pacing.KEY, Pacing.class)
+            .withFault(AddPartitions.KEY, AddPartitions.class)
+            .withFault(PartitionNemesis.KEY, PartitionNemesis.class);
     for (ScenarioLanguagePlugin plugin : PluginLoader.providers(ScenarioLanguagePlugin.class)) {
       all = plugin.extend(all);
     }

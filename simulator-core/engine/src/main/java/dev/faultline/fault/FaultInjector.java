@@ -260,6 +260,9 @@ public final class FaultInjector {
               nodes,
               Math.min(end, now + durationNanos(action)),
               over);
+    } else if (CustomFaultEffect.unwrap(action.effect()) instanceof PartitionNemesis nemesis) {
+      new PartitionNemesisScheduler(this, engine, targets, action, nemesis)
+          .begin(Math.min(end, now + durationNanos(action)), over);
     } else {
       inject(action, nodes, over);
     }

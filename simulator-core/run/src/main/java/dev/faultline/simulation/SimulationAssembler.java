@@ -43,6 +43,7 @@ import dev.faultline.trace.Wiped;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
+import dev.faultline.workload.Pacing;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.SessionPool;
 import dev.faultline.workload.Workload;
@@ -446,7 +447,8 @@ final class SimulationAssembler {
         pooled ? SessionPool.limit(load) : load,
         machines,
         operations,
-        metrics.ledger());
+        metrics.ledger(),
+        settings.extensions().get(Pacing.class));
   }
 
   private <M> Machine<M> addClient(Deployment<M> system, NodeId id, String service, World world) {

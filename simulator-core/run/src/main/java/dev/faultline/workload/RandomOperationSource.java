@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,19 +33,26 @@ final class RandomOperationSource implements OperationSource {
   private final OperationMix mix;
   private final Choices choices;
   private final ArrivalSchedule schedule;
+  private final LongUnaryOperator pacer;
   private final Map<String, String> lastWritten = new HashMap<>();
   private long timed;
   private long number;
   private long time;
 
-  /** Creates the generator for the client at this index, from 0, starting at a virtual time. */
+  /**
+   * Creates the generator for the client at this index, from 0, starting at a virtual time.
+   *
+   * @param pacer returns when an operation that is ready at some time is scheduled
+   */
   RandomOperationSource(
       NodeId client,
       int index,
       WorkloadSettings settings,
       OperationMix mix,
       Choices choices,
-      long start) {
+      long start,
+      LongUnaryOperator pacer) {
+    this.pacer = pacer;
     this.client = client;
     this.isClosedLoop = settings.isClosedLoop();
     this.mix = mix;
@@ -58,7 +66,7 @@ final class RandomOperationSource implements OperationSource {
   @Override
   public long next(long lastEnded) {
     long bits = choices.bits(Decision.OPERATION_TIME, client.key(), ++timed, 0);
-    time = schedule.after(isClosedLoop ? lastEnded : time, bits);
+    time = pacer.applyAsLong(schedule.after(isClosedLoop ? lastEnded : time, bits));
     return time;
   }
 

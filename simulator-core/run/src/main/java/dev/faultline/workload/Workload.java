@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +37,7 @@ public final class Workload {
   private final Choices choices;
   private final OperationMix mix;
   private final Ledger ledger;
+  private final Optional<Pacing> pacing;
   private final Probes probes = new Probes();
 
   /** The drivers of the clients whose probe writes are currently awaited. */
@@ -82,22 +84,53 @@ public final class Workload {
       List<Machine<?>> machines,
       Optional<List<PlannedOperation>> operations,
       Ledger ledger) {
+    this(
+        engine,
+        recorder,
+        choices,
+        service,
+        settings,
+        machines,
+        operations,
+        ledger,
+        Optional.empty());
+  }
+
+  /** Creates a workload whose closed loop, if it has one, is paced. */
+  public Workload(
+      Engine engine,
+      Recorder recorder,
+      Choices choices,
+      Service service,
+      WorkloadSettings settings,
+      List<Machine<?>> machines,
+      Optional<List<PlannedOperation>> operations,
+      Ledger ledger,
+      Optional<Pacing> pacing) {
+    this.pacing = pacing.filter(any -> settings.isClosedLoop());
     this.service = service;
     this.settings = settings;
     this.choices = choices;
     this.mix = new OperationMix(settings, service);
     this.ledger = ledger;
     Map<NodeId, List<PlannedOperation>> listed = byClient(operations.orElse(List.of()), machines);
+    LongUnaryOperator pacer = pacer(0);
     for (int i = 0; i < machines.size(); i++) {
       NodeId client = machines.get(i).id();
       OperationSource source =
           operations.isPresent()
               ? new ExplicitOperationSource(listed.getOrDefault(client, List.of()))
-              : new RandomOperationSource(client, i, settings, mix, choices, 0);
+              : new RandomOperationSource(client, i, settings, mix, choices, 0, pacer);
       drivers.add(
           new ClientDriver(engine, recorder, ledger, machines.get(i), i, settings, source, probes));
       driverOf.put(client, drivers.getLast());
     }
+  }
+
+  private LongUnaryOperator pacer(long start) {
+    return pacing.isPresent()
+        ? new Pacer(pacing.get(), choices, start)
+        : LongUnaryOperator.identity();
   }
 
   /** Groups operations by client, each in time order; the map is never iterated. */
@@ -140,11 +173,13 @@ public final class Workload {
   public void goOn(Set<NodeId> clients) {
     WorkloadSettings load = unboundedLoad();
     mix.forgetUses();
+    LongUnaryOperator pacer = pacer(ledger.until());
     for (int i = 0; i < drivers.size(); i++) {
       ClientDriver driver = drivers.get(i);
       if (clients.contains(driver.client())) {
         driver.continueWith(
-            new RandomOperationSource(driver.client(), i, load, mix, choices, ledger.until()));
+            new RandomOperationSource(
+                driver.client(), i, load, mix, choices, ledger.until(), pacer));
       }
     }
   }

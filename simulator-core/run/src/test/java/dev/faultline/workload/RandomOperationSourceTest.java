@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,8 @@ class RandomOperationSourceTest {
             load,
             new OperationMix(load, ACCOUNTS),
             Chance.PLAIN.choices(7, Duration.ofSeconds(1)),
-            0);
+            0,
+            LongUnaryOperator.identity());
     return Stream.generate(
             () -> {
               operations.next(0);

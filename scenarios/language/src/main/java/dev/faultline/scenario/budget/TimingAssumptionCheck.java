@@ -1,6 +1,8 @@
 package dev.faultline.scenario.budget;
 
+import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.PartitionNemesis;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.random.Distribution;
@@ -82,9 +84,14 @@ final class TimingAssumptionCheck {
 
   private Optional<BrokenAssumption> partition() {
     return first((window, reliedOn) ->
-        reliedOn.connected() && window.effect() instanceof Effect.Partition
+        reliedOn.connected() && cutsLinks(window.effect())
             ? Optional.of(new BrokenAssumption("cut links", "a network without partitions"))
             : Optional.empty());
+  }
+
+  private static boolean cutsLinks(Effect effect) {
+    return effect instanceof Effect.Partition
+        || CustomFaultEffect.unwrap(effect) instanceof PartitionNemesis;
   }
 
   private Optional<BrokenAssumption> clockJump() {
@@ -107,7 +114,7 @@ final class TimingAssumptionCheck {
         .or(this::brokenConnection)
         .or(() ->
             first((window, reliedOn) ->
-                reliedOn.connected() && window.effect() instanceof Effect.Partition
+                reliedOn.connected() && cutsLinks(window.effect())
                     ? Optional.empty() // Already reported by partition().
                     : late(
                         FaultDescriptor.of(window.effect())

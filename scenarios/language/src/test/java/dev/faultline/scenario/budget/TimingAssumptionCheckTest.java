@@ -123,6 +123,8 @@ class TimingAssumptionCheckTest {
     String told = "the faults can cut links at 3 s; grouped relies on a network without partitions";
     assertThat(warnings(NONE.withoutPartitions(), cut)).containsExactly(told);
     assertThat(warnings(NONE.withoutPartitions().messagesWithin(BOUND), cut)).containsExactly(told);
+    String nemesis = faults("{ at: 3s, partitionNemesis: { interval: 1s } }");
+    assertThat(warnings(NONE.withoutPartitions(), nemesis)).containsExactly(told);
     assertThat(warnings(NONE.withoutPartitions(), "network: { loss: 50% }")).isEmpty();
   }
 
