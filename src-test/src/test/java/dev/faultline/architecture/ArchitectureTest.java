@@ -83,6 +83,13 @@ class ArchitectureTest {
   }
 
   @Test
+  void thePackagesOfMaelstromHaveAnOrder() {
+    JavaClasses internal = CLASSES.that(resideInAPackage(ROOT + ".maelstrom.."));
+    Rules.importsRunOneWay(ImportOrder.ofMaelstrom()).check(internal);
+    Rules.everyPackageHasItsPlace(ImportOrder.ofMaelstrom()).check(internal);
+  }
+
+  @Test
   void everyPackageHasItsPlace() {
     Rules.everyPackageHasItsPlace(ImportOrder.ofFaultline()).check(CLASSES);
   }

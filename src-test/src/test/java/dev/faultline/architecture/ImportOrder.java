@@ -60,7 +60,7 @@ record ImportOrder(String root, List<Rank> ranks) {
             new Rank(List.of("protocols"), PROTOCOL_LIBRARIES),
             new Rank(List.of("reports"), REPORT_LIBRARIES),
             tools("histories"),
-            tools("program"),
+            tools("program", "maelstrom"),
             tools("outside"),
             tools("scenario"),
             tools("execution"),
@@ -85,6 +85,21 @@ record ImportOrder(String root, List<Rank> ranks) {
             tools("launcher", "config"),
             tools("system"),
             tools("main")));
+  }
+
+  /** Returns the order within the module {@code maelstrom}. */
+  static ImportOrder ofMaelstrom() {
+    return new ImportOrder(
+        "dev.faultline.maelstrom",
+        List.of(
+            tools("process"),
+            tools("linux"),
+            tools("kernel"),
+            tools("syscall"),
+            tools("supervisor"),
+            tools("message"),
+            tools("services", "workload"),
+            tools("system")));
   }
 
   private static Rank core(String... packages) {

@@ -8,6 +8,7 @@ import dev.faultline.program.config.ProcessSpecBuilder;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.program.config.UnusedStartupSettings;
 import dev.faultline.program.launcher.ProcessHost;
+import dev.faultline.service.ProtocolSpecificService;
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.BuiltInProtocol;
@@ -100,7 +101,10 @@ public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPath
 
   @Override
   public List<String> services() {
-    return services.stream().map(Service::name).toList();
+    return services.stream()
+        .filter(service -> !(service instanceof ProtocolSpecificService))
+        .map(Service::name)
+        .toList();
   }
 
   @Override

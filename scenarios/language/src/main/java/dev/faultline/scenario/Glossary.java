@@ -135,7 +135,7 @@ public final class Glossary {
 
   /** Returns why each of the {@linkplain #rules invariants} of a protocol matters, by name. */
   public static <C extends Record> SequencedMap<String, String> invariants(Protocol<C> protocol) {
-    List<NodeId> servers = new ServerTiersCodec(protocol.tiers()).sized(DEFAULT_SERVERS);
+    List<NodeId> servers = new ServerTiersCodec(protocol).sized(DEFAULT_SERVERS);
     C usual = RttScaledDefaults.defaults(protocol, Optional.empty());
     SequencedMap<String, String> reasons = new LinkedHashMap<>();
     invariants(protocol, usual, servers).forEach(each -> reasons.put(each.name(), each.reason()));
@@ -153,7 +153,7 @@ public final class Glossary {
    */
   public static <C extends Record> SequencedMap<String, List<ConsistencyModel>> guarantees(
       Protocol<C> protocol, Service service) {
-    List<NodeId> servers = new ServerTiersCodec(protocol.tiers()).sized(DEFAULT_SERVERS);
+    List<NodeId> servers = new ServerTiersCodec(protocol).sized(DEFAULT_SERVERS);
     C usual = RttScaledDefaults.defaults(protocol, Optional.empty());
     List<ConsistencyModel> byDefault =
         guaranteesIfPossible(protocol, usual, servers, service).orElse(List.of());

@@ -66,16 +66,19 @@ public record NetworkSection(
             "Delays for some types of messages, added to latency; they also apply to a node's messages to itself.")
         List<MessageDelay> delays) {
   /** The default network: a latency of one millisecond, and no loss, duplication or corruption. */
-  public static final NetworkSection CALM =
-      new NetworkSection(
-          new Distribution.Constant(Duration.ofMillis(1)),
-          Share.NONE,
-          Share.NONE,
-          Share.NONE,
-          Optional.empty(),
-          false,
-          true,
-          List.of());
+  public static final NetworkSection CALM = calm(Duration.ofMillis(1));
+
+  static NetworkSection calm(Duration latency) {
+    return new NetworkSection(
+        new Distribution.Constant(latency),
+        Share.NONE,
+        Share.NONE,
+        Share.NONE,
+        Optional.empty(),
+        false,
+        true,
+        List.of());
+  }
 
   public NetworkSection {
     links = List.copyOf(links);

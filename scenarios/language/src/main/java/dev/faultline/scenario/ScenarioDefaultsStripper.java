@@ -64,7 +64,7 @@ final class ScenarioDefaultsStripper {
 
   private Entry ownNodes() {
     SystemSection system = scenario.system();
-    ServerTiersCodec tiers = new ServerTiersCodec(protocols.guarded(system.protocol()).tiers());
+    ServerTiersCodec tiers = new ServerTiersCodec(protocols.guarded(system.protocol()));
     return Tree.entry("nodes", tiers.write(system.nodes()));
   }
 

@@ -17,6 +17,7 @@ import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.ByzantineFaultSupport;
+import dev.faultline.simulation.DefaultLatencies;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.PartitionedTopics;
@@ -47,6 +48,7 @@ record ScenarioGrammar(
     GeographyCodecs geography,
     SystemCodec system,
     WorkloadCodec workload,
+    NetworkSection defaultNetwork,
     List<Service> services,
     AvailableChecks available,
     Vocabulary vocabulary,
@@ -121,7 +123,12 @@ record ScenarioGrammar(
         codecs,
         geography,
         systems,
-        new WorkloadCodec(offered, protocol.multiplexes(), codecs, semantics),
+        new WorkloadCodec(
+            offered, protocol.multiplexes(), system.nodes().size(), codecs, semantics),
+        deployment
+            .capability(DefaultLatencies.class)
+            .map(own -> NetworkSection.calm(own.serverLatency()))
+            .orElse(NetworkSection.CALM),
         service.stream().toList(),
         AvailableChecks.of(protocol.name(), deployment, service),
         Vocabulary.of(deployment),
@@ -167,7 +174,8 @@ record ScenarioGrammar(
         codecs,
         new GeographyCodecs(Path.of(""), codecs.roster(), Domains.NONE),
         new SystemCodec(protocols, codecs),
-        new WorkloadCodec(services, true, codecs, Semantics.CURRENT),
+        new WorkloadCodec(services, true, 1, codecs, Semantics.CURRENT),
+        NetworkSection.CALM,
         services,
         new AvailableChecks("", List.of(), List.of(), true, true),
         Vocabulary.ANY,
@@ -208,7 +216,7 @@ record ScenarioGrammar(
         .orElse("duration", DEFAULT_DURATION)
         .with("system", system)
         .with("network", network())
-        .orElse("network", NetworkSection.CALM)
+        .orElse("network", defaultNetwork)
         .with("disk", disk())
         .orElse("disk", DiskSettings.DEFAULT)
         .with("clocks", clocks())
@@ -257,7 +265,7 @@ record ScenarioGrammar(
             .with("to", codecs.nodes())
             .orElse("to", List.of());
     return geography
-        .addTo(codecs.record(NetworkSection.CALM))
+        .addTo(codecs.record(defaultNetwork))
         .with("links", Codecs.listOrNone(link, "a list of links that differ"))
         .with("delays", Codecs.listOrNone(messageDelay(), "a list of { messages, by }"));
   }

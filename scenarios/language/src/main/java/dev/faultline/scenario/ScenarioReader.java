@@ -346,7 +346,9 @@ record ScenarioReader(Protocols protocols, Path folder) {
     if (services.isEmpty() && clients.isPresent()) {
       throw clients.get().error(system.protocol() + " has no client operations");
     }
-    WorkloadCodec codec = new WorkloadCodec(services, protocol.multiplexes(), codecs, semantics);
+    WorkloadCodec codec =
+        new WorkloadCodec(
+            services, protocol.multiplexes(), system.nodes().size(), codecs, semantics);
     return keys.read("workload", codec)
         .or(() -> keys.get("operations").map(operations -> codec.usual(clients(operations))));
   }

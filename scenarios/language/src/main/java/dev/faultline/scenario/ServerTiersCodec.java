@@ -3,9 +3,11 @@ package dev.faultline.scenario;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
+import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
+import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
 import java.util.LinkedHashMap;
@@ -18,7 +20,11 @@ import tools.jackson.databind.node.ObjectNode;
  * Codec for {@code system.nodes}: the number of servers in the first tier, or in each tier, as in
  * {@code { servers: 100, balancers: 2 }}.
  */
-record ServerTiersCodec(List<Tier> tiers) implements Codec<List<NodeId>> {
+record ServerTiersCodec(List<Tier> tiers, int firstNumber) implements Codec<List<NodeId>> {
+  ServerTiersCodec(Protocol<?> protocol) {
+    this(protocol.tiers(), protocol.firstServerNumber());
+  }
+
   /** Returns the servers when every tier has its default size. */
   List<NodeId> usual() {
     return servers(Tier::usual);
@@ -30,7 +36,10 @@ record ServerTiersCodec(List<Tier> tiers) implements Codec<List<NodeId>> {
   }
 
   private List<NodeId> servers(Function<Tier, Integer> count) {
-    return tiers.stream().flatMap(tier -> tier.numbered(count.apply(tier)).stream()).toList();
+    return tiers.stream()
+        .flatMap(tier ->
+            Roster.numbered(String.valueOf(tier.letter()), firstNumber, count.apply(tier)).stream())
+        .toList();
   }
 
   private static Codec<Integer> count(Tier tier) {
@@ -76,7 +85,7 @@ record ServerTiersCodec(List<Tier> tiers) implements Codec<List<NodeId>> {
         schemas.addProperty(
             each,
             name,
-            "The number of servers, named " + tier.letter() + "1 onwards.",
+            "The number of servers, named " + tier.letter() + firstNumber + " onwards.",
             count(tier)));
     return schemas.anyOf(
         List.of(count(tiers.getFirst()).schema(schemas), schemas.closedObject(each, List.of())));

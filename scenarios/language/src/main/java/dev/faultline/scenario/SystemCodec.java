@@ -76,7 +76,7 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
   }
 
   private <C extends Record> SystemSection read(Protocol<C> protocol, Keys keys) {
-    ServerTiersCodec tiers = new ServerTiersCodec(protocol.tiers());
+    ServerTiersCodec tiers = new ServerTiersCodec(protocol);
     List<NodeId> members = keys.read("nodes", tiers).orElseGet(tiers::usual);
     int spares = keys.read("spares", Codecs.count(0, MAX_SPARES)).orElse(0);
     Tier first = protocol.tiers().getFirst();
@@ -158,7 +158,7 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
     Protocol<?> protocol = protocols.guarded(value.protocol());
     List<Entry> entries = new ArrayList<>();
     entries.add(Tree.entry("protocol", Tree.text(value.protocol())));
-    entries.add(Tree.entry("nodes", new ServerTiersCodec(protocol.tiers()).write(value.nodes())));
+    entries.add(Tree.entry("nodes", new ServerTiersCodec(protocol).write(value.nodes())));
     entries.add(Tree.entry("spares", Tree.number(value.spares().size())));
     entries.add(Tree.entry("config", config(protocol, value)));
     value
@@ -241,8 +241,7 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
     given.set("protocol", schemas.words(List.of(protocol.name())));
     ObjectNode then = schemas.object();
     ObjectNode config = config(protocol, Roster.numbered("n", 1)).schema(schemas);
-    then.set(
-        "nodes", new ServerTiersCodec(protocol.tiers()).schema(schemas, TierNames.of(protocol)));
+    then.set("nodes", new ServerTiersCodec(protocol).schema(schemas, TierNames.of(protocol)));
     then.set("config", config);
     then.set("upgrade", config.deepCopy());
     then.set("flaw", flaws(protocol).schema(schemas));

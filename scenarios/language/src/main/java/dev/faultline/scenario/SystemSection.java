@@ -88,7 +88,9 @@ public record SystemSection(
 
   /** Returns a copy with the given numbers of first-tier members and spares. */
   public SystemSection resized(int count, int standingBy) {
-    List<NodeId> servers = Roster.numbered(Roster.letter(nodes.getFirst()), count + standingBy);
+    String letter = Roster.letter(nodes.getFirst());
+    int first = nodes.getFirst().name().equals(letter + 0) ? 0 : 1;
+    List<NodeId> servers = Roster.numbered(letter, first, count + standingBy);
     List<NodeId> members =
         Stream.concat(servers.stream().limit(count), nodes.stream().skip(firstTier().size()))
             .toList();

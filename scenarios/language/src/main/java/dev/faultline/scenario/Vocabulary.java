@@ -6,6 +6,7 @@ import dev.faultline.check.SameRule;
 import dev.faultline.fault.TriggerDefinitions;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.network.Envelope;
+import dev.faultline.network.NamedMessage;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
@@ -158,6 +159,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
       if (type instanceof ParameterizedType generic
           && Deployment.class.isAssignableFrom((Class<?>) generic.getRawType())
           && generic.getActualTypeArguments()[0] instanceof Class<?> family
+          && !NamedMessage.class.isAssignableFrom(family)
           && (family.isSealed() || family.isRecord())) {
         messages.addAll(MEMBERS.get(family));
       }

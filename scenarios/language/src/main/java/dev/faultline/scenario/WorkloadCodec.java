@@ -3,18 +3,22 @@ package dev.faultline.scenario;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
+import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.service.CustomService;
+import dev.faultline.service.DefaultLoad;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
 import dev.faultline.values.Semantics;
+import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
 import dev.faultline.workload.WorkloadSettings.Popularity;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -24,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param multiplexes whether a client can have many operations in flight on one session
  */
 record WorkloadCodec(
-    List<Service> services, boolean multiplexes, Codecs codecs, Semantics semantics)
+    List<Service> services, boolean multiplexes, int servers, Codecs codecs, Semantics semantics)
     implements Codec<WorkloadSettings> {
   static final int MAX_CLIENTS = 10_000;
   static final int MAX_KEYS = 1_000_000;
@@ -52,12 +56,36 @@ record WorkloadCodec(
             ? CustomService.withMix(
                 installed, value.get("mix").map(CustomOperationSyntax::names).orElse(List.of()))
             : installed;
-    return record(new OperationMixCodec(List.of(service)))
-        .orElse("service", service.name())
+    RecordCodec<WorkloadSection> keys = record(new OperationMixCodec(List.of(service)));
+    if (service instanceof DefaultLoad load) {
+      useDefaults(load, keys, value);
+    }
+    return keys.orElse("service", service.name())
         .orElse("mix", service.defaultMix(semantics))
         .orElse("timeout", defaultTimeout(service))
         .as(section -> section.settings(multiplexes, service), this::section)
         .read(value);
+  }
+
+  private void useDefaults(DefaultLoad load, RecordCodec<WorkloadSection> keys, Value value) {
+    keys.orElse("clients", Math.min(MAX_CLIENTS, load.defaultClients(servers)));
+    load.defaultKeys()
+        .map(count -> new WorkloadSection.Keys(count, KEYS.distribution()))
+        .ifPresent(usual -> keys.with("keys", keys(usual)).orElse("keys", usual));
+    Keys stated = keys.keys(value);
+    boolean needsRate =
+        stated.get("think").isEmpty()
+            && stated
+                .read("arrivals", keys.codec("arrivals"))
+                .map(arrivals -> ((Arrivals) arrivals).needRate())
+                .orElse(true);
+    if (needsRate) {
+      keys.orElse("rate", Optional.of(load.defaultRate()));
+    }
+  }
+
+  private Codec<WorkloadSection.Keys> keys(WorkloadSection.Keys usual) {
+    return codecs.record(usual).with("count", Codecs.count(1, MAX_KEYS));
   }
 
   @Override
@@ -94,7 +122,7 @@ record WorkloadCodec(
         .with("clients", Codecs.count(1, MAX_CLIENTS))
         .orElse("clients", 5)
         .with("open", Codecs.capacity(1, MAX_OPEN))
-        .with("keys", codecs.record(KEYS).with("count", Codecs.count(1, MAX_KEYS)))
+        .with("keys", keys(KEYS))
         .orElse("keys", KEYS)
         .with("mix", mix)
         .with("timeout", Codecs.LENGTH)

@@ -210,7 +210,7 @@ public final class FaultInjector {
 
   private void observeMessages() {
     recorder.observeMessages(
-        (type, isSent, node) -> triggers.onMessage(type, isSent, node, engine.now()));
+        (message, isSent, node) -> triggers.onMessage(message, isSent, node, engine.now()));
   }
 
   void subscribe(FaultRule.Trigger trigger, TriggerRegistry.Listener listener) {

@@ -2,11 +2,10 @@ package dev.faultline.fault;
 
 import dev.faultline.engine.Engine;
 import dev.faultline.network.Endpoint;
-import dev.faultline.network.Envelope;
 import dev.faultline.network.LinkFilter;
 import dev.faultline.network.MessageRule;
+import dev.faultline.network.NamedMessage;
 import dev.faultline.network.Network;
-import dev.faultline.trace.TypeName;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,7 @@ final class MessageFaultRule implements MessageRule, Effects.Undo {
   @Override
   public Optional<Interference> judge(Endpoint from, Endpoint to, Object message) {
     if (!links.covers(from, to)
-        || (type != null && !type.equals(TypeName.of(Envelope.typeOf(message)).name()))) {
+        || (type != null && !type.equals(NamedMessage.typeNameOf(message)))) {
       return Optional.empty();
     }
     matched = true;

@@ -1,5 +1,7 @@
 package dev.faultline.fault;
 
+import dev.faultline.network.Envelope;
+import dev.faultline.network.NamedMessage;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.ScenarioDefinedFact;
 import dev.faultline.values.NodeId;
@@ -128,8 +130,14 @@ final class TriggerRegistry {
     }
   }
 
-  void onMessage(Class<?> type, boolean isSent, NodeId node, long now) {
-    notifyListeners((isSent ? sent : received).get(type), node, now);
+  void onMessage(Object message, boolean isSent, NodeId node, long now) {
+    if (message instanceof NamedMessage named) {
+      MessageTrigger.Point point =
+          isSent ? MessageTrigger.Point.SENT : MessageTrigger.Point.RECEIVED;
+      notifyListeners(facts.get(new MessageTrigger(named.typeName(), point).name()), node, now);
+    } else {
+      notifyListeners((isSent ? sent : received).get(Envelope.typeOf(message)), node, now);
+    }
   }
 
   void atSyncPoint(NodeId node, boolean complete, long now) {

@@ -23,6 +23,12 @@ public interface Endpoint {
   /** Returns whether the node is running or paused, as opposed to down. */
   boolean isUp();
 
+  /** Starts a node that has waited for its first message, and returns whether it is now up. */
+  @API(status = API.Status.INTERNAL)
+  default boolean startOnDemand(long cause) {
+    return false;
+  }
+
   /** Delivers the message {@code event.subject} from the node {@code event.origin}. */
   void arrive(Event event);
 

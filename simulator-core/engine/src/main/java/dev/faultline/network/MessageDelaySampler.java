@@ -26,7 +26,10 @@ final class MessageDelaySampler {
   }
 
   long nanos(Endpoint from, Endpoint to, Object message, long now) {
-    TypeName type = TypeName.of(Envelope.typeOf(message));
+    TypeName type =
+        message instanceof NamedMessage named
+            ? TypeName.of(named.typeName())
+            : TypeName.of(Envelope.typeOf(message));
     Sampler sampler = byType.get(type.name());
     if (sampler == null) {
       return 0;

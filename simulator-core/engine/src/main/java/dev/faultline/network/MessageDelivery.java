@@ -57,7 +57,7 @@ final class MessageDelivery implements Receiver {
     if (!isUnobstructed && intercept(event, to)) {
       return;
     }
-    if (to.isUp()) {
+    if (to.isUp() || to.startOnDemand(event.cause)) {
       deliver(event, to);
     } else if (to.isRefusing()) {
       refuse(event, to);

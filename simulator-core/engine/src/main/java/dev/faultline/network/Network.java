@@ -580,7 +580,7 @@ public final class Network implements Receiver {
   }
 
   private static String type(Object message) {
-    return Envelope.typeOf(message).getSimpleName();
+    return NamedMessage.typeNameOf(message);
   }
 
   void held(long message, String why) {

@@ -4,6 +4,7 @@ import dev.faultline.engine.Event;
 import dev.faultline.engine.QueueFull;
 import dev.faultline.network.Addresses;
 import dev.faultline.network.Envelope;
+import dev.faultline.network.NamedMessage;
 import dev.faultline.network.Network;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.HandlerStarted;
@@ -53,7 +54,10 @@ final class HandlerRunner {
       return;
     }
     NodeId from = Network.origin(event);
-    TypeName type = machine.world().names().of(Envelope.typeOf(message));
+    TypeName type =
+        message instanceof NamedMessage named
+            ? machine.world().names().of(named.typeName())
+            : machine.world().names().of(Envelope.typeOf(message));
     begin(
         machine,
         EventKind.MESSAGE,
@@ -65,7 +69,7 @@ final class HandlerRunner {
         event.number);
     Recorder.MessageListener triggers = machine.world().recorder().messageListener();
     if (triggers != null) {
-      triggers.on(Envelope.typeOf(message), false, machine.id());
+      triggers.on(message, false, machine.id());
     }
     SimulatedContainer<M> container = machine.container();
     if (container != null && machine.world().network().noteHandled(event, machine)) {

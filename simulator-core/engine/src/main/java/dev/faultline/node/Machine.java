@@ -76,6 +76,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private long startedAt;
   private int crashes;
   private boolean startsAtResume;
+  private boolean awaitsFirstMessage;
   private boolean isRefusing;
   private @Nullable GracefulShutdown stopping;
   private boolean isFree;
@@ -113,12 +114,26 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
    * container is only started by its host.
    */
   public void start(long cause) {
-    if (container == null) {
+    if (container == null && !awaitsFirstMessage) {
       boot(cause);
     }
     if (containers != null) {
       containers.startRequested();
     }
+  }
+
+  /** Keeps the machine down until its first message arrives. */
+  public void awaitFirstMessage() {
+    awaitsFirstMessage = true;
+  }
+
+  @Override
+  public boolean startOnDemand(long cause) {
+    if (awaitsFirstMessage) {
+      awaitsFirstMessage = false;
+      boot(cause);
+    }
+    return isUp();
   }
 
   /** Cancels a start that waits for the end of a pause; returns false if none does. */

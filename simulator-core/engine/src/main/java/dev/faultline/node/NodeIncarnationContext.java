@@ -147,7 +147,7 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
     }
     Recorder.MessageListener triggers = recorder.messageListener();
     if (triggers != null) {
-      triggers.on(Envelope.typeOf(message), true, machine.id());
+      triggers.on(message, true, machine.id());
     }
   }
 

@@ -25,6 +25,13 @@ public final class RunScopedState {
     return world(context).engine().now();
   }
 
+  /**
+   * Makes the run's fingerprint cover something that no trace shows, such as a program's output.
+   */
+  public static void addToFingerprint(Context<?> context, Record record) {
+    world(context).recorder().add(virtualNanos(context), record);
+  }
+
   private static World world(Context<?> context) {
     return context instanceof EmbeddedProtocolContext<?, ?> embedded
         ? world(embedded.outer())

@@ -33,8 +33,7 @@ public final class Recorder {
 
   /** Is told of each message that a node's program sends or receives. */
   public interface MessageListener {
-    /** Called with the class of the message, without its envelopes. */
-    void on(Class<?> type, boolean isSent, NodeId node);
+    void on(Object message, boolean isSent, NodeId node);
   }
 
   private final boolean withContents;

@@ -127,6 +127,11 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   }
 
   @Override
+  public int firstServerNumber() {
+    return call("firstServerNumber", protocol::firstServerNumber, 1);
+  }
+
+  @Override
   public boolean pollsContinuously() {
     return call("pollsContinuously", protocol::pollsContinuously, false);
   }

@@ -78,6 +78,13 @@ public final class MetricCollectorLookup {
     return Stream.of(new StalenessCollector(service, warmUpNanos, durationNanos));
   }
 
+  /** Returns new collectors of the figures that a service defines itself. */
+  static Stream<MetricCollector> definedBy(Service service, long warmUpNanos, long durationNanos) {
+    return service instanceof MetricCollector.Provider provider
+        ? provider.collectors(warmUpNanos, durationNanos).stream()
+        : Stream.empty();
+  }
+
   /** Returns whether a check reads the history, or limits a metric of a collector that does. */
   public static boolean needsHistory(Validation check, List<MetricCollector> collectors) {
     return check.readsHistory()
@@ -104,7 +111,10 @@ public final class MetricCollectorLookup {
       long durationNanos) {
     return Stream.concat(
             of(system, sections, 0, durationNanos, List.of()).stream(),
-            service.stream().flatMap(used -> ofService(used, 0, durationNanos)))
+            service.stream()
+                .flatMap(used ->
+                    Stream.concat(
+                        definedBy(used, 0, durationNanos), ofService(used, 0, durationNanos))))
         .flatMap(collector -> collector.metrics().stream())
         .toList();
   }

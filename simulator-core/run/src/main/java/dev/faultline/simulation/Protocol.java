@@ -63,6 +63,14 @@ public interface Protocol<C extends Record> {
   }
 
   /**
+   * Returns the number in the name of each tier's first server: 1, or 0 if the system requires it.
+   */
+  @API(status = API.Status.INTERNAL)
+  default int firstServerNumber() {
+    return 1;
+  }
+
+  /**
    * Returns further names of tiers, for {@code system.nodes} and fault targets. {@code servers}
    * names the first tier, unless a tier or an entry here has that name.
    */

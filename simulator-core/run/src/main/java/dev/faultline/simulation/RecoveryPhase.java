@@ -9,11 +9,13 @@ import dev.faultline.node.Machine;
 import dev.faultline.service.ConvergenceValidation;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
+import dev.faultline.workload.FinalOperations;
 import dev.faultline.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The phase after the faults: the system must make progress in time and become quiescent. */
 final class RecoveryPhase {
@@ -48,6 +50,12 @@ final class RecoveryPhase {
             .filter(ConvergenceValidation.class::isInstance)
             .map(ConvergenceValidation.class::cast)
             .findFirst();
+    Optional<ScriptedRecovery> script = simulation.deployment().capability(ScriptedRecovery.class);
+    if (script.isPresent()) {
+      heal(recovery);
+      runScript(script.get(), workload, eventual);
+      return checks;
+    }
     if (eventual.isPresent()) {
       workload.preserveWrittenValues();
     }
@@ -63,6 +71,38 @@ final class RecoveryPhase {
       convergence = eventual.flatMap(check -> checkConvergence(check, workload, recovery));
     }
     return checks;
+  }
+
+  private void runScript(
+      ScriptedRecovery script, Workload workload, Optional<ConvergenceValidation> eventual) {
+    workload.rest();
+    simulation.faults().healServers();
+    simulation.runWhile(() -> workload.openOperations() > 0 || isAnyServerStarting());
+    Optional<Function<NodeId, FinalOperations>> operations =
+        simulation.isStopped()
+            ? Optional.empty()
+            : script.finalOperations(workload.history().operations());
+    if (operations.isEmpty()) {
+      return;
+    }
+    simulation.runFor(script.settlingTime());
+    long from = simulation.engine().now();
+    if (!simulation.isStopped()) {
+      workload.beginFinalOperations(from, operations.get());
+      simulation.runWhile(workload::awaitsFinalReads);
+    }
+    convergence =
+        eventual
+            .filter(check -> !simulation.isStopped())
+            .map(check ->
+                check.judgeFinalReads(
+                    workload.history().operations(), from, simulation.engine().now()));
+  }
+
+  private boolean isAnyServerStarting() {
+    return simulation.cluster().servers().stream()
+        .anyMatch(server ->
+            server.program() instanceof ScriptedRecovery.StartingNode node && node.isStarting());
   }
 
   /** Returns the result of the final reads, if the phase had any. */

@@ -46,6 +46,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Collects the measurements of a run while it executes. */
 final class RunMetrics {
@@ -122,13 +123,16 @@ final class RunMetrics {
     return stats.isEmpty();
   }
 
-  /** A linearizable system has nothing to show in these, so they run only for a gate. */
+  /** A linearizable system has no staleness to show, so that is measured only for a gate. */
   private static List<MetricCollector> serviceCollectors(
       Deployment<?> system, String service, Period period, List<Validation> gates) {
     boolean isLinearizable = GuaranteedConsistencyModels.of(system, service).isLinearizable();
-    return MetricCollectorLookup.ofService(
-            GuardedDeployment.service(service, system), period.from(), period.until())
-        .filter(collector -> !isLinearizable || MetricCollectorLookup.isGated(collector, gates))
+    Service used = GuardedDeployment.service(service, system);
+    return Stream.concat(
+            MetricCollectorLookup.definedBy(used, period.from(), period.until()),
+            MetricCollectorLookup.ofService(used, period.from(), period.until())
+                .filter(collector ->
+                    !isLinearizable || MetricCollectorLookup.isGated(collector, gates)))
         .toList();
   }
 

@@ -130,7 +130,12 @@ final class SimulationAssembler {
                 .orElseGet(() -> settings.chance().choices(settings.seed(), settings.duration())),
             this::drawingEvent);
     Ordinals ordinals = new Ordinals();
-    NetworkSettings links = needs.applyTo(settings.network());
+    NetworkSettings links =
+        needs.applyTo(
+            deployment
+                .capability(DefaultLatencies.class)
+                .map(system -> system.withClientLinks(settings.network(), settings.clients()))
+                .orElse(settings.network()));
     Placement placement = settings.placement();
     this.network = new Network(engine, recorder, choices, ordinals, links, placement);
     this.world =
@@ -174,6 +179,7 @@ final class SimulationAssembler {
       declareNominalServiceTimes();
     }
     addAdministrator(deployment, world);
+    addOnDemandNodes(deployment, world);
     orchestration.ifPresent(system -> addInfrastructure(deployment, system, world));
     this.workload = settings.workload().map(load -> addClients(load, world)).orElse(null);
     if (workload != null && needs.probesLikeLoad()) {
@@ -419,6 +425,18 @@ final class SimulationAssembler {
     } else if (!settings.spares().isEmpty()) {
       throw new IllegalArgumentException(
           "spares cannot be added, because the system accepts no admin commands");
+    }
+  }
+
+  private <M> void addOnDemandNodes(Deployment<M> system, World world) {
+    for (NodeId id :
+        system
+            .capability(OnDemandNodes.class)
+            .map(OnDemandNodes::onDemandNodes)
+            .orElse(List.of())) {
+      Machine<M> machine = connect(world, id, system::node, Optional.empty());
+      machine.awaitFirstMessage();
+      cluster.add(machine);
     }
   }
 

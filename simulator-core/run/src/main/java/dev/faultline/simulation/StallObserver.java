@@ -3,8 +3,7 @@ package dev.faultline.simulation;
 import dev.faultline.check.Standstill;
 import dev.faultline.check.Standstill.Lead;
 import dev.faultline.history.LeaderSpan;
-import dev.faultline.network.Envelope;
-import dev.faultline.trace.TypeName;
+import dev.faultline.network.NamedMessage;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +42,7 @@ final class StallObserver {
         .nextArrival()
         .filter(this::isAmongServers)
         .ifPresent(flight -> {
-          String name = TypeName.of(Envelope.typeOf(flight.message())).name();
+          String name = NamedMessage.typeNameOf(flight.message());
           Arrivals earlier = arrivals.get(name);
           long first = earlier == null ? flight.arrives() : earlier.first();
           arrivals.put(name, new Arrivals(first, flight.arrives()));

@@ -13,6 +13,7 @@ import dev.faultline.trace.Tape;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -446,6 +447,24 @@ final class ClientDriver {
                 outcome instanceof Outcome.Unknown ? Collections.emptyIterator() : operations,
                 done);
     queue.add(new Scheduled(engine.now(), operations.next()));
+    startSoon();
+  }
+
+  /** Runs final operations once the load has ended, whatever their outcomes. */
+  void runFinal(
+      FinalOperations operations, long begin, Optional<Operation> previous, Runnable done) {
+    Optional<Record> next = operations.next(previous, Duration.ofNanos(engine.now() - begin));
+    if (next.isEmpty()) {
+      onOutcome = null;
+      done.run();
+      return;
+    }
+    onOutcome =
+        outcome ->
+            engine.schedule(
+                engine.now() + operations.pause().toNanos(),
+                event -> runFinal(operations, begin, Optional.ofNullable(last), done));
+    queue.add(new Scheduled(engine.now(), next.get()));
     startSoon();
   }
 

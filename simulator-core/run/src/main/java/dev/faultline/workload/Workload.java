@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -326,6 +327,15 @@ public final class Workload {
     finalReaders = readers.size();
     for (int i = 0; i < readers.size(); i++) {
       readers.get(i).runInTurn(plan.get(i).iterator(), () -> finalReaders--);
+    }
+  }
+
+  /** Like {@link #beginFinalReads}, with the operations that a function creates for each client. */
+  public void beginFinalOperations(long now, Function<NodeId, FinalOperations> ofClient) {
+    List<ClientDriver> running = drivers.stream().filter(ClientDriver::isUp).toList();
+    finalReaders = running.size();
+    for (ClientDriver driver : running) {
+      driver.runFinal(ofClient.apply(driver.client()), now, Optional.empty(), () -> finalReaders--);
     }
   }
 

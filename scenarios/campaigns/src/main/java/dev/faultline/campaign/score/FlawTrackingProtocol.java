@@ -65,6 +65,11 @@ final class FlawTrackingProtocol<C extends Record> implements Protocol<C> {
   }
 
   @Override
+  public int firstServerNumber() {
+    return protocol.firstServerNumber();
+  }
+
+  @Override
   public List<Tier> tiers() {
     return protocol.tiers();
   }

@@ -5,7 +5,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.TraceStepFormatter;
-import dev.faultline.network.Envelope;
+import dev.faultline.network.NamedMessage;
 import dev.faultline.simulation.Flight;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.trace.TraceEntry.Handled;
@@ -143,7 +143,7 @@ final class EventPrinter {
 
   /** Describes a message in flight, such as {@code "AppendEntries n3 → n4"}. */
   static String text(Flight flight) {
-    String type = Envelope.typeOf(flight.message()).getSimpleName();
+    String type = NamedMessage.typeNameOf(flight.message());
     return type + " " + flight.from() + " → " + flight.to();
   }
 

@@ -45,7 +45,12 @@ record NodeCodec(List<NodeId> servers, List<NodeId> clients, ExtraNodeNames fami
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return schemas.text("^" + letters() + "[1-9][0-9]*$");
+    return schemas.text("^" + letters() + number() + "$");
+  }
+
+  /** Returns the regex for the rest of their names. Some systems number their servers from 0. */
+  String number() {
+    return servers.isEmpty() ? "[1-9][0-9]*" : "(0|[1-9][0-9]*)";
   }
 
   /** Returns the regex character class for the first letter of these nodes' names. */

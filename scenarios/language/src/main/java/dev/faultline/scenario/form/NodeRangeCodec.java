@@ -74,7 +74,7 @@ record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups,
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    String one = node.letters() + "[1-9][0-9]*";
+    String one = node.letters() + node.number();
     return schemas.text("^(" + one + "([.][.]" + one + ")?|" + Target.Group.NAME + ")$");
   }
 }

@@ -11,6 +11,7 @@ import dev.faultline.values.OnlyOne;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.RecordShape;
+import dev.faultline.values.RelativeToScenario;
 import dev.faultline.values.UnknownKeyHint;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
@@ -253,6 +254,10 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
     Object otherwise = defaultValue(component);
     if (otherwise == null && !component.isOptional()) {
       throw keys.missing(key, codec.what());
+    }
+    if (otherwise instanceof Path path
+        && component.declared().isAnnotationPresent(RelativeToScenario.class)) {
+      return codecs.folder().toAbsolutePath().resolve(path).normalize();
     }
     return otherwise == null ? Optional.empty() : otherwise;
   }

@@ -145,7 +145,11 @@ public record Roster(
 
   /** Returns node ids that consist of a letter and a number: {@code n1}, {@code n2}, … */
   public static List<NodeId> numbered(String letter, int count) {
-    return IntStream.rangeClosed(1, count).mapToObj(i -> NodeId.of(letter + i)).toList();
+    return numbered(letter, 1, count);
+  }
+
+  public static List<NodeId> numbered(String letter, int first, int count) {
+    return IntStream.range(first, first + count).mapToObj(i -> NodeId.of(letter + i)).toList();
   }
 
   public static String letter(NodeId node) {

@@ -1,0 +1,247 @@
+package dev.faultline.maelstrom.system;
+
+import dev.faultline.maelstrom.message.Json;
+import dev.faultline.maelstrom.message.Message;
+import dev.faultline.maelstrom.message.OutputLine;
+import dev.faultline.maelstrom.process.EndCause;
+import dev.faultline.maelstrom.process.NodeProcess;
+import dev.faultline.maelstrom.process.ProcessOutput;
+import dev.faultline.maelstrom.process.ProcessRequest;
+import dev.faultline.maelstrom.process.ProcessResponse;
+import dev.faultline.node.Context;
+import dev.faultline.node.ExternalResourceOwner;
+import dev.faultline.node.Node;
+import dev.faultline.node.NodeFailureException;
+import dev.faultline.node.PauseListener;
+import dev.faultline.node.RunScopedState;
+import dev.faultline.node.Termination;
+import dev.faultline.node.Timer;
+import dev.faultline.simulation.ScriptedRecovery;
+import dev.faultline.trace.LogLine;
+import dev.faultline.trace.LogMark;
+import dev.faultline.values.NodeId;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A server that passes each of its events to a process, and sends the messages that it prints. */
+final class ProcessNode
+    implements Node<Message>,
+        ExternalResourceOwner,
+        NodeSetUp.Owner,
+        PauseListener,
+        ScriptedRecovery.StartingNode {
+  record View(boolean ready) {}
+
+  /** Only the fingerprint has it. Standard error is left out, because logs may name local paths. */
+  record Printed(String line) {}
+
+  /** As many lines of standard error as Maelstrom shows after a crash. */
+  private static final int LAST_LINES = 32;
+
+  private static final int MAX_SHOWN_LENGTH = 500;
+
+  /**
+   * Maelstrom's nodes share a clock, but never read it in the same instant. With this much skew, a
+   * message still arrives after it was sent.
+   */
+  private static final long MAX_SKEW_NANOS = 10_000;
+
+  private final Context<Message> context;
+  private final MaelstromDeployment system;
+  private final MessageRouter router;
+  private final StartCoordinator coordinator;
+  private final NodeSetUp setUp;
+  private final int processNumber;
+  private final long skewNanos;
+  private final Timer wake;
+
+  /** The messages that wait for the process to start or, if they are from clients, to be set up. */
+  private final List<Message> held = new ArrayList<>();
+
+  private final Deque<String> lastLines = new ArrayDeque<>();
+  private long wakeAt;
+  private @Nullable NodeProcess process;
+
+  ProcessNode(Context<Message> context, MaelstromDeployment system, MessageRouter router) {
+    this.context = context;
+    this.system = system;
+    this.router = router;
+    this.coordinator =
+        RunScopedState.of(
+            context,
+            StartCoordinator.class,
+            () -> new StartCoordinator(system.nodes(), context.random()));
+    this.processNumber = coordinator.nextProcessNumber(context.self());
+    this.skewNanos = context.random().nextLong(MAX_SKEW_NANOS);
+    this.setUp = new NodeSetUp(context, system, router, coordinator, this);
+    this.wake = context.timer("timeout", () -> run(Optional.empty()));
+  }
+
+  @Override
+  public void start() {
+    context
+        .timer("launch", this::launch)
+        .restart(coordinator.startDelayNanos(context.self(), context.random()));
+  }
+
+  private void launch() {
+    context.report(new LogMark("started"));
+    process = system.launcher().launch(system.config().launchSpec(processNumber));
+    setUp.begin();
+    deliverHeld();
+  }
+
+  @Override
+  public void receive(NodeId from, Message message) {
+    if (mustWait(message)) {
+      held.add(message);
+    } else {
+      deliver(message);
+    }
+  }
+
+  private boolean mustWait(Message message) {
+    return process == null || (Message.isClient(message.src()) && !setUp.isReady());
+  }
+
+  @Override
+  public void ready() {
+    deliverHeld();
+  }
+
+  private void deliverHeld() {
+    List<Message> due = held.stream().filter(message -> !mustWait(message)).toList();
+    held.removeIf(message -> !mustWait(message));
+    due.forEach(this::deliver);
+  }
+
+  @Override
+  public void deliver(Message message) {
+    router.countReceived(message);
+    run(Optional.of(message.line()));
+  }
+
+  private void run(Optional<String> line) {
+    long wallClock = ChronoUnit.NANOS.between(Instant.EPOCH, context.clock().instant()) + skewNanos;
+    ProcessResponse response =
+        Objects.requireNonNull(process)
+            .handle(
+                new ProcessRequest(
+                    context.nanoTime(), wallClock, context.random().nextLong(), line));
+    if (response.wakeAt().isEmpty()) {
+      wake.cancel();
+    } else if (!wake.isRunning() || wakeAt != response.wakeAt().getAsLong()) {
+      wakeAt = response.wakeAt().getAsLong();
+      wake.restart(Math.max(0, wakeAt - context.nanoTime()));
+    }
+    response.outputs().forEach(this::apply);
+  }
+
+  private void apply(ProcessOutput output) {
+    switch (output) {
+      case ProcessOutput.Stdout(String line) -> send(line);
+      case ProcessOutput.Stderr(String line) -> log(line);
+      case ProcessOutput.Ended(EndCause cause, String reason) ->
+          throw failure(NodeFailure.of(cause), reason, Optional.empty());
+    }
+  }
+
+  private void log(String line) {
+    context.report(new LogLine(line));
+    lastLines.add(shortened(line));
+    if (lastLines.size() > LAST_LINES) {
+      lastLines.remove();
+    }
+  }
+
+  private void send(String line) {
+    RunScopedState.addToFingerprint(context, new Printed(line));
+    OutputLine printed;
+    try {
+      printed = OutputLine.parse(line);
+    } catch (IllegalArgumentException rejected) {
+      throw failure(
+          NodeFailure.OUTPUT,
+          String.valueOf(rejected.getMessage()),
+          Optional.of(line).filter(text -> !text.isBlank()));
+    }
+    requireKnown("src", printed.src(), line);
+    requireKnown("dest", printed.dest(), line);
+    Message message = router.create(printed.src(), printed.dest(), printed.body());
+    if (message.dest().equals(NodeDirectory.SET_UP_CLIENT)) {
+      setUp.receive(message);
+    } else {
+      router.send(message);
+    }
+  }
+
+  private void requireKnown(String key, String name, String line) {
+    if (!router.knows(name)) {
+      throw failure(
+          NodeFailure.OUTPUT,
+          "sent a message whose "
+              + key
+              + " is '"
+              + Json.excerpt(name)
+              + "', which is no node, service or client",
+          Optional.of(line));
+    }
+  }
+
+  @Override
+  public NodeFailureException failure(NodeFailure kind, String reason, Optional<String> line) {
+    release();
+    context.report(new LogMark(reason));
+    List<String> details = new ArrayList<>();
+    line.ifPresent(text -> details.add("it printed:\n  " + shortened(text)));
+    if (!lastLines.isEmpty()) {
+      details.add("its last lines on stderr:\n  " + String.join("\n  ", lastLines));
+    }
+    return new NodeFailureException(kind.checkName(), reason, String.join("\n", details));
+  }
+
+  private static String shortened(String line) {
+    return line.codePointCount(0, line.length()) <= MAX_SHOWN_LENGTH
+        ? line
+        : line.substring(0, line.offsetByCodePoints(0, MAX_SHOWN_LENGTH)) + "…";
+  }
+
+  @Override
+  public boolean isStarting() {
+    return setUp.isStarting();
+  }
+
+  @Override
+  public void paused() {
+    setUp.paused();
+  }
+
+  @Override
+  public void resumed() {}
+
+  @Override
+  public void terminated(Termination how) {
+    release();
+    coordinator.ended(context.self());
+  }
+
+  @Override
+  public void release() {
+    if (process != null) {
+      process.close();
+      process = null;
+    }
+  }
+
+  @Override
+  public Record view() {
+    return new View(setUp.isReady());
+  }
+}

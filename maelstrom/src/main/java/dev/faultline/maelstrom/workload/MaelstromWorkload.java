@@ -1,0 +1,127 @@
+package dev.faultline.maelstrom.workload;
+
+import dev.faultline.check.ConsistencyModel;
+import dev.faultline.check.Ending;
+import dev.faultline.check.Model;
+import dev.faultline.check.Validation;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import dev.faultline.metrics.HistoryMetricCollector;
+import dev.faultline.service.DefaultLoad;
+import dev.faultline.service.DefaultTimeout;
+import dev.faultline.service.ProtocolSpecificService;
+import dev.faultline.service.ServiceRegistry;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Rate;
+import dev.faultline.workload.FinalOperations;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * One of Maelstrom's workloads, under Maelstrom's name. A line in {@code
+ * META-INF/services/dev.faultline.service.Service} registers it. Every command instantiates all
+ * services, so constructors and static initializers should not load the JSON library.
+ */
+public interface MaelstromWorkload
+    extends ProtocolSpecificService, DefaultTimeout, DefaultLoad, MetricCollector.Provider {
+  /** The time for which Maelstrom's clients wait for a reply. */
+  Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** Returns all workloads, by name. */
+  static List<MaelstromWorkload> all() {
+    return ServiceRegistry.all().stream()
+        .filter(MaelstromWorkload.class::isInstance)
+        .map(MaelstromWorkload.class::cast)
+        .toList();
+  }
+
+  ClientSession newSession();
+
+  /**
+   * Returns the names of the {@link WorkloadOptions} that it uses; stating another gives a warning.
+   */
+  default List<String> optionNames() {
+    return List.of();
+  }
+
+  /** Returns the workload that a run with these options uses, with the same kinds of operation. */
+  default MaelstromWorkload with(WorkloadOptions options) {
+    return this;
+  }
+
+  /** Returns the request that each incarnation of a node must answer before it gets operations. */
+  default Optional<SetUpRequest> setUp(List<NodeId> nodes) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns a function that creates the operations which a client performs 10 s after the faults
+   * and the load have ended; empty if the run ends at once. In the history, final operations are
+   * those that are {@linkplain Operation#intended intended} after {@link Ending#duration}.
+   *
+   * @param history the operations so far, which have all ended
+   */
+  default Optional<Function<NodeId, FinalOperations>> finalOperations(List<Operation> history) {
+    return Optional.empty();
+  }
+
+  /** Returns the consistency models that are checked if a scenario lists no checks. */
+  default List<ConsistencyModel> guarantees() {
+    return List.of();
+  }
+
+  /** Creates the workload's own checks for one run. Their names begin with its name and a slash. */
+  default List<Validation> checks() {
+    return List.of();
+  }
+
+  /** Returns whether a run needs a success among the operations of this kind, if it has any. */
+  default boolean mustSucceed(String kind) {
+    return true;
+  }
+
+  /** Adds the checks that all workloads have; override {@link #checks} instead. */
+  @Override
+  default List<Validation> rules() {
+    return Stream.concat(
+            checks().stream(), Stream.of(new ReplyFormatCheck(this), new OperationStatsCheck(this)))
+        .toList();
+  }
+
+  /** Creates the collectors of its figures; a {@link HistoryMetricCollector} gets the history. */
+  @Override
+  default List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
+    return List.of();
+  }
+
+  @Override
+  default Optional<Model<?, ?, ?>> model() {
+    return Optional.empty();
+  }
+
+  @Override
+  default Duration defaultTimeout() {
+    return TIMEOUT;
+  }
+
+  @Override
+  default int defaultClients(int servers) {
+    return servers;
+  }
+
+  @Override
+  default Rate defaultRate() {
+    return new Rate(5);
+  }
+
+  /** Returns whether an operation left its client's queue. Maelstrom's histories have no others. */
+  static boolean wasInvoked(Operation operation) {
+    return !operation.isClientsOwn()
+        && !(operation.outcome() instanceof Outcome.Failed<?>(String why)
+            && (why.equals(Operation.WAITED_TOO_LONG) || why.equals(Operation.LOAD_ENDED)));
+  }
+}

@@ -1,0 +1,56 @@
+package dev.faultline.maelstrom.workload;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Requires a success of each kind of operation that was invoked. Maelstrom fails a test without
+ * one. Here it is undecided, because shrinking would reduce it to one operation that may fail.
+ */
+record OperationStatsCheck(MaelstromWorkload workload) implements Validation {
+  @Override
+  public String name() {
+    return "maelstrom/stats";
+  }
+
+  @Override
+  public Judgement judge(Ending ending) {
+    Map<String, List<Operation>> byKind =
+        ending.history().stream()
+            .filter(MaelstromWorkload::wasInvoked)
+            .collect(
+                Collectors.groupingBy(
+                    operation -> workload.kindOf(operation.operation()),
+                    TreeMap::new,
+                    Collectors.toList()));
+    Optional<String> why =
+        byKind.entrySet().stream()
+            .filter(kind -> workload.mustSucceed(kind.getKey()))
+            .filter(kind -> kind.getValue().stream().noneMatch(Operation::succeeded))
+            .findFirst()
+            .map(kind -> describe(kind.getKey(), kind.getValue()));
+    return new Judgement(
+        why.isPresent() ? Verdict.UNDECIDED : Verdict.PASS,
+        byKind.values().stream().mapToLong(List::size).sum(),
+        why,
+        Optional.empty());
+  }
+
+  private static String describe(String kind, List<Operation> operations) {
+    String last =
+        switch (operations.getLast().outcome()) {
+          case Outcome.Failed<?>(String why) -> "failed with " + why;
+          case Outcome.Unknown<?> unknown -> "has an unknown outcome";
+          case Outcome.Ok<?> refused -> "was refused";
+        };
+    return "no " + kind + " of " + operations.size() + " succeeded; the last " + last;
+  }
+}
