@@ -3,7 +3,6 @@ package dev.faultline.scenario;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
-import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
@@ -13,12 +12,10 @@ import dev.faultline.service.DefaultLoad;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
 import dev.faultline.values.Semantics;
-import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
 import dev.faultline.workload.WorkloadSettings.Popularity;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -58,7 +55,7 @@ record WorkloadCodec(
             : installed;
     RecordCodec<WorkloadSection> keys = record(new OperationMixCodec(List.of(service)));
     if (service instanceof DefaultLoad load) {
-      useDefaults(load, keys, value);
+      useDefaults(load, keys);
     }
     return keys.orElse("service", service.name())
         .orElse("mix", service.defaultMix(semantics))
@@ -67,21 +64,11 @@ record WorkloadCodec(
         .read(value);
   }
 
-  private void useDefaults(DefaultLoad load, RecordCodec<WorkloadSection> keys, Value value) {
+  private void useDefaults(DefaultLoad load, RecordCodec<WorkloadSection> keys) {
     keys.orElse("clients", Math.min(MAX_CLIENTS, load.defaultClients(servers)));
     load.defaultKeys()
         .map(count -> new WorkloadSection.Keys(count, KEYS.distribution()))
         .ifPresent(usual -> keys.with("keys", keys(usual)).orElse("keys", usual));
-    Keys stated = keys.keys(value);
-    boolean needsRate =
-        stated.get("think").isEmpty()
-            && stated
-                .read("arrivals", keys.codec("arrivals"))
-                .map(arrivals -> ((Arrivals) arrivals).needRate())
-                .orElse(true);
-    if (needsRate) {
-      keys.orElse("rate", Optional.of(load.defaultRate()));
-    }
   }
 
   private Codec<WorkloadSection.Keys> keys(WorkloadSection.Keys usual) {

@@ -7,9 +7,7 @@ import java.util.Optional;
 public interface DefaultLoad {
   int defaultClients(int servers);
 
-  /**
-   * Returns the rate of a workload that has neither a think time nor arrivals with their own rate.
-   */
+  /** Returns the pacing of a closed loop that has neither a think time nor a pacing of its own. */
   Rate defaultRate();
 
   /** Returns the default number of keys; empty for the usual one. */

@@ -466,7 +466,7 @@ final class SimulationAssembler {
         machines,
         operations,
         metrics.ledger(),
-        settings.extensions().get(Pacing.class));
+        settings.extensions().get(Pacing.class).or(() -> Pacing.defaultOf(service, load)));
   }
 
   private <M> Machine<M> addClient(Deployment<M> system, NodeId id, String service, World world) {

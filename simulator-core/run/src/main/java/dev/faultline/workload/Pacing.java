@@ -1,5 +1,7 @@
 package dev.faultline.workload;
 
+import dev.faultline.service.DefaultLoad;
+import dev.faultline.service.Service;
 import dev.faultline.values.About;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Require;
@@ -15,5 +17,12 @@ public record Pacing(
 
   public Pacing {
     burst.ifPresent(size -> Require.atLeast(1, "burst", size));
+  }
+
+  /** Returns the pacing of a scenario without this section. */
+  public static Optional<Pacing> defaultOf(Service service, WorkloadSettings load) {
+    return service instanceof DefaultLoad own && load.think().isEmpty()
+        ? Optional.of(new Pacing(own.defaultRate(), Optional.empty()))
+        : Optional.empty();
   }
 }
