@@ -59,6 +59,7 @@ class FaultGatesByProtocolTest {
           "generals",
           "link",
           "logical-clocks",
+          "maelstrom",
           "paxos",
           "program",
           "redlock",

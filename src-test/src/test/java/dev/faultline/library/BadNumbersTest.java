@@ -82,7 +82,7 @@ class BadNumbersTest {
     }
     assertThat(PROTOCOLS.names())
         .filteredOn(name -> !protocols.contains(name))
-        .isSubsetOf("program");
+        .isSubsetOf("maelstrom", "program");
   }
 
   private static Value parse(String yaml) {

@@ -347,7 +347,9 @@ class VocabularyTest {
   }
 
   static List<String> protocols() {
-    return PROTOCOLS.names().stream().filter(name -> !name.equals("program")).toList();
+    return PROTOCOLS.names().stream()
+        .filter(name -> !List.of("maelstrom", "program").contains(name))
+        .toList();
   }
 
   @ParameterizedTest

@@ -30,9 +30,11 @@ class WorkloadTimeoutTest {
       faults: [{ at: 2s, network: { from: n3, to: [n1, n2], latency: 2200ms } }]
       """;
 
-  /** The protocol {@code program} has no default system to run. */
+  /** Protocols that run a user's program have no default system. */
   static List<String> protocols() {
-    return PROTOCOLS.names().stream().filter(name -> !name.equals("program")).toList();
+    return PROTOCOLS.names().stream()
+        .filter(name -> !List.of("maelstrom", "program").contains(name))
+        .toList();
   }
 
   private static Scenario load(String text, String... overrides) {

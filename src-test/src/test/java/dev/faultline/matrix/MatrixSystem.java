@@ -85,8 +85,8 @@ record MatrixSystem(
   static List<MatrixSystem> all(Protocols protocols) {
     List<MatrixSystem> rows = new ArrayList<>();
     for (String name : protocols.names()) {
-      // It runs a user's program in worker JVMs, on the same machines as the other protocols.
-      if (!name.equals("program")) {
+      // These run a user's program, on the same machines as the other protocols.
+      if (!List.of("maelstrom", "program").contains(name)) {
         rows.add(
             SPECIAL.getOrDefault(
                 name, new MatrixSystem(name, "protocol: " + name, LOAD, 1, List.of())));

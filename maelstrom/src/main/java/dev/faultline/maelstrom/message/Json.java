@@ -1,5 +1,8 @@
 package dev.faultline.maelstrom.message;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.json.JsonFactory;
@@ -16,6 +19,7 @@ public final class Json {
   static final int MAX_DEPTH = 1_000;
 
   private static final int MAX_EXCERPT = 120;
+  private static final int MAX_CONVERTED_DEPTH = 6;
 
   // Maelstrom ignores what follows the first value of a line.
   private static final JsonMapper MAPPER =
@@ -55,6 +59,33 @@ public final class Json {
 
   public static String write(JsonNode value) {
     return MAPPER.writeValueAsString(value);
+  }
+
+  /**
+   * Converts an object to the values that {@link dev.faultline.network.NamedMessage#fields} has.
+   */
+  static Map<String, Object> toMap(JsonNode object) {
+    return toMap(object, MAX_CONVERTED_DEPTH);
+  }
+
+  private static Map<String, Object> toMap(JsonNode object, int depth) {
+    Map<String, Object> map = new LinkedHashMap<>();
+    object
+        .properties()
+        .forEach(entry -> map.put(excerpt(entry.getKey()), toValue(entry.getValue(), depth - 1)));
+    return map;
+  }
+
+  private static Object toValue(JsonNode value, int depth) {
+    return switch (value.getNodeType()) {
+      case OBJECT -> depth == 0 ? "…" : toMap(value, depth);
+      case ARRAY ->
+          depth == 0 ? "…" : value.valueStream().map(item -> toValue(item, depth - 1)).toList();
+      case NUMBER -> value.isInt() ? (Object) value.longValue() : value.numberValue();
+      case STRING -> excerpt(value.stringValue());
+      case BOOLEAN -> value.booleanValue();
+      default -> Optional.empty();
+    };
   }
 
   /** Returns the beginning of a value, for a message of one line. */

@@ -1,6 +1,8 @@
 package dev.faultline.maelstrom.message;
 
 import dev.faultline.network.NamedMessage;
+import java.util.List;
+import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -17,6 +19,9 @@ public record Message(long id, String src, String dest, String typeName, String 
     implements NamedMessage {
   /** The type of a message whose body has none. */
   private static final String UNTYPED = "untyped";
+
+  /** An explanation parses each message of a run several times. */
+  private static final int MAX_EXPLAINED_LENGTH = 16_000;
 
   public static Message of(long id, String src, String dest, ObjectNode body) {
     JsonNode type = body.path("type");
@@ -54,8 +59,16 @@ public record Message(long id, String src, String dest, String typeName, String 
         + "}";
   }
 
+  /** Leaves out the ids, which differ in every request. */
   @Override
-  public String text() {
-    return body;
+  public Map<String, Object> fields() {
+    return body.length() > MAX_EXPLAINED_LENGTH
+        ? Map.of()
+        : Json.toMap(parseBody().remove(List.of("type", "msg_id", "in_reply_to")));
+  }
+
+  @Override
+  public String toString() {
+    return line();
   }
 }

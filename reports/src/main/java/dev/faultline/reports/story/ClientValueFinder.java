@@ -2,6 +2,7 @@ package dev.faultline.reports.story;
 
 import dev.faultline.history.Operation;
 import dev.faultline.network.Envelope;
+import dev.faultline.network.NamedMessage;
 import dev.faultline.service.CustomOperation;
 import dev.faultline.service.Key;
 import dev.faultline.values.NodeId;
@@ -48,6 +49,7 @@ public final class ClientValueFinder {
       case NodeId node -> {}
       case String text when !text.isEmpty() && text.length() <= MAX_LENGTH -> values.add(text);
       case CustomOperation operation -> values.add(operation.requestId());
+      case NamedMessage message -> collect(message.fields(), depth - 1, values);
       case Envelope envelope -> collect(envelope.content(), depth - 1, values);
       case Optional<?> optional -> collect(optional.orElse(null), depth - 1, values);
       case Collection<?> all -> all.forEach(each -> collect(each, depth - 1, values));

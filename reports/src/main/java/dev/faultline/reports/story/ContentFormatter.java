@@ -1,6 +1,7 @@
 package dev.faultline.reports.story;
 
 import dev.faultline.network.Envelope;
+import dev.faultline.network.NamedMessage;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -127,6 +128,7 @@ final class ContentFormatter {
           text.codePointCount(0, text.length()) > MAX_STRING
               ? text.substring(0, text.offsetByCodePoints(0, MAX_STRING)) + "…"
               : text;
+      case NamedMessage message -> named(message, depth);
       case Record id when isRequestId(id) -> of(component(id, 0), depth) + "#" + component(id, 1);
       case Record session when isSession(session) -> session(session);
       case Record record -> record(record, depth);
@@ -150,6 +152,40 @@ final class ContentFormatter {
       known.add(session);
     }
     return node + "'".repeat(known.indexOf(session));
+  }
+
+  private String named(NamedMessage message, int depth) {
+    Map<String, Object> fields = message.fields();
+    Stream<String> shown =
+        fields.entrySet().stream()
+            .limit(MAX_SCALARS)
+            .map(field -> field.getKey() + " " + field(field.getValue(), depth - 1));
+    return fields.isEmpty() || depth == 0
+        ? message.typeName()
+        : shown.collect(
+            Collectors.joining(
+                ", ", message.typeName() + "(", fields.size() > MAX_SCALARS ? ", …)" : ")"));
+  }
+
+  /** Unlike the collections of a record, those of a named message nest without records between. */
+  private String field(Object value, int depth) {
+    if (value instanceof List<?> list && !list.isEmpty() && depth <= 0) {
+      return "[…]";
+    }
+    if (value instanceof Map<?, ?> map) {
+      Stream<String> entries =
+          map.entrySet().stream()
+              .limit(depth > 0 ? MAX_SCALARS : 0)
+              .map(entry -> entry.getKey() + ": " + field(entry.getValue(), depth - 1));
+      boolean isCut = map.size() > (depth > 0 ? MAX_SCALARS : 0);
+      return Stream.concat(entries, isCut ? Stream.of("…") : Stream.empty())
+          .collect(Collectors.joining(", ", "{", "}"));
+    }
+    return value instanceof List<?> list && list.size() <= MAX_SCALARS
+        ? list.stream()
+            .map(item -> field(item, depth - 1))
+            .collect(Collectors.joining(", ", "[", "]"))
+        : of(value, depth);
   }
 
   private String record(Record record, int depth) {

@@ -1,6 +1,7 @@
 package dev.faultline.reports.story;
 
 import dev.faultline.network.Envelope;
+import dev.faultline.network.NamedMessage;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import java.util.Collection;
@@ -39,7 +40,9 @@ final class ContentWalker {
     } else if (part instanceof Optional<?> optional) {
       walk(name, optional.orElse(null), depth, visitor);
     } else if (part != null && depth > 0 && visitor.visit(name, part)) {
-      if (part instanceof Record record && !(part instanceof NodeId)) {
+      if (part instanceof NamedMessage message) {
+        message.fields().forEach((field, value) -> walk(field, value, depth - 1, visitor));
+      } else if (part instanceof Record record && !(part instanceof NodeId)) {
         RecordShape shape = RecordShape.of(record.getClass());
         for (int i = 0; i < shape.size(); i++) {
           walk(shape.name(i), shape.read(record, i), depth - 1, visitor);
