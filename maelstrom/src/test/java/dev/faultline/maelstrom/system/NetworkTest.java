@@ -132,7 +132,7 @@ class NetworkTest {
       strings = {
         "at: 1s, drop: { message: ts_ok, count: 1 }",
         "at: 1s, drop: { to: lin-tso, count: 1 }",
-        "on: { received: ts, node: lin-tso, nth: 5 }, drop: { message: echo_ok, count: 1 }"
+        "on: { message: ts, node: lin-tso, nth: 5 }, drop: { message: echo_ok, count: 1 }"
       })
   void faultsSelectMessagesByTheTypeOfTheirBody(String fault) {
     assertThat(asking("lin-tso", "ts").run(ECHO + "faults: [{ " + fault + " }]").history())
