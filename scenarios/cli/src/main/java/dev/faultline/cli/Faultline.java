@@ -24,6 +24,7 @@ import dev.faultline.cli.command.run.CompareCommand;
 import dev.faultline.cli.command.run.ReplayCommand;
 import dev.faultline.cli.command.run.RunCommand;
 import dev.faultline.cli.command.run.SweepCommand;
+import dev.faultline.cli.command.run.TestCommand;
 import dev.faultline.cli.command.run.VerificationRerunCommand;
 import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 import dev.faultline.cli.shard.RemoteExecutionCluster;
@@ -105,7 +106,10 @@ public final class Faultline {
   /** Returns the parser for these arguments. */
   CommandLine command(String... arguments) {
     CommandLine root = new CommandLine(new RootCommand());
-    commandsFor(arguments).forEach(root::addSubcommand);
+    for (Object command : commandsFor(arguments)) {
+      // Only this constructor applies the command's model transformer.
+      root.addSubcommand(command instanceof CommandLine parser ? parser : new CommandLine(command));
+    }
     root.setCaseInsensitiveEnumValuesAllowed(true);
     HelpLayout.apply(root, environment.version());
     root.setColorScheme(
@@ -137,6 +141,7 @@ public final class Faultline {
   Map<String, Supplier<Object>> builtInCommands() {
     Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
     commands.put("run", () -> new RunCommand(environment));
+    commands.put("test", () -> new TestCommand(environment));
     commands.put("fuzz", () -> new FuzzCommand(environment, cluster));
     commands.put("merge", () -> new MergeCommand(environment));
     commands.put("replay", () -> new ReplayCommand(environment));

@@ -86,7 +86,9 @@ class UsageTest {
         mistake("rum x", "there is no command 'rum'; did you mean 'run'? ('./faultline --help'"),
         mistake("run x --sed 3", "there is no option '--sed'; did you mean '--seed'? ('./faultl"),
         mistake("run x --zzzzzzz", "there is no option '--zzzzzzz' ('./faultline run --help' expl"),
-        mistake("run", "missing required parameter: 'SCENARIO' ('./faultline run --help' explains"),
+        mistake(
+            "run",
+            "missing required parameter: 'SCENARIO' or --bin ('./faultline run --help' explains"),
         mistake(
             "run x y", "'y' is an unexpected extra argument ('./faultline run --help' explains)"),
         mistake(

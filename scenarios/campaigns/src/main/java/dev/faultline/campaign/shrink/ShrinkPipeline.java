@@ -73,13 +73,35 @@ final class ShrinkPipeline {
   /** Returns the passes for a failing scenario; {@code seed} determines their random draws. */
   static ShrinkPass of(Scenario failing, Protocols protocols, long seed) {
     ShrinkPipeline pipeline = new ShrinkPipeline(failing, protocols, seed);
-    return ShrinkRestrictionsPlugin.isCoarse(failing, protocols)
-        ? pipeline.coarse()
-        : pipeline.thorough();
+    return ShrinkRestrictionsPlugin.of(failing, protocols)
+        .filter(ShrinkRestrictionsPlugin::isCoarse)
+        .map(family -> pipeline.coarse(family, failing))
+        .orElseGet(pipeline::thorough);
+  }
+
+  private ShrinkPass coarse(ShrinkRestrictionsPlugin family, Scenario failing) {
+    if (family.shrinksOnlyFaults(failing)) {
+      return new ChunkRemovalPass<>(
+          ScenarioEditor::actions, ScenarioEditor::withActions, COARSE_CHUNKS);
+    }
+    ShrinkPass settings = greedy(family::simplerSettings);
+    if (!family.shrinksTimes()) {
+      return inOrder(settings, removals());
+    }
+    // Once latency is constant, removing an operation changes the rest of the run less.
+    return inOrder(
+        settings,
+        removals(),
+        FixedPointPass.of(
+            settings,
+            greedy(TimestampRoundingPass::shorter),
+            greedy(TimestampRoundingPass::sooner),
+            ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE)),
+        greedy(TimestampRoundingPass::rounder));
   }
 
   /** Returns only the passes that gain most from each run. */
-  private ShrinkPass coarse() {
+  private ShrinkPass removals() {
     return FixedPointPass.of(
         new ChunkRemovalPass<>(ScenarioEditor::actions, ScenarioEditor::withActions, COARSE_CHUNKS),
         greedy(FaultWeakener::atFirstCall),

@@ -2,8 +2,10 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.SystemSection;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -21,6 +23,11 @@ public interface ShrinkRestrictionsPlugin {
   }
 
   boolean appliesTo(Scenario scenario, Protocols protocols);
+
+  /** Returns whether a candidate may have this system; by default only that of the failure. */
+  default boolean permitsSystem(SystemSection failing, SystemSection candidate) {
+    return candidate.equals(failing);
+  }
 
   /** Returns the test for the candidates of a failing scenario, beyond having its system. */
   default Predicate<Scenario> permitted(Scenario failing, Protocols protocols) {
@@ -47,6 +54,25 @@ public interface ShrinkRestrictionsPlugin {
    */
   default boolean isCoarse() {
     return false;
+  }
+
+  /**
+   * Returns whether coarse shrinking only removes faults.
+   *
+   * @param failing lists its operations, and has only the checks that its failure needs
+   */
+  default boolean shrinksOnlyFaults(Scenario failing) {
+    return false;
+  }
+
+  /** Returns whether coarse shrinking also shortens and rounds times, in hundreds of runs. */
+  default boolean shrinksTimes() {
+    return false;
+  }
+
+  /** Returns the candidates with simpler settings that coarse shrinking tries. */
+  default List<Scenario> simplerSettings(Scenario scenario) {
+    return List.of();
   }
 
   /** Returns whether the scenario's family {@linkplain #isCoarse() shrinks coarsely}. */

@@ -250,7 +250,9 @@ public final class Shrinker {
     Optional<ShrinkRestrictionsPlugin> family = ShrinkRestrictionsPlugin.of(failing, protocols);
     if (family.isPresent()) {
       Predicate<Scenario> isPermitted = family.get().permitted(failing, protocols);
-      return scenario -> scenario.system().equals(failing.system()) && isPermitted.test(scenario);
+      return scenario ->
+          family.get().permitsSystem(failing.system(), scenario.system())
+              && isPermitted.test(scenario);
     }
     return withoutNewMisfits(failing)
         .and(MutatedScenarioBudgetCheck.forShrinking(failing, protocols));

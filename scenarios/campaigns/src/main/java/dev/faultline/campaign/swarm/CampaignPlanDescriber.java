@@ -41,6 +41,7 @@ public final class CampaignPlanDescriber {
     }
     plan.put("drawn", describeDrawn(pinned, protocols));
     plan.put("judged", describeChecks(pinned, protocols, first, count));
+    pinned.generator().ifPresent(family -> family.describe(pinned, plan));
     return plan;
   }
 

@@ -7,7 +7,6 @@ import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SystemSection;
-import dev.faultline.simulation.PluginLoader;
 import dev.faultline.values.BuiltInCode;
 import java.util.List;
 import java.util.Optional;
@@ -33,10 +32,7 @@ public record PinnedScenarioSections(
 
   /** Also keeps the sections that the scenario's family keeps. */
   static PinnedScenarioSections of(Scenario base, Protocols protocols) {
-    Optional<ScenarioGeneratorPlugin> generator =
-        PluginLoader.providers(ScenarioGeneratorPlugin.class).stream()
-            .filter(family -> family.appliesTo(base, protocols))
-            .findFirst();
+    Optional<ScenarioGeneratorPlugin> generator = ScenarioGeneratorPlugin.of(base, protocols);
     PinnedScenarioSections listed = new PinnedScenarioSections(base, of(base).listed(), generator);
     return generator.map(family -> family.pin(listed)).orElse(listed);
   }

@@ -4,12 +4,24 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.PluginLoader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /** Generates the scenarios of campaigns for a family, in place of {@link ScenarioGenerator}. */
 public interface ScenarioGeneratorPlugin {
+
+  /** The limits of a campaign whose command states none; it ends at the first that it reaches. */
+  record DefaultLimits(long seeds, Duration time) {}
+
+  /** Returns the generator of the scenario's family, if it has its own. */
+  static Optional<ScenarioGeneratorPlugin> of(Scenario scenario, Protocols protocols) {
+    return PluginLoader.providers(ScenarioGeneratorPlugin.class).stream()
+        .filter(family -> family.appliesTo(scenario, protocols))
+        .findFirst();
+  }
 
   boolean appliesTo(Scenario scenario, Protocols protocols);
 
@@ -58,6 +70,13 @@ public interface ScenarioGeneratorPlugin {
   default Optional<String> variedSettings() {
     return Optional.empty();
   }
+
+  default Optional<DefaultLimits> defaultLimits() {
+    return Optional.empty();
+  }
+
+  /** Adds or replaces sentences, by label, in the description of a campaign. */
+  default void describe(PinnedScenarioSections pinned, SequencedMap<String, String> plan) {}
 
   /** Returns whether it derives the workload from the written one, and keeps its operations. */
   default boolean keepsOperationMix() {

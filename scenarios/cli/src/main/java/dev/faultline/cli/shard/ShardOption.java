@@ -1,5 +1,6 @@
 package dev.faultline.cli.shard;
 
+import dev.faultline.cli.support.FamilyOptions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** The option {@code --shard}, and the rules for the options beside it. */
 public final class ShardOption {
   /** The options that concern only one machine or its output. Parts do not store them. */
-  public static final List<String> LOCAL =
+  private static final List<String> LOCAL =
       List.of("--shard", "--jobs", "--out", "--classpath", "--json", "--junit-xml", "--no-files");
 
   @Option(
@@ -28,6 +29,11 @@ public final class ShardOption {
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
+
+  /** Returns whether parts leave out the option with this name. */
+  public static boolean isLocal(String name) {
+    return LOCAL.contains(name) || FamilyOptions.isProgramOption(name);
+  }
 
   /** Returns the shard, if any. Throws {@link ParameterException} for a misuse of the option. */
   public Optional<WorkShard> shard() {
@@ -70,16 +76,22 @@ public final class ShardOption {
         spec.commandLine(), option + " cannot be used on a cluster: " + reason);
   }
 
-  /** Returns the command line that all shards must share, in a canonical order. */
-  public List<String> sharedCommand() {
+  /**
+   * Returns the command line that all shards must share, in a canonical order.
+   *
+   * @param namesScenarios whether the positional arguments are scenarios, and not for a program
+   */
+  public List<String> sharedCommand(boolean namesScenarios) {
     ParseResult parsed = spec.commandLine().getParseResult();
     List<String> words = new ArrayList<>(List.of(spec.commandLine().getCommandName()));
     parsed.matchedOptionsSet().stream()
-        .filter(option -> !LOCAL.contains(option.longestName()))
+        .filter(option -> !isLocal(option.longestName()))
         .sorted(Comparator.comparing(OptionSpec::longestName))
         .forEach(option -> words.addAll(words(option)));
     words.add("--");
-    parsed.matchedPositionalsSet().forEach(each -> words.addAll(each.originalStringValues()));
+    if (namesScenarios) {
+      parsed.matchedPositionalsSet().forEach(each -> words.addAll(each.originalStringValues()));
+    }
     return words;
   }
 

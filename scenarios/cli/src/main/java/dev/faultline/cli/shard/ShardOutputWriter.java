@@ -3,7 +3,6 @@ package dev.faultline.cli.shard;
 import dev.faultline.campaign.SeedRangeResult;
 import dev.faultline.cli.record.FolderLock;
 import dev.faultline.cli.shard.ShardManifest.Problem;
-import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
@@ -14,6 +13,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The folder of a running shard. Each shard has its own, so all can share one file system. */
 public final class ShardOutputWriter implements AutoCloseable {
@@ -55,11 +55,12 @@ public final class ShardOutputWriter implements AutoCloseable {
       List<SeedRangeResult> ranges,
       Optional<Problem> problem,
       CliEnvironment environment,
-      ClassPathOption classPath)
+      List<String> localArguments)
       throws IOException {
     ShardManifestFile.write(folder, new ShardManifest(plan, shard, ranges, problem));
     // The parts store the other options, such as --hang-after.
-    List<String> merge = classPath.appendedTo(List.of("merge", parts.toString()));
+    List<String> merge =
+        Stream.concat(Stream.of("merge", parts.toString()), localArguments.stream()).toList();
     environment.print(
         new Rows(environment.ink())
             .whole("part", folder.toString())

@@ -33,7 +33,14 @@ public final class SelectedScenario {
    */
   public SelectedScenario(
       CliEnvironment environment, ScenarioOptions options, Duration hangTimeout) {
-    this(environment, options, environment.findScenario(options.scenario()), hangTimeout);
+    this(
+        environment,
+        options,
+        options
+            .translated()
+            .map(TranslatedScenario::file)
+            .orElseGet(() -> environment.findScenario(options.scenario())),
+        hangTimeout);
   }
 
   /** Loads this file in place of the one that the options name. */
@@ -46,7 +53,12 @@ public final class SelectedScenario {
     this.overrides = options.overrides();
     // The parent JVM has printed the same notes.
     Consumer<String> notes = OptimizingJvmLauncher.isChild() ? note -> {} : environment::remark;
-    Scenario loaded = new ScenarioLoader(protocols, notes).load(file, overrides);
+    ScenarioLoader loader = new ScenarioLoader(protocols, notes);
+    Scenario loaded =
+        options
+            .translated()
+            .map(translated -> translated.load(loader, overrides, notes))
+            .orElseGet(() -> loader.load(file, overrides));
     Scenario seeded = options.seed().map(loaded::withSeed).orElse(loaded);
     this.drawn = options.swarm() && !BaseScenarioSeedSelector.includes(seeded, seeded.seed());
     this.scenario =

@@ -14,14 +14,25 @@ public final class ShellCommand {
 
   /** Returns the {@code run} command that reproduces a run. */
   public static String run(String program, ScenarioOptions options, long seed, boolean keepGoing) {
-    return run(program, options, options.scenario(), seed, keepGoing);
+    return run(program, options, options.scenarioArguments(), seed, keepGoing);
   }
 
   /** Returns the {@code run} command for a file in place of the one that the options name. */
   public static String run(
       String program, ScenarioOptions options, String file, long seed, boolean keepGoing) {
+    return run(program, options, List.of(file), seed, keepGoing);
+  }
+
+  private static String run(
+      String program,
+      ScenarioOptions options,
+      List<String> scenario,
+      long seed,
+      boolean keepGoing) {
     return withHangTimeout(
-        program, options.classPath(), options.arguments("run", file, Optional.of(seed), keepGoing));
+        program,
+        options.classPath(),
+        options.arguments("run", scenario, Optional.of(seed), keepGoing));
   }
 
   /**

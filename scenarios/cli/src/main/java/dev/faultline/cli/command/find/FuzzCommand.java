@@ -32,8 +32,10 @@ import dev.faultline.cli.shard.ShardableCommand;
 import dev.faultline.cli.shard.WorkShard;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FamilyOptions;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.ParallelJobLimit;
+import dev.faultline.cli.support.TranslatedScenario;
 import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.scenario.Protocols;
@@ -48,6 +50,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -67,19 +70,26 @@ import picocli.CommandLine.Spec;
 /** The {@code fuzz} command: runs scenarios under many seeds. */
 @Command(
     name = "fuzz",
+    modelTransformer = FamilyOptions.class,
     description = "Runs scenarios under many seeds and shrinks the failures.",
     footer = {
       "",
       "Examples:",
       "  faultline fuzz raft/chaotic-network",
       "  faultline fuzz my-scenarios/*.yaml --time 10m --stop-after 1 --junit-xml fuzz.xml",
-      "  faultline fuzz raft/calm --seeds 100000 --shard 3/16"
+      "  faultline fuzz raft/calm --seeds 100000 --shard 3/16",
+      "  faultline fuzz --bin ./my-node --workload broadcast"
     })
 public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
   private final CliEnvironment environment;
   private final Optional<RemoteExecutionCluster> cluster;
   private final List<CampaignReport> reports = new ArrayList<>();
   private final List<Integer> codes = new ArrayList<>();
+
+  private Optional<TranslatedScenario> translated = Optional.empty();
+
+  /** The time limit of all campaigns. */
+  private Optional<Duration> time = Optional.empty();
 
   @Mixin private FuzzOptions options;
 
@@ -103,17 +113,43 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
 
   @Override
   public Integer call() throws IOException {
+    return withOptions(this::run);
+  }
+
+  private interface Action {
+    int run() throws IOException;
+  }
+
+  /** Reads the options, and keeps the scenario that they may describe while the action runs. */
+  private int withOptions(Action action) throws IOException {
     validateOptions();
+    time = options.time();
+    translated = FamilyOptions.read(spec, options.scenarios);
+    if (translated.isEmpty() && options.scenarios.isEmpty()) {
+      throw FamilyOptions.missingScenario(spec);
+    }
+    try {
+      return action.run();
+    } finally {
+      if (translated.isPresent()) {
+        translated.get().close();
+      }
+    }
+  }
+
+  private int run() throws IOException {
     if (cluster.isPresent()) {
       return runOn(cluster.get());
     }
     Optional<WorkShard> shard = options.shard();
     Protocols protocols = options.classPath.protocols();
     Map<String, Scenario> scenarios = load(protocols);
-    CampaignSettings settings = settings(scenarios.values());
-    return shard.isPresent()
-        ? runShard(shard.get(), scenarios.values(), settings, protocols)
-        : runAll(scenarios, settings, protocols, CampaignRunner.of(FuzzCampaign::run));
+    CampaignSettings settings = settings(scenarios.values(), protocols);
+    if (shard.isPresent()) {
+      return runShard(shard.get(), scenarios.values(), settings, protocols);
+    }
+    time = options.time(scenarios.values(), protocols);
+    return runAll(scenarios, settings, protocols, CampaignRunner.of(FuzzCampaign::run));
   }
 
   private int runOn(RemoteExecutionCluster machines) throws IOException {
@@ -124,7 +160,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     }
     Protocols protocols = options.classPath.protocols();
     Map<String, Scenario> scenarios = load(protocols);
-    CampaignSettings settings = settings(scenarios.values());
+    CampaignSettings settings = settings(scenarios.values(), protocols);
     if (options.junitXml != null) {
       // CI must not publish an earlier report if the cluster does not answer.
       prepareJUnitXml(options.junitXml);
@@ -139,7 +175,8 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       CampaignSettings settings,
       Protocols protocols)
       throws IOException {
-    List<String> command = options.shardOption.sharedCommand();
+    List<String> program = FamilyOptions.programArguments(spec, options.scenarios);
+    List<String> command = options.shardOption.sharedCommand(program.isEmpty());
     ShardManifest.Plan shared =
         new ShardManifest.Plan(
             environment.version(), command, code(), digest(scenarios, protocols));
@@ -154,17 +191,20 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
         }
         budget.spend(0);
       }
-      return running.finish(options.classPath);
+      return running.finish(options.classPath.appendedTo(program));
     }
   }
 
   @Override
   public int merge(ShardManifestSet parts) throws IOException {
-    validateOptions();
+    return withOptions(() -> mergeParts(parts));
+  }
+
+  private int mergeParts(ShardManifestSet parts) throws IOException {
     Protocols protocols = options.classPath.protocols();
     parts.requireCode(code());
     Map<String, Scenario> scenarios = load(protocols);
-    CampaignSettings settings = settings(scenarios.values());
+    CampaignSettings settings = settings(scenarios.values(), protocols);
     parts.requireScenarios(digest(scenarios.values(), protocols));
     List<String> names = scenarios.values().stream().map(Scenario::name).toList();
     List<List<SeedRangeResult>> ranges = parts.ranges(settings.seeds(), names.size());
@@ -214,8 +254,8 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     return ExitCode.mostSevere(codes);
   }
 
-  private CampaignSettings settings(Collection<Scenario> scenarios) {
-    CampaignSettings settings = options.settings(scenarios);
+  private CampaignSettings settings(Collection<Scenario> scenarios, Protocols protocols) {
+    CampaignSettings settings = options.settings(scenarios, protocols);
     return settings.withJobs(ParallelJobLimit.apply(settings.jobs(), scenarios, environment::warn));
   }
 
@@ -236,6 +276,12 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     ScenarioLoader loader = new ScenarioLoader(protocols, environment::remark);
 
     Map<String, Scenario> scenarios = new LinkedHashMap<>();
+    if (translated.isPresent()) {
+      Scenario scenario = translated.get().load(loader, options.overrides, environment::remark);
+      Swarm swarm = new Swarm(protocols).untargeted();
+      warnOfIgnoredOverrides(scenario.name(), translated.get().file(), scenario, loader, swarm);
+      return Map.of(scenario.name(), scenario);
+    }
     Map<String, String> argumentOfName = new TreeMap<>();
     for (String argument : options.scenarios) {
       Path file = environment.findScenario(argument);
@@ -274,7 +320,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       CampaignFolders folders,
       CampaignRunner campaign)
       throws IOException {
-    CampaignBudget budget = new CampaignBudget(settings, options.time(), scenarios.size());
+    CampaignBudget budget = new CampaignBudget(settings, time, scenarios.size());
     Optional<FuzzPlan.Shrinking> shrinking = shrinking(settings.jobs(), scenarios.size());
     for (Map.Entry<String, Scenario> entry : scenarios.entrySet()) {
       if (budget.isSpent() || environment.isCancelled()) {
@@ -287,9 +333,14 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       folder.buryEarlierFindings();
       List<Path> corpus = folder.regressionCorpus().loadableScenarios(protocols, environment::warn);
       FuzzPlan plan = plan(scenario, protocols, budget, corpus, shrinking);
+      List<String> arguments =
+          translated.map(TranslatedScenario::arguments).orElse(List.of(entry.getKey()));
       Function<Seeds, String> rerun =
-          seeds -> options.rerunCommand(environment.command(), entry.getKey(), seeds);
+          seeds -> options.rerunCommand(environment.command(), arguments, seeds);
       FuzzReporter reporter = new FuzzReporter(environment, options, plan, folder, rerun);
+      if (translated.isPresent()) {
+        reporter.describe("scenario", translated.get().writeTo(options.out).toString());
+      }
       RemoteExecutionCluster.Campaign done = campaign.run(plan, reporter);
       FuzzFailureWriter writer =
           new FuzzFailureWriter(

@@ -5,6 +5,8 @@ import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.likelihood.LikelihoodAnalysis.Budget;
 import dev.faultline.campaign.search.Search;
+import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
+import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin.DefaultLimits;
 import dev.faultline.cli.fuzz.SeedsOption;
 import dev.faultline.cli.shard.ShardOption;
 import dev.faultline.cli.shard.WorkShard;
@@ -13,6 +15,7 @@ import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TimeLimitConverter;
 import dev.faultline.cli.watch.WatchOption;
+import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Share;
 import java.nio.file.Path;
@@ -36,7 +39,7 @@ final class FuzzOptions {
   private static final String DEFAULT_MAX_UNDECIDED = FuzzPlan.DEFAULT_MAX_UNDECIDED.toString();
 
   @Parameters(
-      arity = "1..*",
+      arity = "0..*",
       paramLabel = "SCENARIO",
       description = "scenario files, or names of library scenarios")
   List<String> scenarios = List.of();
@@ -46,8 +49,11 @@ final class FuzzOptions {
       paramLabel = "N|A..B",
       description =
           "the number of seeds per scenario, or an inclusive range (default: 1000;"
-              + " 100 for programs; unlimited with --time)")
+              + " 100 for programs; 300 within a minute for Maelstrom nodes; unlimited with --time)")
   private @Nullable String seeds;
+
+  @Option(names = "--test-count", paramLabel = "N", description = "the same as --seeds N")
+  private @Nullable Long testCount;
 
   @Option(
       names = "--base-seed",
@@ -152,7 +158,7 @@ final class FuzzOptions {
       throw shardOption.conflict(
           "--strategy " + strategy, "its seeds depend on earlier ones; use random or pct");
     }
-    if (shard.isPresent() && time != null && seeds == null) {
+    if (shard.isPresent() && time != null && statedSeeds().isEmpty()) {
       throw shardOption.conflict(
           "--time without --seeds", "the shards need a fixed number of seeds to divide");
     }
@@ -173,6 +179,12 @@ final class FuzzOptions {
     if (jobs < 1) {
       throw new IllegalArgumentException("--jobs: expected at least 1, got " + jobs);
     }
+    if (testCount != null && seeds != null) {
+      throw new IllegalArgumentException("--test-count cannot be combined with --seeds");
+    }
+    if (testCount != null && testCount < 1) {
+      throw new IllegalArgumentException("--test-count: expected at least 1, got " + testCount);
+    }
     if (stopAfter != null && stopAfter < 1) {
       throw new IllegalArgumentException("--stop-after: expected at least 1, got " + stopAfter);
     }
@@ -192,18 +204,47 @@ final class FuzzOptions {
   }
 
   /** Like {@link #settings()}, but with fewer seeds by default if all scenarios run programs. */
-  CampaignSettings settings(Collection<Scenario> loaded) {
+  CampaignSettings settings(Collection<Scenario> loaded, Protocols protocols) {
     CampaignSettings settings = settings();
-    return seeds == null
-            && time == null
-            && loaded.stream().allMatch(each -> each.system().hasExternalProcesses())
-        ? settings.over(settings.seeds().first(DEFAULT_PROGRAM_SEEDS))
-        : settings;
+    if (hasLimit() || !loaded.stream().allMatch(each -> each.system().hasExternalProcesses())) {
+      return settings;
+    }
+    long count =
+        defaultLimits(loaded, protocols).map(DefaultLimits::seeds).orElse(DEFAULT_PROGRAM_SEEDS);
+    return settings.over(settings.seeds().first(count));
+  }
+
+  /** Like {@link #time()}, but by default the limit of the scenarios' family for each of them. */
+  Optional<Duration> time(Collection<Scenario> loaded, Protocols protocols) {
+    return hasLimit()
+        ? time()
+        : defaultLimits(loaded, protocols).map(each -> each.time().multipliedBy(loaded.size()));
+  }
+
+  private boolean hasLimit() {
+    return statedSeeds().isPresent() || time != null;
+  }
+
+  private static Optional<DefaultLimits> defaultLimits(
+      Collection<Scenario> loaded, Protocols protocols) {
+    List<Optional<DefaultLimits>> limits =
+        loaded.stream()
+            .map(each ->
+                ScenarioGeneratorPlugin.of(each, protocols)
+                    .flatMap(ScenarioGeneratorPlugin::defaultLimits))
+            .distinct()
+            .toList();
+    return limits.size() == 1 ? limits.getFirst() : Optional.empty();
+  }
+
+  private Optional<String> statedSeeds() {
+    return testCount == null ? Optional.ofNullable(seeds) : Optional.of(testCount.toString());
   }
 
   /** Returns the command that reruns these seeds of a scenario, named as the user typed it. */
-  String rerunCommand(String program, String scenario, Seeds seeds) {
-    List<String> words = new ArrayList<>(List.of("fuzz", scenario));
+  String rerunCommand(String program, List<String> scenario, Seeds seeds) {
+    List<String> words = new ArrayList<>(List.of("fuzz"));
+    words.addAll(scenario);
     words.addAll(List.of("--seeds", seeds.first() + ".." + seeds.last()));
     if (strategy != Search.RANDOM) {
       words.addAll(List.of("--strategy", strategy.toString()));
@@ -227,9 +268,9 @@ final class FuzzOptions {
 
   private Seeds seeds() {
     Optional<String> first = Optional.ofNullable(base);
-    return seeds == null && time != null
+    return statedSeeds().isEmpty() && time != null
         ? SeedsOption.from(first)
-        : SeedsOption.parse(seeds == null ? DEFAULT_SEEDS : seeds, first);
+        : SeedsOption.parse(statedSeeds().orElse(DEFAULT_SEEDS), first);
   }
 
   private static <T> T read(String option, String text, Function<String, T> reader) {

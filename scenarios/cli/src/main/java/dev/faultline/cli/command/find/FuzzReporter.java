@@ -25,8 +25,10 @@ import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Function;
 
 /** Listens to a fuzz campaign: shows its progress, writes its files and builds its report. */
@@ -39,6 +41,7 @@ final class FuzzReporter extends TerminalFuzzListener {
   private final List<Finding> findings = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final List<Integer> codes = new ArrayList<>();
+  private final SequencedMap<String, String> description = new LinkedHashMap<>();
   private Optional<String> firstFailure = Optional.empty();
 
   FuzzReporter(
@@ -69,12 +72,18 @@ final class FuzzReporter extends TerminalFuzzListener {
     return isCancelled() && plan.scenario().system().hasExternalProcesses();
   }
 
+  /** Adds a row before those that describe the campaign's plan. */
+  void describe(String label, String text) {
+    description.put(label, text);
+  }
+
   CampaignReport report(FuzzResult result) {
     List<Finding> all = new ArrayList<>(findings);
     result.regressions().forEach(regression -> all.add(writer.describe(regression)));
     Seeds seeds = plan.settings().seeds();
     long count = Math.max(1, result.span());
     Optional<CodeCoverage> code = codeCoverage(result.search());
+    description.putAll(plan.describe(count, result.span() > result.search().counts().total()));
     return new CampaignReport(
         plan.scenario().name(),
         environment.version(),
@@ -86,7 +95,7 @@ final class FuzzReporter extends TerminalFuzzListener {
         all,
         notes,
         rerun.apply(seeds.first(count)),
-        plan.describe(count, result.span() > result.search().counts().total()),
+        description,
         code);
   }
 

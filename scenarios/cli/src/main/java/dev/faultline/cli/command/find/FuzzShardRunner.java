@@ -7,7 +7,6 @@ import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.cli.shard.ShardManifest.Problem;
 import dev.faultline.cli.shard.ShardOutputWriter;
 import dev.faultline.cli.shard.WorkShard;
-import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.terminal.Ink;
@@ -65,8 +64,8 @@ final class FuzzShardRunner extends TerminalFuzzListener {
     return range.end() != SeedRangeResult.End.UNFINISHED;
   }
 
-  int finish(ClassPathOption classPath) throws IOException {
-    return writer.finish(ranges, problem, environment, classPath);
+  int finish(List<String> localArguments) throws IOException {
+    return writer.finish(ranges, problem, environment, localArguments);
   }
 
   private void checkpoint(SeedRangeResult range) {

@@ -6,6 +6,7 @@ import dev.faultline.cli.shard.ShardOption;
 import dev.faultline.cli.shard.ShardableCommand;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.FamilyOptions;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,10 +27,11 @@ import picocli.CommandLine.Spec;
 /** The {@code merge} command: completes the command that the parts of its shards name. */
 @Command(
     name = "merge",
+    modelTransformer = FamilyOptions.ProgramOnly.class,
     description = {
       "Combines the parts that fuzz or sweep wrote with --shard.",
       "The findings, files and exit code are those of the same command on one machine. It needs",
-      "the shards' scenario files at the same paths, and the same --classpath."
+      "the shards' scenario files at the same paths, and the same --classpath or --bin."
     },
     footer = {
       "",
@@ -94,6 +96,12 @@ public final class MergeCommand implements Callable<Integer> {
           spec.commandLine(),
           "--junit-xml: expected the shard results of fuzz, got those of a sweep");
     }
+    List<String> program = FamilyOptions.programArguments(spec, List.of());
+    if (!program.isEmpty() && !stored.getLast().equals("--")) {
+      throw new ParameterException(
+          spec.commandLine(),
+          program.getFirst() + ": the shards ran scenario files, which name their programs");
+    }
     parse(command, parts);
     try {
       return command.merge(parts);
@@ -105,12 +113,12 @@ public final class MergeCommand implements Callable<Integer> {
   /** Gives the command the options of the shards, and those of this machine. */
   private void parse(ShardableCommand command, ShardManifestSet parts) {
     List<String> stored = parts.plan().command().subList(1, parts.plan().command().size());
-    // A part is data: it must not choose where files are written or which classes are loaded.
+    // A part is data: it must not choose where files are written or which code is run.
     boolean hasOnlySharedOptions =
         stored.stream()
             .takeWhile(word -> !word.equals("--"))
             .map(word -> word.split("=", 2)[0])
-            .allMatch(name -> name.startsWith("--") && !ShardOption.LOCAL.contains(name));
+            .allMatch(name -> name.startsWith("--") && !ShardOption.isLocal(name));
     if (!hasOnlySharedOptions) {
       throw damaged(parts);
     }
@@ -134,6 +142,7 @@ public final class MergeCommand implements Callable<Integer> {
     if (json) {
       words.add("--json");
     }
+    words.addAll(FamilyOptions.programArguments(spec, List.of()));
     return classPath.appendedTo(words);
   }
 

@@ -7,15 +7,18 @@ import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FamilyOptions;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.ForegroundRunner;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.OptimizingJvmLauncher;
 import dev.faultline.cli.support.RealSystemPlugin;
+import dev.faultline.cli.support.RunOptions;
 import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.support.TranslatedScenario;
 import dev.faultline.cli.terminal.ClientLoadWarnings;
 import dev.faultline.cli.terminal.ClientSessionCountFormatter;
 import dev.faultline.cli.terminal.DelayedProgressBar;
@@ -30,6 +33,7 @@ import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ParallelTasks;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.PluginLoader;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,31 +41,54 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code run} command: runs one scenario under one seed. */
 @Command(
     name = "run",
+    modelTransformer = FamilyOptions.class,
     description = "Runs a scenario, evaluates its checks and writes a report.",
     footer = {
       "",
       "Examples:",
       "  faultline run scenarios/library/raft/minority-partition.yaml",
       "  faultline run raft/minority-partition --seed 7 --set network.loss=2%% --no-files",
-      "  faultline run raft/minority-partition --seed 7 --swarm"
+      "  faultline run raft/minority-partition --seed 7 --swarm",
+      "  faultline run --bin ./my-node --workload broadcast --time-limit 20"
     })
-public final class RunCommand implements Callable<Integer> {
+public sealed class RunCommand implements Callable<Integer> permits TestCommand {
 
   private final CliEnvironment environment;
   private final ForegroundRunner runner;
 
-  @Mixin private ScenarioOptions options;
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "SCENARIO",
+      description = ScenarioOptions.SCENARIO_HELP)
+  private @Nullable String firstArgument;
+
+  /** With {@link FamilyOptions}, all arguments are those of the user's program. */
+  @Parameters(index = "1..*", hidden = true)
+  private List<String> otherArguments = List.of();
+
+  @Mixin private RunOptions runOptions;
+
+  @Option(
+      names = "--test-count",
+      paramLabel = "N",
+      description =
+          "runs up to N consecutive seeds, until one does not end as expected (default: 1)")
+  private long testCount = 1;
 
   @Mixin private HangTimeoutOption hangTimeout;
 
@@ -113,28 +140,60 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
     checkOptions();
+    List<String> arguments =
+        Stream.concat(Stream.ofNullable(firstArgument), otherArguments.stream()).toList();
+    Optional<TranslatedScenario> translated = FamilyOptions.read(spec, arguments);
+    if (translated.isEmpty()) {
+      return run(ScenarioOptions.of(onlyScenario(), runOptions));
+    }
+    try (TranslatedScenario scenario = translated.get()) {
+      return run(ScenarioOptions.of(scenario, runOptions));
+    }
+  }
+
+  private String onlyScenario() {
+    if (firstArgument == null) {
+      throw FamilyOptions.missingScenario(spec);
+    }
+    if (!otherArguments.isEmpty()) {
+      throw new UnmatchedArgumentException(spec.commandLine(), otherArguments);
+    }
+    return firstArgument;
+  }
+
+  private int run(ScenarioOptions options) {
     SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
     if (real != null) {
-      return runOnRealSystem(selected, real);
+      return runOnRealSystem(options, selected, real);
     }
     List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
     OptimizingJvmLauncher.haltWithParentIfChild();
     return OptimizingJvmLauncher.delegate(environment, selected, arguments)
-        .orElseGet(() -> run(selected));
+        .orElseGet(() -> runSeeds(options, selected));
   }
 
-  private int run(SelectedScenario selected) {
+  private int runSeeds(ScenarioOptions options, SelectedScenario first) {
+    int code = run(options, first);
+    for (long i = 1; i < testCount && code == ExitCode.AS_EXPECTED; i++) {
+      ScenarioOptions next = options.withSeed(first.scenario().seed() + i);
+      environment.print("\n");
+      code = run(next, new SelectedScenario(environment, next, hangTimeout.duration()));
+    }
+    return code;
+  }
+
+  private int run(ScenarioOptions options, SelectedScenario selected) {
     try (ParallelTasks tasks = new ParallelTasks()) {
       if (!noFiles) {
         ChartFiles.loadFonts(tasks);
       }
-      return run(selected, tasks);
+      return run(options, selected, tasks);
     }
   }
 
-  private int run(SelectedScenario selected, ParallelTasks tasks) {
+  private int run(ScenarioOptions options, SelectedScenario selected, ParallelTasks tasks) {
     Execution execution = selected.execution(keepGoing);
     Optional<PartialLogWriter> logs = partialLogs(selected.scenario());
     FirstRun first;
@@ -166,6 +225,9 @@ public final class RunCommand implements Callable<Integer> {
       if (code == ExitCode.AS_EXPECTED && !contents.logs().isEmpty()) {
         logs.ifPresent(PartialLogWriter::delete);
       }
+      if (code == ExitCode.AS_EXPECTED) {
+        options.translated().ifPresent(scenario -> codes.add(write(scenario, rows)));
+      }
     }
     if (!json) {
       OutdatedReproducerHint.row(
@@ -175,7 +237,18 @@ public final class RunCommand implements Callable<Integer> {
     return ExitCode.mostSevere(codes);
   }
 
-  private int runOnRealSystem(SelectedScenario selected, Path installation) {
+  private int write(TranslatedScenario scenario, Rows rows) {
+    try {
+      rows.whole("scenario", scenario.writeTo(out).toString());
+      return ExitCode.AS_EXPECTED;
+    } catch (IOException e) {
+      environment.complain("faultline: " + FileErrors.explain(e));
+      return ExitCode.INTERNAL_ERROR;
+    }
+  }
+
+  private int runOnRealSystem(
+      ScenarioOptions options, SelectedScenario selected, Path installation) {
     Scenario scenario = selected.scenario();
     List<RealSystemPlugin> plugins = PluginLoader.providers(RealSystemPlugin.class);
     RealSystemPlugin plugin =
@@ -253,6 +326,14 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private void checkOptions() {
+    if (testCount < 1) {
+      throw new ParameterException(
+          spec.commandLine(), "--test-count: expected at least 1, got " + testCount);
+    }
+    if (testCount > 1 && (json || open || real != null)) {
+      throw new ParameterException(
+          spec.commandLine(), "--test-count cannot be combined with --json, --open or --real");
+    }
     if (real != null && (json || verify || trace || open)) {
       throw new ParameterException(
           spec.commandLine(), "--real cannot be combined with --json, --verify, --trace or --open");

@@ -53,7 +53,7 @@ public final class RunDeterminismVerifier {
   int verify(Execution execution, Path scenario, ScenarioOptions options, boolean keepGoing) {
     List<String> arguments =
         options.arguments(
-            VerificationRerunCommand.NAME, scenario.toString(), options.seed(), keepGoing);
+            VerificationRerunCommand.NAME, List.of(scenario.toString()), options.seed(), keepGoing);
     Verification verification =
         new Verification(execution, arguments, RunDeterminismVerifier::comparable);
     try (ProgressMonitor.Task task = startTask(execution)) {

@@ -144,7 +144,10 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
     if (shard.isPresent()) {
       ShardManifest.Plan plan =
           new ShardManifest.Plan(
-              environment.version(), shardOption.sharedCommand(), code, SweepShards.digest(sweep));
+              environment.version(),
+              shardOption.sharedCommand(true),
+              code,
+              SweepShards.digest(sweep));
       return runShard(sweep, protocols, plan, shard.get());
     }
     if (cluster.isEmpty()) {
@@ -167,7 +170,8 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
       environment.print(SweepShards.summary(shard, sweep, done, range.size()));
       Optional<ShardManifest.Problem> problem =
           SweepShards.problem(runner, done == range.size(), this::replay);
-      return writer.finish(List.of(), problem, environment, options.classPath());
+      return writer.finish(
+          List.of(), problem, environment, options.classPath().appendedTo(List.of()));
     }
   }
 

@@ -1,0 +1,95 @@
+package dev.faultline.family.maelstrom;
+
+import dev.faultline.campaign.shrink.ShrinkRestrictionsPlugin;
+import dev.faultline.campaign.swarm.ExplicitFuzzSettings;
+import dev.faultline.fault.CustomFaultEffect;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.PartitionNemesis;
+import dev.faultline.maelstrom.system.MaelstromConfig;
+import dev.faultline.maelstrom.system.MaelstromDeployment;
+import dev.faultline.random.Distribution;
+import dev.faultline.random.RandomValues;
+import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.SystemSection;
+import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Keeps a shrunk failure within what the failing scenario asks of a Maelstrom node. */
+public final class MaelstromShrinkRestrictions implements ShrinkRestrictionsPlugin {
+
+  @Override
+  public boolean appliesTo(Scenario scenario, Protocols protocols) {
+    return scenario.system().config() instanceof MaelstromConfig;
+  }
+
+  /**
+   * A partition must not become a crash, which few nodes survive. The recovery phase stays, because
+   * it heals the network before the final reads.
+   */
+  @Override
+  public Predicate<Scenario> permitted(Scenario failing, Protocols protocols) {
+    List<FaultKind> kinds = kinds(failing);
+    return candidate ->
+        candidate.recovery() == failing.recovery() && kinds.containsAll(kinds(candidate));
+  }
+
+  private static List<FaultKind> kinds(Scenario scenario) {
+    return scenario.faults().stream()
+        .map(Fault::effect)
+        .map(effect -> effect instanceof Effect.RollingRestart rolling ? rolling.each() : effect)
+        .map(effect ->
+            CustomFaultEffect.unwrap(effect) instanceof PartitionNemesis
+                ? FaultKind.PARTITION
+                : FaultKind.of(effect))
+        .toList();
+  }
+
+  @Override
+  public boolean permitsSystem(SystemSection failing, SystemSection candidate) {
+    return candidate.equals(failing) || candidate.equals(withoutPreemption(failing));
+  }
+
+  private static SystemSection withoutPreemption(SystemSection system) {
+    MaelstromConfig config = (MaelstromConfig) system.config();
+    return system.withConfig(config.withPreemption(Share.NONE, Duration.ZERO));
+  }
+
+  /** Without the operations that went well, any run would miss a limit on an average. */
+  @Override
+  public boolean shrinksOnlyFaults(Scenario failing) {
+    return !failing.thresholds().stream().allMatch(Gates::holdsForEachOperation);
+  }
+
+  @Override
+  public List<Scenario> simplerSettings(Scenario scenario) {
+    long median = scenario.network().latency().sample(RandomValues.atQuantile(0.5));
+    Stream<Scenario> steady =
+        Stream.of(
+                MaelstromDeployment.MIN_LATENCY, Duration.ofMillis(Math.max(1, median / 1_000_000)))
+            .map(Distribution.Constant::new)
+            .map(latency ->
+                scenario.edited(draft ->
+                    draft.network = ExplicitFuzzSettings.with(draft.network, "latency", latency)));
+    return Stream.concat(
+            Stream.of(scenario.edited(draft -> draft.system = withoutPreemption(draft.system))),
+            steady)
+        .filter(simpler -> !simpler.equals(scenario))
+        .toList();
+  }
+
+  @Override
+  public boolean isCoarse() {
+    return true;
+  }
+
+  @Override
+  public boolean shrinksTimes() {
+    return true;
+  }
+}

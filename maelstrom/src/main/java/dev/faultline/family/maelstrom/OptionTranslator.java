@@ -1,0 +1,333 @@
+package dev.faultline.family.maelstrom;
+
+import static dev.faultline.family.maelstrom.MaelstromOption.ARG;
+import static dev.faultline.family.maelstrom.MaelstromOption.AVAILABILITY;
+import static dev.faultline.family.maelstrom.MaelstromOption.BIN;
+import static dev.faultline.family.maelstrom.MaelstromOption.CONCURRENCY;
+import static dev.faultline.family.maelstrom.MaelstromOption.CONSISTENCY_MODELS;
+import static dev.faultline.family.maelstrom.MaelstromOption.KEY_COUNT;
+import static dev.faultline.family.maelstrom.MaelstromOption.LATENCY;
+import static dev.faultline.family.maelstrom.MaelstromOption.LATENCY_DIST;
+import static dev.faultline.family.maelstrom.MaelstromOption.LOG_NET_RECV;
+import static dev.faultline.family.maelstrom.MaelstromOption.LOG_NET_SEND;
+import static dev.faultline.family.maelstrom.MaelstromOption.LOG_STDERR;
+import static dev.faultline.family.maelstrom.MaelstromOption.MAX_TXN_LENGTH;
+import static dev.faultline.family.maelstrom.MaelstromOption.MAX_WRITES_PER_KEY;
+import static dev.faultline.family.maelstrom.MaelstromOption.NEMESIS;
+import static dev.faultline.family.maelstrom.MaelstromOption.NEMESIS_INTERVAL;
+import static dev.faultline.family.maelstrom.MaelstromOption.NODES;
+import static dev.faultline.family.maelstrom.MaelstromOption.NODE_COUNT;
+import static dev.faultline.family.maelstrom.MaelstromOption.RATE;
+import static dev.faultline.family.maelstrom.MaelstromOption.TIME_LIMIT;
+import static dev.faultline.family.maelstrom.MaelstromOption.TOPOLOGY;
+import static dev.faultline.family.maelstrom.MaelstromOption.WORKLOAD;
+
+import dev.faultline.campaign.swarm.ValueRangeSampler;
+import dev.faultline.check.ConsistencyModel;
+import dev.faultline.maelstrom.message.Json;
+import dev.faultline.maelstrom.system.MaelstromDeployment;
+import dev.faultline.maelstrom.workload.MaelstromWorkload;
+import dev.faultline.maelstrom.workload.TopologyKind;
+import dev.faultline.maelstrom.workload.txn.ElleModels;
+import dev.faultline.scenario.ScenarioOptionsPlugin.Line;
+import dev.faultline.scenario.ScenarioOptionsPlugin.Translation;
+import dev.faultline.service.Service;
+import dev.faultline.values.Durations;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.StringNode;
+
+/**
+ * Writes the scenario that Maelstrom's options describe. A single run of it is Maelstrom's test.
+ * Its section {@code fuzz} holds a campaign to what the user has stated.
+ */
+final class OptionTranslator {
+  private static final int DEFAULT_NODES = 5;
+  private static final double DAY_SECONDS = 86_400;
+  private static final String SECONDS = "a number of seconds from 0.001 to 86400";
+  private static final List<String> FAULTS = List.of("partition", "kill", "pause", "none");
+
+  private final OptionValues values;
+  private final MaelstromWorkload workload;
+  private final int nodes;
+  private final List<Line> lines = new ArrayList<>();
+  private final List<Line> fuzz = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+
+  OptionTranslator(OptionValues values) {
+    this.values = values;
+    List<MaelstromWorkload> all = MaelstromWorkload.all();
+    String name =
+        values.word(WORKLOAD, all.stream().map(Service::name).sorted().toList()).orElse("lin-kv");
+    this.workload = all.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+    this.nodes = values.count(NODE_COUNT).or(this::listedNodes).orElse(DEFAULT_NODES);
+  }
+
+  private Optional<Integer> listedNodes() {
+    List<String> names = values.items(NODES);
+    if (names.contains("")) {
+      throw OptionValues.expected(NODES, "names such as n1,n2", values.text(NODES).orElse(""));
+    }
+    return Optional.of(names.size()).filter(count -> count > 0);
+  }
+
+  Translation translate() {
+    NodeCommand command = NodeCommand.of(values.text(BIN).orElseThrow(), values.all(ARG));
+    String program = command.name();
+    String name =
+        program.replace('_', '-').contains(workload.name())
+            ? program
+            : program + "-" + workload.name();
+    add(BIN, "name: " + name);
+    add(TIME_LIMIT, "duration: " + Durations.format(seconds(TIME_LIMIT, 60)));
+    system(command);
+    network();
+    boolean hasLoad = load();
+    List<String> faults = faults();
+    boolean hasGate = checks(hasLoad);
+    campaign(faults, hasGate);
+    logs();
+    return new Translation(name, lines, notes);
+  }
+
+  private void system(NodeCommand command) {
+    add(BIN, "system:");
+    add(BIN, "  protocol: maelstrom");
+    add(values.hasAny(NODE_COUNT) ? NODE_COUNT : NODES, "  nodes: " + nodes);
+    add(BIN, "  config:");
+    add(
+        BIN,
+        "    command: " + list(command.words().stream().map(OptionTranslator::quoted).toList()));
+    add(BIN, "    directory: " + quoted(Path.of("").toAbsolutePath().toString()));
+    List<String> topologies =
+        Stream.of(TopologyKind.values()).map(kind -> kind.name().toLowerCase(Locale.ROOT)).toList();
+    setting(TOPOLOGY, "topology", values.word(TOPOLOGY, topologies));
+    setting(MAX_TXN_LENGTH, "maxTxnLength", values.count(MAX_TXN_LENGTH));
+    setting(MAX_WRITES_PER_KEY, "maxWritesPerKey", values.count(MAX_WRITES_PER_KEY));
+
+    List<String> names =
+        IntStream.range(0, nodes).limit(values.items(NODES).size()).mapToObj(i -> "n" + i).toList();
+    if (values.hasAny(NODES) && values.hasAny(NODE_COUNT)) {
+      notes.add(NODES + " has no effect: " + NODE_COUNT + " overrides it");
+    } else if (!values.items(NODES).equals(names)) {
+      notes.add(NODES + " gives only the number of nodes: their names begin with n0");
+    }
+  }
+
+  private void setting(MaelstromOption option, String key, Optional<?> value) {
+    if (value.isPresent() && isUsed(option, workload.optionNames().contains(key))) {
+      add(option, "    " + key + ": " + value.get());
+    }
+  }
+
+  /** Tells the user of an option that the workload does not use, in Maelstrom either. */
+  private boolean isUsed(MaelstromOption option, boolean isUsed) {
+    if (!isUsed) {
+      notes.add(option + " has no effect on the workload " + workload.name());
+    }
+    return isUsed;
+  }
+
+  private void network() {
+    Duration mean =
+        values
+            .number(LATENCY, 0, 3_600_000, "a number of milliseconds from 0 to 3600000")
+            .map(millis -> Duration.ofNanos(millis.movePointRight(6).longValue()))
+            .orElse(Duration.ZERO);
+    Optional<String> shape =
+        values.word(LATENCY_DIST, List.of("constant", "uniform", "exponential"));
+    if (mean.isZero()) {
+      shape.ifPresent(
+          any -> notes.add(LATENCY_DIST + " has no effect without a " + LATENCY + " above 0"));
+      return;
+    }
+    if (mean.compareTo(MaelstromDeployment.MIN_LATENCY) < 0) {
+      throw OptionValues.expected(LATENCY, "0, or at least 0.1", values.text(LATENCY).orElse(""));
+    }
+    String latency =
+        switch (shape.orElse("constant")) {
+          case "uniform" -> "0ms.." + Durations.format(mean.multipliedBy(2));
+          case "exponential" -> "{ exponential: { mean: " + Durations.format(mean) + " } }";
+          default -> Durations.format(mean);
+        };
+    add(LATENCY, "network: { latency: " + latency + " }");
+  }
+
+  /** Returns whether there are clients. */
+  private boolean load() {
+    Optional<BigDecimal> stated = values.number(RATE, 0, 1e6, "a number from 0 to 1000000");
+    Optional<Integer> clients = values.text(CONCURRENCY).map(this::clients);
+    Optional<Integer> keys = values.count(KEY_COUNT);
+    if (stated.filter(rate -> rate.signum() == 0).isPresent()) {
+      notes.add(
+          RATE + " 0: the nodes get only init, and there are no clients or final reads to check");
+      return false;
+    }
+    String rate = stated.map(BigDecimal::toPlainString).orElse("5") + "/s";
+    add(WORKLOAD, "workload:");
+    add(WORKLOAD, "  service: " + workload.name());
+    clients.ifPresent(count -> add(CONCURRENCY, "  clients: " + count));
+    if (keys.isPresent() && isUsed(KEY_COUNT, workload.optionNames().contains("maxWritesPerKey"))) {
+      add(KEY_COUNT, "  keys: { count: " + keys.get() + " }");
+      fix(KEY_COUNT, "keys: " + keys.get());
+    }
+    add(RATE, "pacing: { rate: " + rate + " }");
+    clients.ifPresent(count -> fix(CONCURRENCY, "clients: " + count));
+    stated.ifPresent(any -> fix(RATE, "rate: " + rate));
+    return true;
+  }
+
+  private int clients(String text) {
+    boolean isPerNode = text.endsWith("n");
+    long count =
+        values.count(
+            CONCURRENCY,
+            isPerNode ? text.substring(0, text.length() - 1) : text,
+            "a number of clients such as 10, or 2n for two per node");
+    return Math.clamp(isPerNode ? count * nodes : count, 1, Integer.MAX_VALUE);
+  }
+
+  /** Returns the kinds of fault that the user asks for. */
+  private List<String> faults() {
+    List<String> kinds = values.words(NEMESIS, FAULTS);
+    Duration interval = seconds(NEMESIS_INTERVAL, 10);
+    if (kinds.contains("none") && kinds.size() > 1) {
+      throw OptionValues.expected(NEMESIS, "either faults or none", String.join(",", kinds));
+    }
+    if (kinds.isEmpty() || kinds.contains("none")) {
+      if (values.hasAny(NEMESIS_INTERVAL)) {
+        notes.add(NEMESIS_INTERVAL + " has no effect without faults in " + NEMESIS);
+      }
+      return List.of();
+    }
+    add(NEMESIS, "faults:");
+    kinds.forEach(kind -> add(NEMESIS_INTERVAL, "  - " + fault(kind, interval)));
+    return kinds;
+  }
+
+  private static String fault(String kind, Duration interval) {
+    if (kind.equals("partition")) {
+      return "{ at: 0s, partitionNemesis: { interval: " + Durations.format(interval) + " } }";
+    }
+    BigDecimal perHour = BigDecimal.valueOf(ValueRangeSampler.rounded(3.6e12 / interval.toNanos()));
+    return "{ random: "
+        + perHour.stripTrailingZeros().toPlainString()
+        + "/h, for: 1ms.."
+        + Durations.format(interval.multipliedBy(2))
+        + ", "
+        + kind
+        + ": { target: { random: 1 } } }";
+  }
+
+  /** Returns whether there is a gate. */
+  private boolean checks(boolean hasLoad) {
+    List<ConsistencyModel> models =
+        values.items(CONSISTENCY_MODELS).stream().map(OptionTranslator::model).toList();
+    Optional<BigDecimal> availability =
+        values.text(AVAILABILITY).equals(Optional.of("total"))
+            ? Optional.of(BigDecimal.ONE)
+            : values.number(AVAILABILITY, 0, 1, "total, or a number from 0 to 1");
+    boolean isTransactional =
+        workload.guarantees().stream().anyMatch(ConsistencyModel::isIsolationLevel);
+    boolean hasModels = !models.isEmpty() && isUsed(CONSISTENCY_MODELS, isTransactional);
+    if (!hasLoad || (!hasModels && availability.isEmpty())) {
+      return false;
+    }
+    add(WORKLOAD, "checks:");
+    add(WORKLOAD, "  - maelstrom");
+    (hasModels ? models.stream() : workload.guarantees().stream())
+        .distinct()
+        .forEach(model -> add(CONSISTENCY_MODELS, "  - " + model.key()));
+    availability.ifPresent(share ->
+        add(
+            AVAILABILITY,
+            "  - { figure: { "
+                + Gates.OK_FRACTION
+                + ": { atLeast: "
+                + share.movePointRight(2).toPlainString()
+                + "% } } }"));
+    return availability.isPresent();
+  }
+
+  private static ConsistencyModel model(String name) {
+    try {
+      return ElleModels.named(name);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(CONSISTENCY_MODELS + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Limits a campaign to what the user claims that the node can do. */
+  private void campaign(List<String> faults, boolean hasGate) {
+    if (!values.hasAny(NODE_COUNT, NODES, CONCURRENCY)) {
+      fix(NODE_COUNT, "nodes: { oneOf: [2, 3, 3, 3, 5, 5] }");
+    }
+    // A command that comes from Maelstrom, where it injects no partition, must not get one here.
+    boolean statesFaults =
+        values.hasAny(
+            NEMESIS, NODE_COUNT, NODES, TIME_LIMIT, RATE, CONCURRENCY, LATENCY, AVAILABILITY);
+    List<String> kinds = new ArrayList<>(statesFaults ? faults : List.of("partition"));
+    List<String> kept = new ArrayList<>();
+    if (values.hasAny(LATENCY)) {
+      kept.add("network");
+    } else {
+      kinds.addAll(List.of("delay", "clog"));
+    }
+    fix(NEMESIS, "faults: " + list(kinds));
+    if (hasGate) {
+      kept.add("checks");
+    }
+    if (!kept.isEmpty()) {
+      fix(LATENCY, "keep: " + list(kept));
+    }
+    add(BIN, "fuzz:");
+    lines.addAll(fuzz);
+  }
+
+  private void logs() {
+    if (values.hasAny(LOG_STDERR)) {
+      notes.add(
+          LOG_STDERR
+              + " prints nothing here: a run writes each node's standard error to logs/ and report.html");
+    }
+    Stream.of(LOG_NET_SEND, LOG_NET_RECV)
+        .filter(values::hasAny)
+        .forEach(option ->
+            notes.add(
+                option
+                    + " prints nothing here: report.html and the command 'trace' show the messages of a run"));
+  }
+
+  private Duration seconds(MaelstromOption option, int usual) {
+    return values
+        .number(option, 0.001, DAY_SECONDS, SECONDS)
+        .map(seconds -> Duration.ofNanos(seconds.movePointRight(9).longValue()))
+        .orElse(Duration.ofSeconds(usual));
+  }
+
+  private void add(MaelstromOption cause, String line) {
+    lines.add(new Line(line, cause.option()));
+  }
+
+  /** Adds an entry to the section {@code fuzz}. */
+  private void fix(MaelstromOption cause, String entry) {
+    fuzz.add(new Line("  " + entry, cause.option()));
+  }
+
+  private static String list(List<String> items) {
+    return items.stream().collect(Collectors.joining(", ", "[", "]"));
+  }
+
+  /** A string of JSON is one of YAML too. */
+  private static String quoted(String text) {
+    return Json.write(StringNode.valueOf(text));
+  }
+}

@@ -1,0 +1,22 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.FamilyOptions;
+import picocli.CommandLine.Command;
+
+/** The {@code test} command: {@code run} under the name that Maelstrom's users type. */
+@Command(
+    name = "test",
+    modelTransformer = FamilyOptions.class,
+    description = "Runs a Maelstrom node, with the options of 'maelstrom test'.",
+    footer = {
+      "",
+      "Examples:",
+      "  faultline test -w echo --bin ./node --node-count 1 --time-limit 10",
+      "  faultline test -w broadcast --bin \"python3 node.py\" --nemesis partition --test-count 5"
+    })
+public final class TestCommand extends RunCommand {
+  public TestCommand(CliEnvironment environment) {
+    super(environment);
+  }
+}

@@ -1,0 +1,55 @@
+package dev.faultline.scenario;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Command-line options of a family that describe a scenario, so that a user needs no file. */
+public interface ScenarioOptionsPlugin {
+
+  /** Returns the heading of the options in a command's help. */
+  String heading();
+
+  /** Returns the options. The first takes the place of the scenario, and the others require it. */
+  List<Option> options();
+
+  /**
+   * Returns the option, one of {@link #options}, that also receives a command's other arguments.
+   */
+  Option trailingArguments();
+
+  /**
+   * Translates the options into a scenario.
+   *
+   * @param given the values of each option that was used; none for a flag
+   * @throws IllegalArgumentException with a message that begins with the option, for a bad value
+   */
+  Translation translate(Map<Option, List<String>> given);
+
+  /**
+   * An option.
+   *
+   * @param names the long name last
+   * @param label stands for the value in the help; empty for a flag
+   */
+  record Option(List<String> names, Optional<String> label, boolean repeats, String description) {
+    public String name() {
+      return names.getLast();
+    }
+  }
+
+  /**
+   * The text of a scenario.
+   *
+   * @param notes tell the user of options that do not have their usual effect
+   */
+  record Translation(String name, List<Line> lines, List<String> notes) {
+    public String text() {
+      return lines.stream().map(line -> line.text() + "\n").collect(Collectors.joining());
+    }
+  }
+
+  /** A line of YAML, and the option that is to blame if the loader rejects it. */
+  record Line(String text, Option cause) {}
+}

@@ -1,0 +1,157 @@
+package dev.faultline.cli.support;
+
+import dev.faultline.scenario.ScenarioOptionsPlugin;
+import dev.faultline.scenario.ScenarioOptionsPlugin.Option;
+import dev.faultline.simulation.PluginLoader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.ArgGroupSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/** Adds the options of each {@link ScenarioOptionsPlugin} to a command, and reads their values. */
+public final class FamilyOptions implements IModelTransformer {
+
+  @Override
+  public CommandSpec transform(CommandSpec command) {
+    for (ScenarioOptionsPlugin family : PluginLoader.providers(ScenarioOptionsPlugin.class)) {
+      // picocli may apply a transformer more than once.
+      if (command.findOption(family.options().getFirst().name()) == null) {
+        ArgGroupSpec.Builder group =
+            ArgGroupSpec.builder().validate(false).heading("%n" + family.heading() + ":%n");
+        family.options().forEach(option -> group.addArg(specOf(option)));
+        command.addArgGroup(group.build());
+      }
+    }
+    return command;
+  }
+
+  /** Adds only the {@linkplain #isProgramOption options that say what is executed}. */
+  public static final class ProgramOnly implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec command) {
+      for (Option option : programOptions()) {
+        if (command.findOption(option.name()) == null) {
+          command.addOption(specOf(option));
+        }
+      }
+      return command;
+    }
+  }
+
+  /** Returns whether an option says what is executed, which only the user may do, and no file. */
+  public static boolean isProgramOption(String name) {
+    return programOptions().stream().anyMatch(option -> option.name().equals(name));
+  }
+
+  /** Returns the {@linkplain #isProgramOption program options} of a parsed command. */
+  public static List<String> programArguments(CommandSpec command, List<String> trailing) {
+    List<String> words = new ArrayList<>();
+    for (ScenarioOptionsPlugin family : PluginLoader.providers(ScenarioOptionsPlugin.class)) {
+      Map<Option, List<String>> given = given(family, command, trailing);
+      given.keySet().retainAll(programOptions());
+      words.addAll(words(given));
+    }
+    return words;
+  }
+
+  private static List<Option> programOptions() {
+    return PluginLoader.providers(ScenarioOptionsPlugin.class).stream()
+        .flatMap(family -> Stream.of(family.options().getFirst(), family.trailingArguments()))
+        .toList();
+  }
+
+  private static OptionSpec specOf(Option option) {
+    OptionSpec.Builder spec =
+        OptionSpec.builder(option.names().toArray(String[]::new)).description(option.description());
+    if (option.label().isEmpty()) {
+      return spec.type(boolean.class).arity("0").build();
+    }
+    return spec.paramLabel(option.label().get())
+        .type(option.repeats() ? String[].class : String.class)
+        .arity("1")
+        .build();
+  }
+
+  /**
+   * Returns the scenario that the options of a parsed command describe, if it has any of them.
+   *
+   * @param arguments the command's positional arguments, which then name no scenario
+   * @throws ParameterException for a bad value
+   */
+  public static Optional<TranslatedScenario> read(CommandSpec command, List<String> arguments)
+      throws IOException {
+    for (ScenarioOptionsPlugin family : PluginLoader.providers(ScenarioOptionsPlugin.class)) {
+      Map<Option, List<String>> given = given(family, command, arguments);
+      if (given.isEmpty()) {
+        continue;
+      }
+      Option first = family.options().getFirst();
+      if (!given.containsKey(first)) {
+        throw new ParameterException(
+            command.commandLine(),
+            given.keySet().iterator().next().name()
+                + " needs "
+                + first.name()
+                + (arguments.isEmpty() ? "" : "; to change a scenario, use --set"));
+      }
+      try {
+        return Optional.of(new TranslatedScenario(family.translate(given), words(given)));
+      } catch (IllegalArgumentException e) {
+        throw new ParameterException(command.commandLine(), e.getMessage(), e);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the error for a command with neither a scenario nor options in its place. */
+  public static ParameterException missingScenario(CommandSpec command) {
+    return new ParameterException(
+        command.commandLine(),
+        PluginLoader.providers(ScenarioOptionsPlugin.class).stream()
+            .map(family -> " or " + family.options().getFirst().name())
+            .collect(Collectors.joining("", "Missing required parameter: 'SCENARIO'", "")));
+  }
+
+  private static Map<Option, List<String>> given(
+      ScenarioOptionsPlugin family, CommandSpec command, List<String> trailing) {
+    Map<Option, List<String>> given = new LinkedHashMap<>();
+    for (Option option : family.options()) {
+      OptionSpec spec = command.findOption(option.name());
+      List<String> values = spec == null ? List.of() : spec.originalStringValues();
+      if (!values.isEmpty()) {
+        given.put(option, new ArrayList<>(option.label().isPresent() ? values : List.of()));
+      }
+    }
+    if (given.containsKey(family.options().getFirst()) && !trailing.isEmpty()) {
+      given.computeIfAbsent(family.trailingArguments(), any -> new ArrayList<>()).addAll(trailing);
+    }
+    return given;
+  }
+
+  /** Returns arguments with the same meaning, which other options may follow. */
+  private static List<String> words(Map<Option, List<String>> given) {
+    List<String> words = new ArrayList<>();
+    given.forEach((option, values) -> {
+      if (values.isEmpty()) {
+        words.add(option.name());
+      }
+      for (String value : values) {
+        // On its own, such a value would be taken for an option or a file of arguments.
+        words.addAll(
+            value.startsWith("-") || value.startsWith("@")
+                ? List.of(option.name() + "=" + value)
+                : List.of(option.name(), value));
+      }
+    });
+    return words;
+  }
+}

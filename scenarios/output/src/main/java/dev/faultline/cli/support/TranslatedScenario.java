@@ -1,0 +1,87 @@
+package dev.faultline.cli.support;
+
+import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.ScenarioOptionsPlugin.Translation;
+import dev.faultline.scenario.tree.InputException;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The scenario that {@link FamilyOptions} describe. It is a temporary file while the command runs,
+ * so that commands and their child JVMs load it like any other. Printed commands repeat the
+ * options, because the next command may replace the copy in the results.
+ */
+public final class TranslatedScenario implements AutoCloseable {
+  private final Translation translation;
+  private final List<String> arguments;
+  private final Path file;
+  private List<String> unsentNotes;
+
+  TranslatedScenario(Translation translation, List<String> arguments) throws IOException {
+    this.translation = translation;
+    this.unsentNotes = translation.notes();
+    this.arguments = List.copyOf(arguments);
+    this.file = Files.createTempFile("faultline-", ".yaml");
+    file.toFile().deleteOnExit();
+    Files.writeString(file, translation.text());
+  }
+
+  /** Returns the arguments that select this scenario in another command. */
+  public List<String> arguments() {
+    return arguments;
+  }
+
+  public Path file() {
+    return file;
+  }
+
+  /** Loads the file and, once, passes on the notes. An error names the option, not the file. */
+  public Scenario load(ScenarioLoader loader, List<String> overrides, Consumer<String> notes) {
+    try {
+      Scenario loaded = loader.load(file, overrides);
+      unsentNotes.forEach(notes);
+      unsentNotes = List.of();
+      return loaded;
+    } catch (ScenarioException e) {
+      Optional<InputException> inFile =
+          e.input().filter(input -> input.place().origin().equals(file.toString()));
+      if (inFile.isEmpty()) {
+        throw e;
+      }
+      int line = Math.clamp(inFile.get().place().line() - 1L, 0, translation.lines().size() - 1);
+      throw new ScenarioException(
+          "faultline: "
+              + translation.lines().get(line).cause().name()
+              + ": "
+              + inFile.get().problem());
+    }
+  }
+
+  /** Writes a copy into the results below the root output folder, and returns its path. */
+  public Path writeTo(Path out) throws IOException {
+    Path copy = out.resolve(translation.name()).resolve(translation.name() + ".yaml");
+    try {
+      Files.createDirectories(out.resolve(translation.name()));
+      AtomicFileWriter.write(
+          copy,
+          "# Each command with options in place of a scenario replaces this file; edit a copy.\n"
+              + translation.text());
+    } catch (FileSystemException e) {
+      throw FileErrors.cannotWrite(copy, e);
+    }
+    return copy;
+  }
+
+  @Override
+  public void close() throws IOException {
+    Files.deleteIfExists(file);
+  }
+}
