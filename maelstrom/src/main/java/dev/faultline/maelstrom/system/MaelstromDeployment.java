@@ -99,7 +99,7 @@ public record MaelstromDeployment(
 
   @Override
   public MaelstromWorkload configure(Service service) {
-    return ((MaelstromWorkload) service).with(config.options());
+    return ((MaelstromWorkload) service).with(config.options()).forNodes(nodes.size());
   }
 
   @Override

@@ -53,6 +53,11 @@ public interface MaelstromWorkload
     return this;
   }
 
+  /** Returns the workload that a run with this many nodes uses. */
+  default MaelstromWorkload forNodes(int count) {
+    return this;
+  }
+
   /** Returns the request that each incarnation of a node must answer before it gets operations. */
   default Optional<SetUpRequest> setUp(List<NodeId> nodes) {
     return Optional.empty();

@@ -15,6 +15,7 @@ import java.util.Map;
 final class OperationMix {
   private final KeyPicker keys;
   private final Sampler work;
+  private final OperationGenerator generator;
   private final List<Service.Kind> kinds = new ArrayList<>();
   private final List<Share> shares = new ArrayList<>();
 
@@ -23,6 +24,10 @@ final class OperationMix {
 
   OperationMix(WorkloadSettings settings, Service service) {
     this.keys = new KeyPicker(settings.keys());
+    this.generator =
+        service instanceof OperationGenerator.Provider provider
+            ? provider.newGenerator(settings)
+            : (client, kind, choose) -> kind.draw(choose);
     this.work =
         settings
             .work()
@@ -41,6 +46,10 @@ final class OperationMix {
 
   KeyPicker keys() {
     return keys;
+  }
+
+  OperationGenerator generator() {
+    return generator;
   }
 
   long countUse(String key) {

@@ -29,6 +29,7 @@ final class RandomOperationSource implements OperationSource {
   private static final long FIRST_AFTER_FAULTS = 1_000_000_000_000L;
 
   private final NodeId client;
+  private final int index;
   private final boolean isClosedLoop;
   private final OperationMix mix;
   private final Choices choices;
@@ -54,6 +55,7 @@ final class RandomOperationSource implements OperationSource {
       LongUnaryOperator pacer) {
     this.pacer = pacer;
     this.client = client;
+    this.index = index;
     this.isClosedLoop = settings.isClosedLoop();
     this.mix = mix;
     this.choices = choices;
@@ -75,7 +77,7 @@ final class RandomOperationSource implements OperationSource {
     number++;
     Service.Kind kind = mix.kind(bits(KIND));
     Choice choice = new Choice(kind, last);
-    Record operation = kind.draw(choice);
+    Record operation = mix.generator().next(index, kind, choice);
     if (choice.written != null) {
       lastWritten.put(choice.key(), choice.written);
     }

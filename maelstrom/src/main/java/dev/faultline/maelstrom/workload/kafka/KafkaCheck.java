@@ -1,0 +1,150 @@
+package dev.faultline.maelstrom.workload.kafka;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
+import dev.faultline.history.Operation;
+import dev.faultline.maelstrom.workload.MaelstromWorkload;
+import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Poll;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One rule for the logs. Each has a name of its own, so that shrinking keeps the anomaly. */
+final class KafkaCheck implements Validation {
+  /** In the order of the reports, in which a cause precedes the anomalies that follow from it. */
+  private enum Rule {
+    UNIQUE_OFFSETS("unique-offsets"),
+    NO_DUPLICATES("no-duplicates"),
+    ONLY_SENT_MESSAGES("only-sent-messages"),
+    NO_ABORTED_READS("no-aborted-reads"),
+    MONOTONIC_SENDS("monotonic-sends"),
+    MONOTONIC_POLLS("monotonic-polls"),
+    NO_LOST_WRITES("no-lost-writes"),
+    NO_POLL_SKIPS("no-poll-skips");
+
+    final String key;
+
+    Rule(String key) {
+      this.key = key;
+    }
+  }
+
+  /** A history and its logs, which the checks of one run share. */
+  private static final class Index {
+    private @Nullable Ending ending;
+    private List<Operation> history = List.of();
+    private Collection<ObservedLog> logs = List.of();
+
+    @SuppressWarnings("ReferenceEquality") // comparing two histories costs as much as indexing one
+    void update(Ending other) {
+      if (ending != other) {
+        ending = other;
+        history = other.history().stream().filter(MaelstromWorkload::wasInvoked).toList();
+        logs = ObservedLog.of(history);
+      }
+    }
+  }
+
+  private final Rule rule;
+  private final Index index;
+
+  private KafkaCheck(Rule rule, Index index) {
+    this.rule = rule;
+    this.index = index;
+  }
+
+  /** Creates the checks of one run. */
+  static List<Validation> all() {
+    Index index = new Index();
+    return Stream.of(Rule.values()).<Validation>map(rule -> new KafkaCheck(rule, index)).toList();
+  }
+
+  @Override
+  public String name() {
+    return "kafka/" + rule.key;
+  }
+
+  @Override
+  public Judgement judge(Ending ending) {
+    index.update(ending);
+    long evaluations =
+        index.logs.stream().mapToLong(log -> log.sends().size() + log.reads().size()).sum();
+    Optional<String> obstacle = obstacle(ending);
+    if (obstacle.isPresent()) {
+      return new Judgement(Verdict.UNDECIDED, evaluations, obstacle, Optional.empty());
+    }
+    Optional<Violation> violation =
+        anomalies(ending).findFirst().map(anomaly -> violation(anomaly, ending));
+    return new Judgement(
+        violation.isPresent() ? Verdict.VIOLATION : Verdict.PASS,
+        evaluations,
+        violation.map(Violation::message),
+        violation);
+  }
+
+  /** Returns why the rule cannot be checked. */
+  private Optional<String> obstacle(Ending ending) {
+    if (index.logs.isEmpty()) {
+      return Optional.of("no client sent a message");
+    }
+    if (rule == Rule.NO_LOST_WRITES
+        && finalPolls(ending).isEmpty()
+        && index.logs.stream().flatMap(ContentAnomalies::unpolledSends).findAny().isPresent()) {
+      return Optional.of("the run has no final polls, so an unpolled message may still appear");
+    }
+    return index.logs.stream()
+        .filter(ObservedLog::hasRepeatedSend)
+        .findFirst()
+        .map(log -> "expected unique messages, but two sends to key " + log.key() + " are equal");
+  }
+
+  private Stream<KafkaAnomaly> anomalies(Ending ending) {
+    return switch (rule) {
+      case UNIQUE_OFFSETS -> inEachLog(ContentAnomalies::sharedOffsets);
+      case NO_DUPLICATES -> inEachLog(ContentAnomalies::duplicates);
+      case ONLY_SENT_MESSAGES -> inEachLog(ContentAnomalies::unsentMessages);
+      case NO_ABORTED_READS -> inEachLog(ContentAnomalies::abortedReads);
+      case MONOTONIC_SENDS -> OrderAnomalies.nonmonotonicSends(index.history, index.logs);
+      case MONOTONIC_POLLS -> inEachLog(OrderAnomalies::nonmonotonicPolls);
+      case NO_POLL_SKIPS -> inEachLog(OrderAnomalies::pollSkips);
+      case NO_LOST_WRITES -> {
+        List<Operation> finalPolls = finalPolls(ending);
+        yield inEachLog(log -> ContentAnomalies.lostWrites(log, finalPolls));
+      }
+    };
+  }
+
+  private Stream<KafkaAnomaly> inEachLog(Function<ObservedLog, Stream<KafkaAnomaly>> finder) {
+    return index.logs.stream().flatMap(finder);
+  }
+
+  private List<Operation> finalPolls(Ending ending) {
+    return index.history.stream()
+        .filter(operation -> operation.operation() instanceof Poll && isFinal(operation, ending))
+        .toList();
+  }
+
+  private static boolean isFinal(Operation operation, Ending ending) {
+    return operation.intended() > ending.duration();
+  }
+
+  private Violation violation(KafkaAnomaly anomaly, Ending ending) {
+    long time = anomaly.operations().stream().mapToLong(Operation::completed).max().orElseThrow();
+    boolean needsRecovery = rule == Rule.NO_LOST_WRITES || time > ending.duration();
+    return new Violation(
+            name(),
+            anomaly.message().text(),
+            time,
+            Violation.AT_THE_END,
+            List.of(),
+            Optional.empty(),
+            needsRecovery,
+            anomaly.operations())
+        .withMessage(anomaly.message());
+  }
+}
