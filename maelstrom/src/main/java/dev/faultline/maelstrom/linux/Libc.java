@@ -1,0 +1,97 @@
+package dev.faultline.maelstrom.linux;
+
+import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The C library, with native memory for the arguments of one thread's calls. */
+public final class Libc {
+  /** The size of {@link #buffer}. */
+  public static final int BUFFER_BYTES = 1 << 16;
+
+  private static final MethodHandle SYSCALL = ForeignFunctions.bind("syscall", 7);
+  private static final Map<String, MethodHandle> FUNCTIONS = new ConcurrentHashMap<>();
+
+  // The native memory holds errno, two iovec structures, and the buffer.
+  private static final int LOCAL_VECTOR = 16;
+  private static final int REMOTE_VECTOR = 32;
+  private static final int BUFFER = 64;
+
+  private final ByteBuffer memory =
+      ByteBuffer.allocateDirect(BUFFER + BUFFER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+  private final ByteBuffer buffer =
+      memory.slice(BUFFER, BUFFER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+  private final Object segment = ForeignFunctions.segment(memory);
+  private final long address = ForeignFunctions.address(segment);
+
+  /** Returns the memory for the structures of a call. Any other call may overwrite it. */
+  public ByteBuffer buffer() {
+    return buffer;
+  }
+
+  public long bufferAddress() {
+    return address + BUFFER;
+  }
+
+  public long syscall(Syscall call, long a, long b) {
+    return syscall(call, a, b, 0, 0, 0, 0);
+  }
+
+  public long syscall(Syscall call, long a, long b, long c) {
+    return syscall(call, a, b, c, 0, 0, 0);
+  }
+
+  public long syscall(Syscall call, long a, long b, long c, long d) {
+    return syscall(call, a, b, c, d, 0, 0);
+  }
+
+  /** Makes a system call, again if it is interrupted. An error is returned as {@code -errno}. */
+  private long syscall(Syscall call, long a, long b, long c, long d, long e, long f) {
+    long result;
+    do {
+      try {
+        result = (long) SYSCALL.invokeExact(segment, (long) call.number(), a, b, c, d, e, f);
+      } catch (Throwable t) {
+        throw new LinkageError("cannot call " + call, t);
+      }
+      result = result == -1 ? -memory.getInt(0) : result;
+    } while (result == -Errno.EINTR);
+    return result;
+  }
+
+  /**
+   * Copies between the buffer and another process, with {@code process_vm_readv} or its inverse.
+   */
+  long transfer(Syscall direction, int pid, long remoteAddress, int length) {
+    memory.putLong(LOCAL_VECTOR, bufferAddress()).putLong(LOCAL_VECTOR + 8, length);
+    memory.putLong(REMOTE_VECTOR, remoteAddress).putLong(REMOTE_VECTOR + 8, length);
+    return syscall(direction, pid, address + LOCAL_VECTOR, 1, address + REMOTE_VECTOR, 1, 0);
+  }
+
+  /** Calls a function that has up to six arguments, and returns an error number or zero. */
+  void call(String function, long... arguments) {
+    long[] all = Arrays.copyOf(arguments, 6);
+    // All functions have one signature, because each further one costs the JVM a generated class.
+    MethodHandle handle = FUNCTIONS.computeIfAbsent(function, f -> ForeignFunctions.bind(f, 7));
+    long error;
+    try {
+      error =
+          (long) handle.invokeExact(segment, all[0], all[1], all[2], all[3], all[4], all[5], 0L);
+    } catch (Throwable t) {
+      throw new LinkageError("cannot call " + function, t);
+    }
+    Errno.check(-(int) error, function);
+  }
+
+  /** Kills the process of a thread. */
+  public void kill(int threadId) {
+    syscall(Syscall.KILL, threadId, Signals.SIGKILL);
+  }
+
+  public void close(int descriptor) {
+    syscall(Syscall.CLOSE, descriptor, 0);
+  }
+}

@@ -1,0 +1,151 @@
+package dev.faultline.maelstrom.supervisor;
+
+import dev.faultline.maelstrom.kernel.KilledFromOutsideException;
+import dev.faultline.maelstrom.linux.Errno;
+import dev.faultline.maelstrom.linux.Libc;
+import dev.faultline.maelstrom.linux.ProcFs;
+import dev.faultline.maelstrom.linux.SystemCallException;
+import dev.faultline.maelstrom.process.EndCause;
+import dev.faultline.maelstrom.process.LaunchSpec;
+import dev.faultline.maelstrom.process.NodeProcess;
+import dev.faultline.maelstrom.process.ProcessOutput;
+import dev.faultline.maelstrom.process.ProcessRequest;
+import dev.faultline.maelstrom.process.ProcessResponse;
+import dev.faultline.node.SimulatorFailureException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's process as its run sees it. A thread of its own traces it, because {@code ptrace} obeys
+ * only one thread. The run's thread meanwhile watches for a hang.
+ */
+final class SupervisedProcess implements NodeProcess {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  private static final ProcessOutput.Ended HANG =
+      new ProcessOutput.Ended(EndCause.HANG, "never blocked: it ran for longer than --hang-after");
+
+  private final ExecutorService tracer =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform()
+              .name("maelstrom-supervisor")
+              .daemon()
+              .inheritInheritableThreadLocals(false)
+              .factory());
+  private final Supervisor supervisor;
+
+  SupervisedProcess(LaunchSpec spec) {
+    Thread borrower = Thread.currentThread();
+    try {
+      this.supervisor = onTracer(() -> new Supervisor(spec, borrower)).join();
+    } catch (CompletionException e) {
+      tracer.shutdown();
+      throw failure(e.getCause());
+    }
+  }
+
+  /** Loads the program without running it; see {@link Supervisor#start}. */
+  void load() {
+    try {
+      CompletableFuture.runAsync(() -> supervisor.start(0), tracer).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof IllegalArgumentException refusal
+          ? refusal
+          : failure(e.getCause());
+    }
+  }
+
+  @Override
+  public ProcessResponse handle(ProcessRequest request) {
+
+    HangTimeouts.beginWait();
+    try {
+      return await(onTracer(() -> supervisor.handle(request)));
+    } catch (ExecutionException e) {
+      throw failure(e.getCause());
+    } catch (InterruptedException e) {
+      killRunningProcess();
+      Thread.currentThread().interrupt();
+      throw new SimulatorFailureException("interrupted while a node was running", e);
+    } finally {
+      HangTimeouts.endWait();
+    }
+  }
+
+  private ProcessResponse await(Future<ProcessResponse> response)
+      throws ExecutionException, InterruptedException {
+    Map<Integer, Long> cpuNanos = new HashMap<>();
+    long spentNanos = 0;
+    while (true) {
+      try {
+        return response.get(POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (TimeoutException stillRunning) {
+        int thread = supervisor.kernel().runningThreadId();
+        long now = ProcFs.cpuNanos(thread);
+        long used = now - Objects.requireNonNullElse(cpuNanos.put(thread, now), now);
+        spentNanos +=
+            used == 0 && ProcFs.isAsleep(thread)
+                ? POLL_INTERVAL.toNanos()
+                : Math.clamp(used, 0, POLL_INTERVAL.toNanos());
+        if (MemoryLimit.isExceededBy(thread)) {
+          return abort(MemoryLimit.EXCEEDED);
+        } else if (spentNanos >= HangTimeouts.current().toNanos()) {
+          return abort(HANG);
+        }
+      }
+    }
+  }
+
+  private ProcessResponse abort(ProcessOutput.Ended reason) {
+    killRunningProcess();
+    return onTracer(() -> supervisor.kernel().end(reason)).join();
+  }
+
+  /** Makes the tracer return from a request. */
+  private void killRunningProcess() {
+    supervisor.kernel().abort(new Libc());
+  }
+
+  @Override
+  public void close() {
+    if (!tracer.isShutdown()) {
+      CompletableFuture<Void> closed = CompletableFuture.runAsync(supervisor::close, tracer);
+      tracer.shutdown();
+      try {
+        closed.join();
+      } catch (CompletionException e) {
+        throw failure(e.getCause());
+      }
+    }
+  }
+
+  private <T> CompletableFuture<T> onTracer(Supplier<T> task) {
+    return CompletableFuture.supplyAsync(task, tracer);
+  }
+
+  private static SimulatorFailureException failure(@Nullable Throwable thrown) {
+    Throwable cause = Objects.requireNonNull(thrown);
+    boolean wasKilled =
+        cause instanceof KilledFromOutsideException
+            || (cause instanceof SystemCallException call && call.errno() == Errno.ESRCH);
+    String message =
+        wasKilled
+            ? "a node's process was killed from outside; if memory ran out, use fewer --jobs"
+            : cause instanceof IllegalArgumentException
+                ? String.valueOf(cause.getMessage())
+                : "the supervisor of a node failed: " + cause;
+    return new SimulatorFailureException(message, cause);
+  }
+}
