@@ -22,10 +22,10 @@ def learn(batch, source):
 
 @node.on("topology")
 def topology(request):
-    # Each client sends the topology, and that of a single node can be empty.
+    # A line of one node has no entry for it.
     with lock:
         for neighbor in request["topology"].get(node.id, []):
-            unacknowledged.setdefault(neighbor, set(messages))
+            unacknowledged[neighbor] = set(messages)
     return {}
 
 

@@ -80,6 +80,7 @@ final class WorkloadClient implements Client<Message, Record, Object> {
             router.create(
                 context.self().name(), node.name(), call.body().deepCopy().put("msg_id", id)));
       }
+      case Step.Answered answered -> perform(invocation, Step.ok(answered.result().apply(node)));
       case Step.Done(Outcome<Object> outcome) -> {
         pending = null;
         if (outcome instanceof Outcome.Ok) {

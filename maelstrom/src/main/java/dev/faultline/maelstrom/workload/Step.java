@@ -3,6 +3,7 @@ package dev.faultline.maelstrom.workload;
 import dev.faultline.history.Outcome;
 import dev.faultline.maelstrom.message.ErrorCode;
 import dev.faultline.maelstrom.message.ReplySchema;
+import dev.faultline.values.NodeId;
 import java.util.Optional;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
@@ -33,6 +34,9 @@ public sealed interface Step {
 
   record Done(Outcome<Object> outcome) implements Step {}
 
+  /** A success whose result names the client's node, so that a violation can name it too. */
+  record Answered(Function<NodeId, Record> result) implements Step {}
+
   static Call call(ObjectNode body, ReplySchema reply, Function<JsonNode, Step> onReply) {
     return new Call(body, reply, onReply, code -> Optional.empty());
   }
@@ -40,6 +44,11 @@ public sealed interface Step {
   /** Ends the operation with a result, which is a record like those of any service. */
   static Step ok(Record result) {
     return new Done(new Outcome.Ok<>(result));
+  }
+
+  /** Ends the operation with a result that a function creates from the client's node. */
+  static Step okFrom(Function<NodeId, Record> result) {
+    return new Answered(result);
   }
 
   static Step unknown() {

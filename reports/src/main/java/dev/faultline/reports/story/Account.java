@@ -13,6 +13,7 @@ import dev.faultline.history.Outcome;
 import dev.faultline.recording.Recording;
 import dev.faultline.service.CustomOperation;
 import dev.faultline.service.CustomService;
+import dev.faultline.service.DescribedService;
 import dev.faultline.service.Service;
 import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.OutageGroup;
@@ -139,6 +140,9 @@ public record Account(
   public String words(Operation operation) {
     return model()
         .map(model -> model.describe(operation.operation(), result(operation)))
+        .or(() ->
+            DescribedService.of(service)
+                .map(own -> own.describe(operation.operation(), result(operation))))
         .or(() -> customWords(operation))
         .orElseGet(() -> "did " + operation.operation());
   }

@@ -13,6 +13,7 @@ import dev.faultline.reports.story.CausalSlice.Criterion;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.Story.Bar;
 import dev.faultline.reports.story.Story.Picture;
+import dev.faultline.service.DescribedService;
 import dev.faultline.trace.Leadership;
 import dev.faultline.trace.TraceEntry.Reported;
 import java.util.ArrayList;
@@ -167,7 +168,11 @@ public final class HistoryAnomalyExplainer {
     return new Story(
         Story.Opening.OPERATIONS,
         headline,
-        report.map(HistoryReport::model).map(ConsistencyGuaranteeDescriber::of).orElse(REASON),
+        report
+            .map(HistoryReport::model)
+            .map(ConsistencyGuaranteeDescriber::of)
+            .or(() -> DescribedService.of(account.service()).map(DescribedService::guarantee))
+            .orElse(REASON),
         "",
         steps,
         picture.with(bars(), List.of()));

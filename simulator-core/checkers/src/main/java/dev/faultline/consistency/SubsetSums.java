@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The values that some of a counter's increments can add up to. */
-final class SubsetSums {
+public final class SubsetSums {
   /** The limit on the width of the range, times the number of passes over it. */
   private static final long MAX_WORK_BITS = 1L << 30;
 
@@ -20,7 +20,7 @@ final class SubsetSums {
   /** A bit for each sum, from the least on; null beyond the limits, where only the range counts. */
   private final @Nullable BigInteger sums;
 
-  SubsetSums(List<Long> amounts) {
+  public SubsetSums(List<Long> amounts) {
     range = amounts.stream().map(Range::of).reduce(Range.ZERO, Range::plus);
     long width = range.max() - range.min();
     List<Long> steps = width >= 0 && width <= MAX_WIDTH ? steps(amounts) : null;
@@ -51,12 +51,12 @@ final class SubsetSums {
     return sums;
   }
 
-  boolean contains(long value) {
+  public boolean contains(long value) {
     return range.contains(value) && (sums == null || sums.testBit((int) (value - range.min())));
   }
 
   /** Returns what a value that is no sum contradicts, to follow "the increments add". */
-  String describeWithout(long value) {
+  public String describeWithout(long value) {
     return "between "
         + range.min()
         + " and "

@@ -6,6 +6,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.service.CustomOperation;
 import dev.faultline.service.CustomService;
+import dev.faultline.service.DescribedService;
 import dev.faultline.service.Service;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.KernelHandlerNames;
@@ -217,6 +218,9 @@ final class ViolationStepLister {
         .flatMap(Service::model)
         .map(model ->
             ((Model<?, Object, Object>) model).describe(operation.operation(), Optional.of(result)))
+        .or(() ->
+            DescribedService.of(service)
+                .map(own -> own.describe(operation.operation(), Optional.of(result))))
         .orElseGet(() ->
             operation.operation() instanceof CustomOperation custom
                 ? CustomService.describe(custom, result)

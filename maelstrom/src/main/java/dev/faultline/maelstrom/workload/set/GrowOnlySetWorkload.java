@@ -1,0 +1,48 @@
+package dev.faultline.maelstrom.workload.set;
+
+import dev.faultline.maelstrom.message.Json;
+import dev.faultline.maelstrom.message.ReplySchema;
+import dev.faultline.maelstrom.workload.Acknowledged;
+import dev.faultline.maelstrom.workload.ClientSession;
+import dev.faultline.maelstrom.workload.Step;
+import dev.faultline.maelstrom.workload.set.SetOperation.Add;
+import java.util.List;
+import java.util.Optional;
+
+/** The workload {@code g-set}. */
+public final class GrowOnlySetWorkload extends SetWorkload {
+  private static final List<Kind> KINDS = kindsWith("add", Add.class, Add::new);
+
+  public GrowOnlySetWorkload() {
+    super("element");
+  }
+
+  @Override
+  public String name() {
+    return "g-set";
+  }
+
+  @Override
+  public String about() {
+    return "Maelstrom's workload of an eventually consistent set that only grows.";
+  }
+
+  @Override
+  public List<Kind> kinds() {
+    return KINDS;
+  }
+
+  @Override
+  public ClientSession newSession() {
+    return operation -> operation instanceof Add add ? add(add) : read("value");
+  }
+
+  /** Maelstrom's client of this workload takes no error as definite. */
+  private static Step add(Add add) {
+    return Step.call(
+            Json.body("add").put("element", add.element()),
+            ReplySchema.of("add_ok"),
+            reply -> Step.okFrom(Acknowledged::new))
+        .handling(code -> Optional.of(Step.unknown()));
+  }
+}
