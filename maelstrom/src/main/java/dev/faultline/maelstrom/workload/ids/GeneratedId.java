@@ -5,6 +5,7 @@ import dev.faultline.values.NodeId;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.DoubleNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -15,23 +16,24 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record GeneratedId(NodeId node, String json) {
   static GeneratedId of(NodeId node, JsonNode id) {
-    return new GeneratedId(node, Json.write(withSortedKeys(id)));
+    return new GeneratedId(node, Json.write(canonical(id)));
   }
 
-  private static JsonNode withSortedKeys(JsonNode value) {
+  private static JsonNode canonical(JsonNode value) {
     if (value.isArray()) {
       ArrayNode items = Json.array();
       for (JsonNode item : value) {
-        items.add(withSortedKeys(item));
+        items.add(canonical(item));
       }
       return items;
     }
     if (!value.isObject()) {
-      return value;
+      boolean isZero = value.isDouble() && value.doubleValue() == 0;
+      return isZero ? DoubleNode.valueOf(0) : value;
     }
     ObjectNode sorted = Json.object();
     for (String key : new TreeSet<>(value.propertyNames())) {
-      sorted.set(key, withSortedKeys(value.get(key)));
+      sorted.set(key, canonical(value.get(key)));
     }
     return sorted;
   }

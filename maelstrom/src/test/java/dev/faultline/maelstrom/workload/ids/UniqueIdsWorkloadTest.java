@@ -70,6 +70,7 @@ class UniqueIdsWorkloadTest {
           [{"a":1,"b":2}]      | [{"b":2, "a":1}]     | true
           1.50                 | 15e-1                | true
           "a"                  | "\\u0061"            | true
+          0.0                  | -0.0                 | true
           null                 | null                 | true
           1                    | 1.0                  | false
           1                    | "1"                  | false
