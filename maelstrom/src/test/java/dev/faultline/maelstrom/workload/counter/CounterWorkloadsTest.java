@@ -33,19 +33,26 @@ import tools.jackson.databind.node.ObjectNode;
 
 class CounterWorkloadsTest {
   private static final NodeId NODE = NodeId.of("n0");
-  private static final String PARTITION = "faults: [{ at: 1s, partition: [[n0], [n1, n2]], for: 20s }]\n";
+  private static final String PARTITION =
+      "faults: [{ at: 1s, partition: [[n0], [n1, n2]], for: 20s }]\n";
 
   /** A replica that sends each add once, and all that it knows every second if it repeats. */
   private static void replica(FakeNode node, boolean repeats, ObjectNode reply) {
     ObjectNode deltas = Json.object();
-    node.answer("add", in -> {
-      ObjectNode added = Json.object().set(node.id() + "-" + deltas.size(), in.get("delta"));
-      deltas.setAll(added);
-      sendToPeers(node, added);
-      return reply;
-    });
+    node.answer(
+        "add",
+        in -> {
+          ObjectNode added = Json.object().set(node.id() + "-" + deltas.size(), in.get("delta"));
+          deltas.setAll(added);
+          sendToPeers(node, added);
+          return reply;
+        });
     node.on("merge", in -> deltas.setAll((ObjectNode) in.get("deltas")));
-    node.answer("read", in -> Json.body("read_ok").put("value", deltas.valueStream().mapToLong(JsonNode::longValue).sum()));
+    node.answer(
+        "read",
+        in ->
+            Json.body("read_ok")
+                .put("value", deltas.valueStream().mapToLong(JsonNode::longValue).sum()));
     if (repeats) {
       node.every(Duration.ofSeconds(1), () -> sendToPeers(node, deltas));
     }
@@ -65,47 +72,76 @@ class CounterWorkloadsTest {
     String yaml = "workload: { service: " + workload + " }\nduration: 25s\n" + PARTITION;
 
     assertThat(cluster(true).run(yaml).verdict()).isEqualTo(Verdict.PASS);
-    assertThat(cluster(false).run(yaml).violations()).extracting(Violation::check).containsExactly(workload + "/final-sum");
+    assertThat(cluster(false).run(yaml).violations())
+        .extracting(Violation::check)
+        .containsExactly(workload + "/final-sum");
   }
 
   @ParameterizedTest
   @CsvSource({"g-counter, 0, 0.333", "pn-counter, -5, 0.5"})
   void drawsMaelstromsMixAndDeltas(String workload, long least, double shareOfAdds) {
-    List<Operation> history = cluster(false).run("workload: { service: " + workload + " }\npacing: { rate: 200/s }", "system.nodes=1").history();
-    List<Long> deltas = history.stream().map(Operation::operation).filter(Update.class::isInstance).map(add -> ((Update) add).delta()).toList();
+    List<Operation> history =
+        cluster(false)
+            .run(
+                "workload: { service: " + workload + " }\npacing: { rate: 200/s }",
+                "system.nodes=1")
+            .history();
+    List<Long> deltas =
+        history.stream()
+            .map(Operation::operation)
+            .filter(Update.class::isInstance)
+            .map(add -> ((Update) add).delta())
+            .toList();
 
-    assertThat(new TreeSet<>(deltas)).containsExactlyElementsOf(LongStream.rangeClosed(least, 4).boxed().toList());
-    assertThat((double) deltas.size() / history.size()).isBetween(shareOfAdds - 0.04, shareOfAdds + 0.04);
+    assertThat(new TreeSet<>(deltas))
+        .containsExactlyElementsOf(LongStream.rangeClosed(least, 4).boxed().toList());
+    assertThat((double) deltas.size() / history.size())
+        .isBetween(shareOfAdds - 0.04, shareOfAdds + 0.04);
   }
 
   @Test
   void namesTheNodeAndCitesTheAdds() {
-    RunResult result = cluster(false).run("workload: { service: pn-counter }\nduration: 25s\n" + PARTITION + """
-        operations:
-          - { at: 0.5s, client: c1, add: { delta: 4 } }
-          - { at: 2s, client: c2, add: { delta: -1 } }
-        """);
+    RunResult result =
+        cluster(false)
+            .run(
+                "workload: { service: pn-counter }\nduration: 25s\n"
+                    + PARTITION
+                    + """
+                    operations:
+                      - { at: 0.5s, client: c1, add: { delta: 4 } }
+                      - { at: 2s, client: c2, add: { delta: -1 } }
+                    """);
 
     Violation violation = result.violations().getFirst();
-    assertThat(violation.message()).isEqualTo("the final read of n0 returned 4, but the acknowledged adds sum to 3; 1 of 3 final reads is wrong");
-    assertThat(violation.operations()).extracting(Operation::operation).containsExactly(new Add(4), new Add(-1), new Read());
+    assertThat(violation.message())
+        .isEqualTo(
+            "the final read of n0 returned 4, but the acknowledged adds sum to 3; 1 of 3 final reads is wrong");
+    assertThat(violation.operations())
+        .extracting(Operation::operation)
+        .containsExactly(new Add(4), new Add(-1), new Read());
   }
 
   @Test
   void allowsAnAddToTakeEffectDespiteADefiniteError() {
-    FakeCluster refusing = new FakeCluster(node -> replica(node, true, Json.body("error").put("code", 22)));
+    FakeCluster refusing =
+        new FakeCluster(node -> replica(node, true, Json.body("error").put("code", 22)));
 
     assertThat(refusing.run("workload: { service: g-counter }").violations()).isEmpty();
   }
 
   @Test
   void isUndecidedWithoutFinalReads() {
-    assertThat(cluster(true).run("workload: { service: g-counter }\nrecovery: false").verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(cluster(true).run("workload: { service: g-counter }\nrecovery: false").verdict())
+        .isEqualTo(Verdict.UNDECIDED);
   }
 
   @Test
   void rejectsADecrementOfACounterThatOnlyGrows() {
-    assertThatThrownBy(() -> cluster(true).load("workload: { service: g-counter }\noperations: [{ at: 1s, client: c1, add: { delta: -1 } }]")).hasMessageContaining("delta");
+    assertThatThrownBy(() ->
+            cluster(true)
+                .load(
+                    "workload: { service: g-counter }\noperations: [{ at: 1s, client: c1, add: { delta: -1 } }]"))
+        .hasMessageContaining("delta");
   }
 
   private static Operation operation(long time, Record request, Outcome<?> outcome) {
@@ -126,15 +162,23 @@ class CounterWorkloadsTest {
           sums.clear();
         }
         sums.addAll(applied);
-        adds.add(operation(adds.size(), new Add(delta), isAcknowledged ? new Outcome.Ok<>(new Acknowledged(NODE)) : new Outcome.Unknown<>()));
+        adds.add(
+            operation(
+                adds.size(),
+                new Add(delta),
+                isAcknowledged
+                    ? new Outcome.Ok<>(new Acknowledged(NODE))
+                    : new Outcome.Unknown<>()));
       }
-      assertThat(LongStream.rangeClosed(-40, 40).filter(value -> accepts(adds, value)).boxed()).containsExactlyElementsOf(sums);
+      assertThat(LongStream.rangeClosed(-40, 40).filter(value -> accepts(adds, value)).boxed())
+          .containsExactlyElementsOf(sums);
     }
   }
 
   private static boolean accepts(List<Operation> adds, long value) {
     List<Operation> history = new ArrayList<>(adds);
     history.add(operation(200, new Read(), new Outcome.Ok<>(new Count(NODE, value))));
-    return new FinalSumCheck("final-sum").judge(new Ending(history, 100, 200, 0, 0)).verdict() == Verdict.PASS;
+    return new FinalSumCheck("final-sum").judge(new Ending(history, 100, 200, 0, 0)).verdict()
+        == Verdict.PASS;
   }
 }

@@ -19,7 +19,11 @@ class UniqueIdsWorkloadTest {
   private static FakeCluster counting(boolean includesNode) {
     return new FakeCluster(node -> {
       AtomicLong sequence = new AtomicLong();
-      node.answer("generate", in -> Json.body("generate_ok").put("id", (includesNode ? node.id() : "id") + "-" + sequence.getAndIncrement()));
+      node.answer(
+          "generate",
+          in ->
+              Json.body("generate_ok")
+                  .put("id", (includesNode ? node.id() : "id") + "-" + sequence.getAndIncrement()));
     });
   }
 
@@ -37,18 +41,25 @@ class UniqueIdsWorkloadTest {
 
   @Test
   void reportsTheFirstDuplicateAndCountsEachIdOnce() {
-    RunResult result = counting(false).run(IDS + """
-        operations:
-          - { at: 1s, client: c1, generate: {} }
-          - { at: 2s, client: c1, generate: {} }
-          - { at: 3s, client: c2, generate: {} }
-          - { at: 4s, client: c2, generate: {} }
-          - { at: 5s, client: c3, generate: {} }
-        """);
+    RunResult result =
+        counting(false)
+            .run(
+                IDS
+                    + """
+                    operations:
+                      - { at: 1s, client: c1, generate: {} }
+                      - { at: 2s, client: c1, generate: {} }
+                      - { at: 3s, client: c2, generate: {} }
+                      - { at: 4s, client: c2, generate: {} }
+                      - { at: 5s, client: c3, generate: {} }
+                    """);
 
     Violation violation = result.violations().getFirst();
-    assertThat(violation.message()).isEqualTo("the id \"id-0\" was returned by n0 at 1.000 s, and again by n1 at 3.000 s; 1 more id was duplicated");
-    assertThat(violation.operations()).containsExactly(result.history().get(0), result.history().get(2));
+    assertThat(violation.message())
+        .isEqualTo(
+            "the id \"id-0\" was returned by n0 at 1.000 s, and again by n1 at 3.000 s; 1 more id was duplicated");
+    assertThat(violation.operations())
+        .containsExactly(result.history().get(0), result.history().get(2));
     assertThat(figure(result, "attemptedCount")).isEqualTo(5);
     assertThat(figure(result, "duplicatedCount")).isEqualTo(2);
   }
@@ -80,6 +91,8 @@ class UniqueIdsWorkloadTest {
   void comparesIdsAsValues(String one, String other, boolean areEqual) {
     NodeId node = NodeId.of("n0");
 
-    assertThat(GeneratedId.of(node, Json.parse(one)).equals(GeneratedId.of(node, Json.parse(other)))).isEqualTo(areEqual);
+    assertThat(
+            GeneratedId.of(node, Json.parse(one)).equals(GeneratedId.of(node, Json.parse(other))))
+        .isEqualTo(areEqual);
   }
 }

@@ -75,14 +75,22 @@ final class RandomSetHistory {
     advance();
     int id = open.remove(random.nextInt(open.size()));
     Operation operation = history.operations().get(id);
-    List<Long> values = LongStream.range(0, elements).filter(each -> random.nextDouble() >= misses).boxed().toList();
+    List<Long> values =
+        LongStream.range(0, elements)
+            .filter(each -> random.nextDouble() >= misses)
+            .boxed()
+            .toList();
     ArrayNode array = Json.array();
     values.reversed().forEach(array::add);
     Outcome<Object> outcome =
         switch (random.nextInt(10)) {
           case 0 -> new Outcome.Failed<>("abort");
           case 1 -> new Outcome.Unknown<>();
-          default -> new Outcome.Ok<>(operation.operation() instanceof Read ? Elements.of(NODE, array) : new Acknowledged(NODE));
+          default ->
+              new Outcome.Ok<>(
+                  operation.operation() instanceof Read
+                      ? Elements.of(NODE, array)
+                      : new Acknowledged(NODE));
         };
     history.end(id, outcome, now);
     events.add(new Event(id, false, now, values));

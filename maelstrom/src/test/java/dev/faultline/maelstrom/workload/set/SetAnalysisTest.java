@@ -140,7 +140,9 @@ class SetAnalysisTest {
     Map<String, Long> figures = new TreeMap<>();
     for (MetricValue value : collector.measure(ending.end()).values()) {
       long unit = value.metric().unit().equals(MetricUnit.NANOSECONDS) ? MILLISECOND : 1;
-      value.knownAmount().ifPresent(amount -> figures.put(value.metric().key(), amount.longValue() / unit));
+      value
+          .knownAmount()
+          .ifPresent(amount -> figures.put(value.metric().key(), amount.longValue() / unit));
     }
     return figures;
   }
@@ -168,8 +170,17 @@ class SetAnalysisTest {
     assertThat(verdicts).hasSize(3);
   }
 
-  private static Operation operation(int id, Record request, Outcome<?> outcome, long from, long to) {
-    return new Operation(id, NodeId.of("c" + (id + 1)), id, request, outcome, from * MILLISECOND, from * MILLISECOND, to * MILLISECOND);
+  private static Operation operation(
+      int id, Record request, Outcome<?> outcome, long from, long to) {
+    return new Operation(
+        id,
+        NodeId.of("c" + (id + 1)),
+        id,
+        request,
+        outcome,
+        from * MILLISECOND,
+        from * MILLISECOND,
+        to * MILLISECOND);
   }
 
   private static Operation add(int id, long element, long from, long to) {
@@ -177,7 +188,8 @@ class SetAnalysisTest {
   }
 
   private static Operation read(int id, String json, long from, long to) {
-    return operation(id, new Read(), new Outcome.Ok<>(Elements.of(NODE, Json.parse(json))), from, to);
+    return operation(
+        id, new Read(), new Outcome.Ok<>(Elements.of(NODE, Json.parse(json))), from, to);
   }
 
   /** Returns a run whose fault phase ends after 100 ms. */
@@ -187,9 +199,12 @@ class SetAnalysisTest {
 
   @Test
   void measuresFromTheAcknowledgementToTheLastReadThatDiffers() {
-    Ending ending = ending(add(0, 0, 1, 2), add(1, 1, 3, 4), read(2, "[1]", 32, 50), read(3, "[0]", 200, 201));
+    Ending ending =
+        ending(add(0, 0, 1, 2), add(1, 1, 3, 4), read(2, "[1]", 32, 50), read(3, "[0]", 200, 201));
 
-    assertThat(figures(ending)).containsEntry("stableLatencyMax", 30L).containsEntry("lostLatencyMax", 28L);
+    assertThat(figures(ending))
+        .containsEntry("stableLatencyMax", 30L)
+        .containsEntry("lostLatencyMax", 28L);
   }
 
   @Test
@@ -204,8 +219,19 @@ class SetAnalysisTest {
   void acceptsFinalReadsThatDisagreeAboutAnAddWhichNoEarlierReadSaw() {
     Operation unknown = operation(1, new Add(1), new Outcome.Unknown<>(), 3, 4);
 
-    assertThat(noLoss(ending(add(0, 0, 1, 2), unknown, read(2, "[0,1]", 200, 201), read(3, "[0]", 200, 201)))).isEqualTo(Verdict.PASS);
-    assertThat(noLoss(ending(add(0, 0, 1, 2), unknown, read(2, "[0,1]", 50, 51), read(3, "[0]", 200, 201)))).isEqualTo(Verdict.VIOLATION);
+    assertThat(
+            noLoss(
+                ending(
+                    add(0, 0, 1, 2),
+                    unknown,
+                    read(2, "[0,1]", 200, 201),
+                    read(3, "[0]", 200, 201))))
+        .isEqualTo(Verdict.PASS);
+    assertThat(
+            noLoss(
+                ending(
+                    add(0, 0, 1, 2), unknown, read(2, "[0,1]", 50, 51), read(3, "[0]", 200, 201))))
+        .isEqualTo(Verdict.VIOLATION);
   }
 
   @Test
@@ -219,15 +245,25 @@ class SetAnalysisTest {
 
   @Test
   void reportsAnElementOnlyIfItsReadEndedBeforeItsAddBegan() {
-    assertThat(noCreation(ending(read(0, "[0]", 1, 2), add(1, 0, 3, 4)))).isEqualTo(Verdict.VIOLATION);
+    assertThat(noCreation(ending(read(0, "[0]", 1, 2), add(1, 0, 3, 4))))
+        .isEqualTo(Verdict.VIOLATION);
     assertThat(noCreation(ending(read(0, "[0]", 1, 3), add(1, 0, 3, 4)))).isEqualTo(Verdict.PASS);
   }
 
   @Test
   void keepsTheIntegersOfAReadAsRanges() {
-    Elements elements = Elements.of(NODE, Json.parse("[3, 9223372036854775807, 1, 2, 2, 2, -9223372036854775808, 7, 1.0, \"1\"]"));
+    Elements elements =
+        Elements.of(
+            NODE,
+            Json.parse(
+                "[3, 9223372036854775807, 1, 2, 2, 2, -9223372036854775808, 7, 1.0, \"1\"]"));
 
-    assertThat(elements.ranges()).containsExactly(new Range(Long.MIN_VALUE, Long.MIN_VALUE), new Range(1, 3), new Range(7, 7), new Range(Long.MAX_VALUE, Long.MAX_VALUE));
+    assertThat(elements.ranges())
+        .containsExactly(
+            new Range(Long.MIN_VALUE, Long.MIN_VALUE),
+            new Range(1, 3),
+            new Range(7, 7),
+            new Range(Long.MAX_VALUE, Long.MAX_VALUE));
     assertThat(elements.duplicates()).containsExactly(new Range(2, 2));
     assertThat(elements.others()).containsExactly("1.0", "\"1\"");
   }

@@ -30,7 +30,8 @@ import tools.jackson.databind.node.ArrayNode;
 
 class SetWorkloadsTest {
   private static final String BROADCAST = "workload: { service: broadcast }\n";
-  private static final String PARTITION = "faults: [{ at: 1s, partition: [[n0], [n1, n2]], for: 6s }]\n";
+  private static final String PARTITION =
+      "faults: [{ at: 1s, partition: [[n0], [n1, n2]], for: 6s }]\n";
 
   /** A replica for both workloads, which forwards each new element to its neighbours once. */
   private static final class Replica {
@@ -41,20 +42,27 @@ class SetWorkloadsTest {
     Replica(FakeNode node, UnaryOperator<ArrayNode> shown) {
       this.node = node;
       this.neighbours = node.peers();
-      node.answer("topology", in -> {
-        neighbours = in.get("topology").path(node.id()).valueStream().map(JsonNode::asString).toList();
-        node.answer("read", read -> Json.body("read_ok").set("messages", shown.apply(all())));
-        return Json.body("topology_ok");
-      });
+      node.answer(
+          "topology",
+          in -> {
+            neighbours =
+                in.get("topology").path(node.id()).valueStream().map(JsonNode::asString).toList();
+            node.answer("read", read -> Json.body("read_ok").set("messages", shown.apply(all())));
+            return Json.body("topology_ok");
+          });
       node.answer("read", in -> Json.body("read_ok").set("value", shown.apply(all())));
-      node.answer("broadcast", in -> {
-        learn(in.get("message"));
-        return Json.body("broadcast_ok");
-      });
-      node.answer("add", in -> {
-        learn(in.get("element"));
-        return Json.body("add_ok");
-      });
+      node.answer(
+          "broadcast",
+          in -> {
+            learn(in.get("message"));
+            return Json.body("broadcast_ok");
+          });
+      node.answer(
+          "add",
+          in -> {
+            learn(in.get("element"));
+            return Json.body("add_ok");
+          });
       node.on("gossip", in -> in.get("elements").forEach(this::learn));
     }
 
@@ -101,8 +109,15 @@ class SetWorkloadsTest {
     RunResult result = correct().run("workload: { service: " + workload + " }\n" + PARTITION);
 
     assertThat(result.verdict()).isEqualTo(Verdict.PASS);
-    List<Long> added = result.history().stream().map(Operation::operation).filter(Insertion.class::isInstance).map(each -> ((Insertion) each).element()).toList();
-    assertThat(added).hasSizeGreaterThan(10).isEqualTo(LongStream.range(0, added.size()).boxed().toList());
+    List<Long> added =
+        result.history().stream()
+            .map(Operation::operation)
+            .filter(Insertion.class::isInstance)
+            .map(each -> ((Insertion) each).element())
+            .toList();
+    assertThat(added)
+        .hasSizeGreaterThan(10)
+        .isEqualTo(LongStream.range(0, added.size()).boxed().toList());
     assertThat(figure(result, "stableCount")).isEqualTo(added.size());
     assertThat(figure(result, "staleCount")).isPositive();
   }
@@ -112,9 +127,13 @@ class SetWorkloadsTest {
   void reportsWhatAPartitionLostWithOneSignature(String workload) {
     List<Shape> shapes = new ArrayList<>();
     for (int seed = 1; seed <= 3; seed++) {
-      RunResult result = withoutRetries().run("workload: { service: " + workload + " }\n" + PARTITION, "seed=" + seed);
+      RunResult result =
+          withoutRetries()
+              .run("workload: { service: " + workload + " }\n" + PARTITION, "seed=" + seed);
 
-      assertThat(result.violations()).extracting(Violation::check).containsExactly(workload + "/no-loss");
+      assertThat(result.violations())
+          .extracting(Violation::check)
+          .containsExactly(workload + "/no-loss");
       assertThat(figure(result, "lostCount")).isPositive();
       shapes.add(Shape.of(result.violations().getFirst()));
     }
@@ -123,22 +142,36 @@ class SetWorkloadsTest {
 
   @Test
   void namesTheNodesAndCitesTheOperationsOfALoss() {
-    RunResult result = withoutRetries().run(BROADCAST + PARTITION + "operations: [{ at: 2s, client: c2, broadcast: { message: 7 } }]");
+    RunResult result =
+        withoutRetries()
+            .run(
+                BROADCAST
+                    + PARTITION
+                    + "operations: [{ at: 2s, client: c2, broadcast: { message: 7 } }]");
 
     Violation violation = result.violations().getFirst();
-    assertThat(violation.message()).isEqualTo("the final read of n0 lacks message 7, which n1 acknowledged at 2.000 s; it is missing from 2 of 3 final reads");
-    assertThat(violation.operations()).extracting(Operation::operation).containsExactly(new Broadcast(7), new Read());
+    assertThat(violation.message())
+        .isEqualTo(
+            "the final read of n0 lacks message 7, which n1 acknowledged at 2.000 s; it is missing from 2 of 3 final reads");
+    assertThat(violation.operations())
+        .extracting(Operation::operation)
+        .containsExactly(new Broadcast(7), new Read());
     assertThat(violation.needsRecovery()).isTrue();
   }
 
   @Test
   void doesNotTakeAStaleReadForALossWithoutFinalReads() {
-    RunResult result = correct().run(BROADCAST + PARTITION + """
-        recovery: false
-        operations:
-          - { at: 2s, client: c2, broadcast: { message: 7 } }
-          - { at: 3s, client: c1, read: {} }
-        """);
+    RunResult result =
+        correct()
+            .run(
+                BROADCAST
+                    + PARTITION
+                    + """
+                    recovery: false
+                    operations:
+                      - { at: 2s, client: c2, broadcast: { message: 7 } }
+                      - { at: 3s, client: c1, read: {} }
+                    """);
 
     assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
     assertThat(result.measurements().value("lostCount").orElseThrow().isMeasured()).isFalse();
@@ -146,8 +179,14 @@ class SetWorkloadsTest {
 
   @Test
   void reportsAValueThatNoClientSent() {
-    assertThat(showing(all -> all.add(-1)).run(BROADCAST).violations()).singleElement().extracting(Violation::message).asString().endsWith("returned the message -1, which no client had sent");
-    assertThat(showing(all -> all.add("0")).run(BROADCAST).violations()).extracting(Violation::check).containsExactly("broadcast/no-creation");
+    assertThat(showing(all -> all.add(-1)).run(BROADCAST).violations())
+        .singleElement()
+        .extracting(Violation::message)
+        .asString()
+        .endsWith("returned the message -1, which no client had sent");
+    assertThat(showing(all -> all.add("0")).run(BROADCAST).violations())
+        .extracting(Violation::check)
+        .containsExactly("broadcast/no-creation");
   }
 
   @Test
@@ -160,7 +199,9 @@ class SetWorkloadsTest {
 
   @Test
   void takesNullForAnEmptySet() {
-    RunResult result = new FakeCluster(node -> node.answer("read", in -> Json.body("read_ok").putNull("messages"))).run(BROADCAST + "operations: [{ at: 1s, client: c1, read: {} }]");
+    RunResult result =
+        new FakeCluster(node -> node.answer("read", in -> Json.body("read_ok").putNull("messages")))
+            .run(BROADCAST + "operations: [{ at: 1s, client: c1, read: {} }]");
 
     assertThat(result.history()).hasSize(4).allMatch(Operation::succeeded);
     assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
@@ -168,15 +209,23 @@ class SetWorkloadsTest {
 
   @Test
   void takesADefiniteErrorForAFailureOnlyInABroadcast() {
-    FakeCluster refusing = new FakeCluster(node -> List.of("broadcast", "add", "read").forEach(type -> node.answer(type, in -> Json.body("error").put("code", 11))));
+    FakeCluster refusing =
+        new FakeCluster(node ->
+            List.of("broadcast", "add", "read")
+                .forEach(type -> node.answer(type, in -> Json.body("error").put("code", 11))));
 
-    assertThat(refusing.run(BROADCAST).history()).allMatch(each -> each.outcome() instanceof Outcome.Failed);
-    assertThat(refusing.run("workload: { service: g-set }").history()).filteredOn(each -> each.operation() instanceof Insertion).isNotEmpty().allMatch(each -> each.outcome() instanceof Outcome.Unknown);
+    assertThat(refusing.run(BROADCAST).history())
+        .allMatch(each -> each.outcome() instanceof Outcome.Failed);
+    assertThat(refusing.run("workload: { service: g-set }").history())
+        .filteredOn(each -> each.operation() instanceof Insertion)
+        .isNotEmpty()
+        .allMatch(each -> each.outcome() instanceof Outcome.Unknown);
   }
 
   @Test
   void measuresTheLatencyOfTheTopologyAndAppliesGatesToIt() {
-    String yaml = """
+    String yaml =
+        """
         workload: { service: broadcast }
         pacing: { rate: 100/s }
         network: { latency: 100ms }
