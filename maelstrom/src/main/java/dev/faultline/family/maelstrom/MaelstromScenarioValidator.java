@@ -7,6 +7,7 @@ import dev.faultline.fault.ThreadStall;
 import dev.faultline.maelstrom.services.BuiltInService;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.system.MaelstromDeployment;
+import dev.faultline.maelstrom.workload.MaelstromWorkload;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -14,8 +15,10 @@ import dev.faultline.scenario.ScenarioLanguagePlugin;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.form.ExtraNodeNames;
 import dev.faultline.scenario.form.Value;
+import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.values.NodeId;
+import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -39,12 +42,24 @@ public final class MaelstromScenarioValidator implements ScenarioLanguagePlugin 
     if (!(scenario.system().config() instanceof MaelstromConfig)) {
       return;
     }
+    if (scenario.workload().filter(MaelstromScenarioValidator::ignoresDistribution).isPresent()) {
+      throw root.get("workload")
+          .orElse(root)
+          .error(
+              "keys.distribution does not apply to this workload, which draws each key twice as often as the one before; remove it");
+    }
     for (Fault fault : scenario.faults()) {
       refusal(fault.effect())
           .ifPresent(why -> {
             throw root.get("faults").orElse(root).error(why);
           });
     }
+  }
+
+  private static boolean ignoresDistribution(WorkloadSettings load) {
+    return load.keys().distribution() != WorkloadSettings.Popularity.UNIFORM
+        && ServiceRegistry.named(load.service()) instanceof MaelstromWorkload workload
+        && workload.optionNames().contains("maxWritesPerKey");
   }
 
   private static Optional<String> refusal(Effect effect) {

@@ -137,11 +137,7 @@ final class OptionTranslator {
   }
 
   private void network() {
-    Duration mean =
-        values
-            .number(LATENCY, 0, 3_600_000, "a number of milliseconds from 0 to 3600000")
-            .map(millis -> Duration.ofNanos(millis.movePointRight(6).longValue()))
-            .orElse(Duration.ZERO);
+    Duration mean = latency();
     Optional<String> shape =
         values.word(LATENCY_DIST, List.of("constant", "uniform", "exponential"));
     if (mean.isZero()) {
@@ -161,6 +157,13 @@ final class OptionTranslator {
     add(LATENCY, "network: { latency: " + latency + " }");
   }
 
+  private Duration latency() {
+    return values
+        .number(LATENCY, 0, 3_600_000, "a number of milliseconds from 0 to 3600000")
+        .map(millis -> Duration.ofNanos(millis.movePointRight(6).longValue()))
+        .orElse(Duration.ZERO);
+  }
+
   /** Returns whether there are clients. */
   private boolean load() {
     Optional<BigDecimal> stated = values.number(RATE, 0, 1e6, "a number from 0 to 1000000");
@@ -175,6 +178,10 @@ final class OptionTranslator {
     add(WORKLOAD, "workload:");
     add(WORKLOAD, "  service: " + workload.name());
     clients.ifPresent(count -> add(CONCURRENCY, "  clients: " + count));
+    Duration timeout = workload.timeoutFor(latency());
+    if (!timeout.equals(workload.defaultTimeout())) {
+      add(LATENCY, "  timeout: " + Durations.format(timeout));
+    }
     if (keys.isPresent() && isUsed(KEY_COUNT, workload.optionNames().contains("maxWritesPerKey"))) {
       add(KEY_COUNT, "  keys: { count: " + keys.get() + " }");
       fix(KEY_COUNT, "keys: " + keys.get());

@@ -53,6 +53,11 @@ public interface MaelstromWorkload
     return this;
   }
 
+  /** Returns how long Maelstrom's clients wait for a reply with this value of {@code --latency}. */
+  default Duration timeoutFor(Duration latency) {
+    return defaultTimeout();
+  }
+
   /** Returns the workload that a run with this many nodes uses. */
   default MaelstromWorkload forNodes(int count) {
     return this;

@@ -8,7 +8,6 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.maelstrom.workload.kafka.ObservedLog.Placement;
 import dev.faultline.maelstrom.workload.kafka.ObservedLog.Read;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -97,14 +96,13 @@ final class ContentAnomalies {
   }
 
   /** Jepsen's {@code lost-write} if a poll passed the offset, and otherwise its {@code unseen}. */
-  static Stream<KafkaAnomaly> lostWrites(ObservedLog log, List<Operation> finalPolls) {
+  static Stream<KafkaAnomaly> lostWrites(ObservedLog log, Operation lastPoll) {
     return unpolledSends(log)
         .map(send -> log.placementOf(ObservedLog.message(send)).orElseThrow())
-        .map(sent -> lostWrite(log, sent, finalPolls));
+        .map(sent -> lostWrite(log, sent, lastPoll));
   }
 
-  private static KafkaAnomaly lostWrite(
-      ObservedLog log, Placement sent, List<Operation> finalPolls) {
+  private static KafkaAnomaly lostWrite(ObservedLog log, Placement sent, Operation lastPoll) {
     String claim = observation(sent) + " of " + key(log) + ", but no poll ever returned it";
     for (Read read : log.reads().reversed()) {
       long highest = read.batch().highestOffset();
@@ -123,20 +121,25 @@ final class ContentAnomalies {
             read.poll());
       }
     }
-    return finalPolls.reversed().stream()
-        .filter(poll -> poll.outcome() instanceof Outcome.Ok)
-        .findFirst()
-        .map(poll ->
-            KafkaAnomaly.of(
-                "an acknowledged message is lost",
-                claim + ", not even " + poll.client() + "'s last one after the recovery",
-                sent.operation(),
-                poll))
-        .orElseGet(() ->
-            KafkaAnomaly.of(
-                "no final poll succeeded",
-                claim + ", because no poll succeeded after the recovery",
-                sent.operation(),
-                finalPolls.getLast()));
+    return KafkaAnomaly.of(
+        "an acknowledged message is lost",
+        claim + ", not even " + lastPoll.client() + "'s last one after the recovery",
+        sent.operation(),
+        lastPoll);
+  }
+
+  /** Jepsen's {@code unseen}, where it is due to polls that fail. */
+  static KafkaAnomaly failedFinalPolls(Operation lastPoll) {
+    String outcome =
+        lastPoll.outcome() instanceof Outcome.Failed<?>(String why)
+            ? "failed with the error " + why
+            : "has an unknown outcome";
+    return KafkaAnomaly.of(
+        "no final poll succeeded",
+        "acknowledged messages were never polled, because no poll succeeded after the recovery; "
+            + lastPoll.client()
+            + "'s last one "
+            + outcome,
+        lastPoll);
   }
 }

@@ -24,6 +24,7 @@ final class KafkaCheck implements Validation {
     NO_ABORTED_READS("no-aborted-reads"),
     MONOTONIC_SENDS("monotonic-sends"),
     MONOTONIC_POLLS("monotonic-polls"),
+    FINAL_POLLS("final-polls"),
     NO_LOST_WRITES("no-lost-writes"),
     NO_POLL_SKIPS("no-poll-skips");
 
@@ -92,10 +93,8 @@ final class KafkaCheck implements Validation {
     if (index.logs.isEmpty()) {
       return Optional.of("no client sent a message");
     }
-    if (rule == Rule.NO_LOST_WRITES
-        && finalPolls(ending).isEmpty()
-        && index.logs.stream().flatMap(ContentAnomalies::unpolledSends).findAny().isPresent()) {
-      return Optional.of("the run has no final polls, so an unpolled message may still appear");
+    if (rule == Rule.NO_LOST_WRITES && hasUnpolledSends() && lastFinalSuccess(ending).isEmpty()) {
+      return Optional.of("no final poll succeeded, so an unpolled message may still appear");
     }
     return index.logs.stream()
         .filter(ObservedLog::hasRepeatedSend)
@@ -112,10 +111,13 @@ final class KafkaCheck implements Validation {
       case MONOTONIC_SENDS -> OrderAnomalies.nonmonotonicSends(index.history, index.logs);
       case MONOTONIC_POLLS -> inEachLog(OrderAnomalies::nonmonotonicPolls);
       case NO_POLL_SKIPS -> inEachLog(OrderAnomalies::pollSkips);
-      case NO_LOST_WRITES -> {
-        List<Operation> finalPolls = finalPolls(ending);
-        yield inEachLog(log -> ContentAnomalies.lostWrites(log, finalPolls));
-      }
+      case FINAL_POLLS ->
+          hasUnpolledSends() && lastFinalSuccess(ending).isEmpty()
+              ? finalPolls(ending).limit(1).map(ContentAnomalies::failedFinalPolls)
+              : Stream.empty();
+      case NO_LOST_WRITES ->
+          lastFinalSuccess(ending).stream()
+              .flatMap(poll -> inEachLog(log -> ContentAnomalies.lostWrites(log, poll)));
     };
   }
 
@@ -123,14 +125,18 @@ final class KafkaCheck implements Validation {
     return index.logs.stream().flatMap(finder);
   }
 
-  private List<Operation> finalPolls(Ending ending) {
-    return index.history.stream()
-        .filter(operation -> operation.operation() instanceof Poll && isFinal(operation, ending))
-        .toList();
+  private boolean hasUnpolledSends() {
+    return index.logs.stream().flatMap(ContentAnomalies::unpolledSends).findAny().isPresent();
   }
 
-  private static boolean isFinal(Operation operation, Ending ending) {
-    return operation.intended() > ending.duration();
+  /** Returns the polls after the recovery, the last one first. */
+  private Stream<Operation> finalPolls(Ending ending) {
+    return index.history.reversed().stream()
+        .filter(each -> each.operation() instanceof Poll && each.intended() > ending.duration());
+  }
+
+  private Optional<Operation> lastFinalSuccess(Ending ending) {
+    return finalPolls(ending).filter(Operation::succeeded).findFirst();
   }
 
   private Violation violation(KafkaAnomaly anomaly, Ending ending) {

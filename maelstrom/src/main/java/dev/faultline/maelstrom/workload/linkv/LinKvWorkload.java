@@ -17,6 +17,7 @@ import dev.faultline.values.Share;
 import dev.faultline.workload.OperationGenerator;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -85,6 +86,11 @@ public final class LinKvWorkload implements MaelstromWorkload, OperationGenerato
   @Override
   public Duration defaultTimeout() {
     return Duration.ofSeconds(1);
+  }
+
+  @Override
+  public Duration timeoutFor(Duration latency) {
+    return Collections.max(List.of(defaultTimeout(), latency.multipliedBy(10)));
   }
 
   /** Returns the smallest concurrency that Maelstrom accepts. */

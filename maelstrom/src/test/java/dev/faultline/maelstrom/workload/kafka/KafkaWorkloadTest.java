@@ -2,6 +2,9 @@ package dev.faultline.maelstrom.workload.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
@@ -12,6 +15,8 @@ import dev.faultline.maelstrom.testing.FakeCluster;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Assign;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Crash;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Send;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -283,6 +288,45 @@ class KafkaWorkloadTest {
         });
     assertThat(result.history().getLast().outcome()).isInstanceOf(Outcome.Ok.class);
     assertThat(result.history().getLast().invoked() / 1e9).isBetween(29.0, 30.5);
+  }
+
+  @Test
+  void reportsFinalPollsThatAllFail() {
+    assertReports(
+        () ->
+            new LogNode() {
+              @Override
+              ObjectNode commit() {
+                return ErrorCode.NOT_SUPPORTED.body("no");
+              }
+            },
+        "final-polls",
+        "acknowledged messages were never polled, because no poll succeeded after the recovery; c2's last one failed with the error not-supported");
+  }
+
+  @Test
+  void cannotFindALostMessageWithoutFinalPolls() {
+    assertThat(run(() -> losing(13), THREE_SENDS_AND_POLLS + "recovery: false").verdict())
+        .isEqualTo(Verdict.UNDECIDED);
+  }
+
+  @Test
+  void aLostMessageShrinksToItsSend() {
+    FakeCluster cluster = new FakeCluster(node -> losing(2).install(node));
+    Scenario found = cluster.load(LOAD, "system.nodes=1", "pacing.rate=5/s");
+
+    Minimal minimal =
+        new Shrinker(cluster.protocols(), "test", Effort.USUAL.withRuns(200))
+            .shrink(found)
+            .orElseThrow();
+
+    assertThat(minimal.scenario().operations())
+        .singleElement()
+        .satisfies(each -> assertThat(each.operation()).isInstanceOf(Send.class));
+    String file = new ScenarioWriter(cluster.protocols()).printBriefly(minimal.scenario());
+    assertThat(cluster.run(file).violations())
+        .extracting(Violation::check)
+        .containsExactly("kafka/no-lost-writes");
   }
 
   @Test

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
@@ -11,6 +14,8 @@ import dev.faultline.maelstrom.message.ErrorCode;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.testing.FakeCluster;
 import dev.faultline.maelstrom.testing.FakeNode;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
 import java.util.HashMap;
 import java.util.List;
@@ -142,6 +147,31 @@ class TxnWorkloadTest {
             check -> assertThat(check.why().orElse("")).contains("check finds a violation"));
     assertThat(replay(history, "read-committed", "system.config.exhaustive=true").verdict())
         .isEqualTo(Verdict.VIOLATION);
+  }
+
+  @Test
+  void aFailureShrinksToAFewStepsThatAFileReproduces() {
+    Scenario found = UNREPLICATED.load(load("txn-list-append"), "duration=2s");
+
+    Minimal minimal =
+        new Shrinker(UNREPLICATED.protocols(), "test", Effort.USUAL.withRuns(200))
+            .shrink(found)
+            .orElseThrow();
+
+    assertThat(minimal.scenario().operations())
+        .flatMap(each -> ((ListAppendWorkload.Txn) each.operation()).steps())
+        .hasSizeLessThanOrEqualTo(4);
+    String file = new ScenarioWriter(UNREPLICATED.protocols()).printBriefly(minimal.scenario());
+    assertThat(UNREPLICATED.run(file).violations())
+        .extracting(Violation::message)
+        .containsExactly(minimal.violation().message());
+  }
+
+  @Test
+  void refusesAnotherDistributionOfKeys() {
+    assertThatThrownBy(
+            () -> UNREPLICATED.load(load("txn-list-append"), "workload.keys.distribution=zipf"))
+        .hasMessageContaining("keys.distribution does not apply to this workload");
   }
 
   @Test

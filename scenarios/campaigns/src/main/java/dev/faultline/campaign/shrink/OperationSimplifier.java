@@ -23,7 +23,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Simplifies randomly drawn operations, and reduces the number of clients. */
 final class OperationSimplifier {
+  /** With more operations than this, a simpler one is not worth the runs of coarse shrinking. */
+  private static final int FEW_OPERATIONS = 20;
+
   private OperationSimplifier() {}
+
+  /** Returns copies with one simpler operation, which leave the clients and all names unchanged. */
+  static List<Scenario> withSimplerOperation(Scenario scenario, Protocols protocols) {
+    return protocols.service(scenario).stream()
+        .filter(service -> scenario.operations().size() <= FEW_OPERATIONS)
+        .flatMap(service -> simplerOperations(scenario, service))
+        .toList();
+  }
 
   /** Returns copies of the scenario with simpler operations or fewer clients, simplest first. */
   static List<Scenario> simpler(Scenario scenario, Protocols protocols) {

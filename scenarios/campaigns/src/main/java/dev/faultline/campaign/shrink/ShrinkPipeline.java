@@ -97,6 +97,9 @@ final class ShrinkPipeline {
             greedy(TimestampRoundingPass::shorter),
             greedy(TimestampRoundingPass::sooner),
             ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE)),
+        FixedPointPass.of(
+            greedy(scenario -> OperationSimplifier.withSimplerOperation(scenario, protocols)),
+            ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE)),
         greedy(TimestampRoundingPass::rounder));
   }
 

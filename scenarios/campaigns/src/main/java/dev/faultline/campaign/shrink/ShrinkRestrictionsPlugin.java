@@ -65,7 +65,7 @@ public interface ShrinkRestrictionsPlugin {
     return false;
   }
 
-  /** Returns whether coarse shrinking also shortens and rounds times, in hundreds of runs. */
+  /** Returns whether coarse shrinking also simplifies times and operations, in hundreds of runs. */
   default boolean shrinksTimes() {
     return false;
   }
