@@ -20,6 +20,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -107,6 +108,9 @@ public final class MaelstromScenarioValidator implements ScenarioLanguagePlugin 
           .orElse(written)
           .error("there is no folder " + config.directory());
     }
+    config.inputs().forEach(file -> command.namesFile(Path.of(file)));
+    // The program may be missing, as during its build.
+    config.localProgram().ifPresent(command::namesFile);
     try {
       system.launcher().check(config.launchSpec(0));
     } catch (IllegalArgumentException refused) {

@@ -97,9 +97,23 @@ public record MaelstromConfig(
     return command.stream().flatMap(word -> file(word).stream()).map(Path::toString).toList();
   }
 
+  /** Returns where the program is unless it is in {@code PATH}, whether or not it exists. */
+  public Optional<Path> localProgram() {
+    return command.stream().findFirst().flatMap(this::path);
+  }
+
+  @Override
+  public boolean usesWorkerJvms() {
+    return false;
+  }
+
   private Optional<Path> file(String word) {
+    return path(word).filter(Files::isRegularFile);
+  }
+
+  private Optional<Path> path(String word) {
     try {
-      return Optional.of(directory.resolve(word).normalize()).filter(Files::isRegularFile);
+      return Optional.of(directory.resolve(word).normalize());
     } catch (InvalidPathException notAPath) {
       return Optional.empty();
     }

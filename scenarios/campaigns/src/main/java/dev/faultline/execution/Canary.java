@@ -21,15 +21,10 @@ public final class Canary implements AutoCloseable {
 
   /**
    * The options with which the second JVM shares the class cache of this one. The cache has none of
-   * the user's classes, and is valid only with the boot class path and module options of its
-   * making.
+   * the user's classes, and is valid only with the boot class path of its making.
    */
   private static final List<String> CLASS_CACHE_OPTIONS =
-      List.of(
-          "-XX:AOTCache=",
-          "-XX:SharedArchiveFile=",
-          "-Xbootclasspath/a:",
-          "--enable-native-access=");
+      List.of("-XX:AOTCache=", "-XX:SharedArchiveFile=", "-Xbootclasspath/a:");
 
   private final DeterminismCheckJvm second;
   private final int runs;

@@ -31,6 +31,7 @@ public final class DeterminismCheckJvm implements AutoCloseable {
           "-XX:+UseParallelGC",
           "-XX:-UsePerfData",
           "-Xlog:disable",
+          "--enable-native-access=ALL-UNNAMED",
           "-Duser.language=tr",
           "-Duser.country=TR",
           "-Duser.timezone=Pacific/Chatham");

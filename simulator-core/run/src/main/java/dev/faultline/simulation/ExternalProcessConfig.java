@@ -17,4 +17,9 @@ public interface ExternalProcessConfig {
 
   /** Returns the names of the violations that nodes report themselves, whatever the checks. */
   List<String> failureNames();
+
+  /** Returns whether each run needs a JVM of its own, whose memory limits the parallel runs. */
+  default boolean usesWorkerJvms() {
+    return true;
+  }
 }

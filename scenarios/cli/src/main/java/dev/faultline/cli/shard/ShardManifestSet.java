@@ -151,7 +151,7 @@ public record ShardManifestSet(List<ShardManifestSet.Stored> all) {
     if (!plan().scenarios().equals(digest)) {
       throw new ScenarioException(
           all.getFirst().file
-              + ": a scenario or data file of `"
+              + ": a scenario, data file or program of `"
               + text(plan())
               + "` has different contents here");
     }

@@ -43,7 +43,7 @@ public record Value(Tree tree, String path, Optional<DataFileCache> files) {
   }
 
   /** Reports that the scenario depends on this file, whether or not it exists, and returns it. */
-  Path namesFile(Path file) {
+  public Path namesFile(Path file) {
     files.ifPresent(cache -> cache.reportFile(file));
     return file;
   }

@@ -84,6 +84,9 @@ public final class ClassPathOption {
   public Execution execution(Scenario scenario, Protocols protocols, boolean keepGoing) {
     Execution execution = new Execution(scenario, protocols, keepGoing);
     if (path == null && isBuiltIn(protocols.require(scenario.system().protocol()))) {
+      if (scenario.system().hasExternalProcesses()) {
+        listener.onUserCode();
+      }
       return execution.ofBuiltInCode();
     }
     listener.onUserCode();

@@ -127,6 +127,7 @@ public final class BisectCommand implements Callable<Integer> {
         JavaExecutable.PATH,
         "-XX:TieredStopAtLevel=1",
         "-XX:+UseSerialGC",
+        "--enable-native-access=ALL-UNNAMED",
         "-Dslf4j.internal.verbosity=ERROR",
         "-cp",
         path,
