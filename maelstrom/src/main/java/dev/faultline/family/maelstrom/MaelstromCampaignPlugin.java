@@ -6,12 +6,16 @@ import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.system.MaelstromDeployment;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -71,6 +75,7 @@ public final class MaelstromCampaignPlugin implements ScenarioGeneratorPlugin {
     // Nodes have no disk, and their clocks are exact unless the user says otherwise.
     plan.remove("kept");
     Optional<String> judged = Optional.ofNullable(plan.remove("judged"));
+    plan.put("drawn", drawn(pinned));
     List<FaultKind> kinds = MaelstromFaultGenerator.kinds(pinned);
     plan.put("injected", injected(pinned, kinds));
     List<String> missing =
@@ -91,6 +96,37 @@ public final class MaelstromCampaignPlugin implements ScenarioGeneratorPlugin {
       plan.put(
           "gates", "judged in half of the seeds, which have the scenario's own latency and load");
     }
+  }
+
+  private static String drawn(PinnedScenarioSections pinned) {
+    FuzzSection fuzz = pinned.fuzz();
+    List<String> parts = new ArrayList<>();
+    if (!pinned.nodes() && fuzz.nodes().isPresent()) {
+      parts.add("number of nodes");
+    }
+    if (!pinned.includes(Kept.WORKLOAD)) {
+      if (!pinned.clients() && varies(fuzz.clients())) {
+        parts.add("clients");
+      }
+      if (varies(fuzz.rate())) {
+        parts.add("rate");
+      }
+    }
+    if (!pinned.duration() && varies(fuzz.duration())) {
+      Duration longest =
+          Collections.min(
+              List.of(pinned.base().duration(), MaelstromScenarioGenerator.MAX_DURATION));
+      parts.add(
+          "duration"
+              + (fuzz.duration().isPresent() ? "" : " (at most " + Durations.words(longest) + ")"));
+    }
+    parts.add("what is injected");
+    return String.join(", ", parts);
+  }
+
+  private static boolean varies(Optional<? extends Possible<?>> values) {
+    return !(values.orElse(null) instanceof Possible.OneOf<?> listed
+        && listed.values().size() == 1);
   }
 
   private static String injected(PinnedScenarioSections pinned, List<FaultKind> kinds) {

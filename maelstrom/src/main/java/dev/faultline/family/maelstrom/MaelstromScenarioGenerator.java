@@ -10,6 +10,7 @@ import dev.faultline.campaign.swarm.ValueRangeSampler;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.system.MaelstromDeployment;
 import dev.faultline.maelstrom.workload.MaelstromWorkload;
+import dev.faultline.maelstrom.workload.OperationStatsCheck;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Check;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Generates the scenario of one seed: a short run with a few hundred operations at most. A node's
@@ -39,6 +41,9 @@ import java.util.Optional;
  */
 record MaelstromScenarioGenerator(
     Protocols protocols, boolean beyondBudget, PinnedScenarioSections pinned, SeededRandom random) {
+
+  /** Outlasts a few retries or elections, with timeouts of seconds. */
+  static final Duration MAX_DURATION = Duration.ofSeconds(25);
 
   /** Gives the ranges of settings that {@code fuzz} mentions without stating all their values. */
   private static final DefaultFuzzRanges ENVIRONMENT = new DefaultFuzzRanges(1e8);
@@ -51,6 +56,9 @@ record MaelstromScenarioGenerator(
 
   /** Above this product of nodes and requests per second, that slowdown could cause a backlog. */
   private static final double LIGHT_LOAD = 500;
+
+  /** A correct node may fail all operations of some kind in a short run with dense faults. */
+  private static final Check STATS = new Check.Rule(OperationStatsCheck.NAME);
 
   static boolean hasGates(PinnedScenarioSections pinned) {
     return pinned.includes(Kept.CHECKS) && !pinned.base().thresholds().isEmpty();
@@ -94,9 +102,7 @@ record MaelstromScenarioGenerator(
 
   private void fill(ScenarioDraft draft) {
     FuzzSection fuzz = pinned.fuzz();
-    List<Check> rules =
-        draft.checks.stream().filter(check -> !(check instanceof Check.Limit)).toList();
-    draft.checks = rules.isEmpty() ? List.of(new Check.Rules(draft.system.protocol())) : rules;
+    removeChecks(draft, check -> check instanceof Check.Limit || check.equals(STATS));
     Optional<Rate> stated = pinned.includes(Kept.WORKLOAD) ? writtenRate() : statedRate();
     drawDuration(draft, stated);
     Rate rate = stated.orElseGet(() -> drawRate(draft.duration));
@@ -137,6 +143,11 @@ record MaelstromScenarioGenerator(
             .all(beyondBudget, random.at("faults"));
   }
 
+  private static void removeChecks(ScenarioDraft draft, Predicate<Check> isUnfit) {
+    List<Check> others = draft.checks.stream().filter(isUnfit.negate()).toList();
+    draft.checks = others.isEmpty() ? List.of(new Check.Rules(draft.system.protocol())) : others;
+  }
+
   private Optional<Rate> statedRate() {
     return pinned.fuzz().rate().map(rates -> ValueRangeSampler.draw(rates, random.at("rate")));
   }
@@ -172,7 +183,9 @@ record MaelstromScenarioGenerator(
       return;
     }
     double seconds =
-        random.at("duration").logUniform(needsAgreement() ? 6 : 2, needsAgreement() ? 30 : 20);
+        random
+            .at("duration")
+            .logUniform(needsAgreement() ? 6 : 2, (double) MAX_DURATION.toSeconds());
     double affordable = rate.map(each -> MAX_OPERATIONS / each.perSecond()).orElse(seconds);
     double shortest = Math.max(1, seconds / 3);
     Duration drawn = ValueRangeSampler.duration(1e9 * Math.clamp(affordable, shortest, seconds));

@@ -249,10 +249,11 @@ final class OptionTranslator {
       return false;
     }
     add(WORKLOAD, "checks:");
-    add(WORKLOAD, "  - maelstrom");
     (hasModels ? models.stream() : workload.guarantees().stream())
         .distinct()
         .forEach(model -> add(CONSISTENCY_MODELS, "  - " + model.key()));
+    workload.rules().forEach(rule -> add(WORKLOAD, "  - " + rule.name()));
+    add(WORKLOAD, "  - maelstrom");
     availability.ifPresent(share ->
         add(
             AVAILABILITY,

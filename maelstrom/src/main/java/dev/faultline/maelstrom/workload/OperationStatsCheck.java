@@ -15,10 +15,12 @@ import java.util.stream.Collectors;
  * Requires a success of each kind of operation that was invoked. Maelstrom fails a test without
  * one. Here it is undecided, because shrinking would reduce it to one operation that may fail.
  */
-record OperationStatsCheck(MaelstromWorkload workload) implements Validation {
+public record OperationStatsCheck(MaelstromWorkload workload) implements Validation {
+  public static final String NAME = "maelstrom/stats";
+
   @Override
   public String name() {
-    return "maelstrom/stats";
+    return NAME;
   }
 
   @Override
