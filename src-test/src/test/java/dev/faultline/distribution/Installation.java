@@ -83,30 +83,36 @@ record Installation(Path home, Map<String, String> variables) {
     return type(List.of("/bin/sh", "-euc", ". lib/launch.sh\n" + lines));
   }
 
+  /** Starts a command in the shell's folder and environment, without waiting for it. */
+  Process start(List<String> command, Path output) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .directory(home.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    builder.environment().clear();
+    builder
+        .environment()
+        .putAll(
+            Map.of(
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "PATH",
+                "/usr/local/bin:/usr/bin:/bin",
+                "HOME",
+                home.toString(),
+                "LC_ALL",
+                "C.UTF-8"));
+    builder.environment().putAll(variables);
+    Process process = builder.start();
+    process.getOutputStream().close();
+    return process;
+  }
+
   private Done type(List<String> command) throws IOException, InterruptedException {
     Path output = Files.createTempFile("faultline", ".out");
     try {
-      ProcessBuilder builder =
-          new ProcessBuilder(command)
-              .directory(home.toFile())
-              .redirectErrorStream(true)
-              .redirectOutput(output.toFile());
-      builder.environment().clear();
-      builder
-          .environment()
-          .putAll(
-              Map.of(
-                  "JAVA_HOME",
-                  System.getProperty("java.home"),
-                  "PATH",
-                  "/usr/local/bin:/usr/bin:/bin",
-                  "HOME",
-                  home.toString(),
-                  "LC_ALL",
-                  "C.UTF-8"));
-      builder.environment().putAll(variables);
-      Process process = builder.start();
-      process.getOutputStream().close();
+      Process process = start(command, output);
       // A launcher that starts itself for ever must not hold the build for ever.
       boolean ended = process.waitFor(5, TimeUnit.MINUTES);
       process.descendants().forEach(ProcessHandle::destroyForcibly);
