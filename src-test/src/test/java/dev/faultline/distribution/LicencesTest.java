@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class LicencesTest {
   private static final Path DIST = Path.of(System.getProperty("faultline.dist", "missing"));
   private static final String OURS =
-      "(faultline|histories|programs|protocols|reports|scenarios|simulator)(-.*)?";
+      "(faultline|histories|maelstrom|programs|protocols|reports|scenarios|simulator)(-.*)?";
 
   @Test
   @DisplayName("the package tells the licence of every library in it, and of no other")

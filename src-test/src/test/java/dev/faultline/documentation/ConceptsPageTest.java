@@ -7,7 +7,7 @@ import dev.faultline.cli.support.ScenarioFinder;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.search.SearchConcept;
 import dev.faultline.scenario.search.SearchConceptGroup;
-import dev.faultline.simulation.ClassPathAwareProtocol;
+import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.simulation.Protocol;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,7 +86,7 @@ class ConceptsPageTest {
   void everyProtocolHasAnExample() {
     List<String> protocols =
         Protocols.installed().all().stream()
-            .filter(protocol -> !(protocol instanceof ClassPathAwareProtocol))
+            .filter(protocol -> !(protocol.defaults() instanceof ExternalProcessConfig))
             .map(Protocol::name)
             .toList();
     assertThat(CONCEPTS)

@@ -5,6 +5,7 @@ import dev.faultline.maelstrom.process.LaunchSpec;
 import dev.faultline.maelstrom.workload.WorkloadOptions;
 import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.values.About;
+import dev.faultline.values.Alias;
 import dev.faultline.values.Inline;
 import dev.faultline.values.OneOrMany;
 import dev.faultline.values.RelativeToScenario;
@@ -32,7 +33,7 @@ public record MaelstromConfig(
             "The working directory, in which relative paths of the command begin; by default the folder of the scenario.")
         @RelativeToScenario
         Path directory,
-    @About("Environment variables, by name; nodes inherit none.")
+    @About("Environment variables, by name; nodes inherit none.") @Alias("env")
         SortedMap<String, String> environment,
     @About("The number of processors that a node sees.") int processors,
     @About(
