@@ -49,6 +49,13 @@ public final class MaelstromScenarioValidator implements ScenarioLanguagePlugin 
           .error(
               "keys.distribution does not apply to this workload, which draws each key twice as often as the one before; remove it");
     }
+    if (!scenario.network().checksums()) {
+      throw root.get("network")
+          .flatMap(network -> network.get("checksums"))
+          .orElse(root)
+          .error(
+              "a node receives only valid JSON, so corrupted messages are always dropped; leave this key out");
+    }
     for (Fault fault : scenario.faults()) {
       refusal(fault.effect())
           .ifPresent(why -> {

@@ -39,6 +39,11 @@ public enum ErrorCode {
     return this != TIMEOUT && this != CRASH;
   }
 
+  /** Returns whether a system that works answers with it, because of the state of a key. */
+  public boolean isRefusal() {
+    return this == KEY_DOES_NOT_EXIST || this == KEY_ALREADY_EXISTS || this == PRECONDITION_FAILED;
+  }
+
   /** Returns Maelstrom's name, such as {@code txn-conflict}. */
   public String key() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -1,5 +1,6 @@
 package dev.faultline.maelstrom.message;
 
+import dev.faultline.recording.OutputSanitizer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -93,13 +94,14 @@ public final class Json {
     return excerpt(write(value));
   }
 
-  /** Returns the beginning of a text, without control characters. */
+  /** Returns the beginning of a text, with its control characters escaped. */
   public static String excerpt(String text) {
-    StringBuilder start = new StringBuilder();
-    text.codePoints()
-        .limit(MAX_EXCERPT)
-        .map(point -> Character.isISOControl(point) ? ' ' : point)
-        .forEach(start::appendCodePoint);
-    return start.length() < text.length() ? start + "…" : start.toString();
+    return excerpt(text, MAX_EXCERPT);
+  }
+
+  public static String excerpt(String text, int length) {
+    boolean fits = text.codePointCount(0, text.length()) <= length;
+    return OutputSanitizer.of(
+        fits ? text : text.substring(0, text.offsetByCodePoints(0, length)) + "…");
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.maelstrom.message;
 
 import dev.faultline.network.NamedMessage;
+import dev.faultline.recording.OutputSanitizer;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -69,6 +70,6 @@ public record Message(long id, String src, String dest, String typeName, String 
 
   @Override
   public String toString() {
-    return line();
+    return typeName + " " + OutputSanitizer.of(body);
   }
 }

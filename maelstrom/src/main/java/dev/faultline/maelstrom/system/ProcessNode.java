@@ -21,13 +21,13 @@ import dev.faultline.trace.LogLine;
 import dev.faultline.trace.LogMark;
 import dev.faultline.values.NodeId;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A server that passes each of its events to a process, and sends the messages that it prints. */
@@ -37,7 +37,8 @@ final class ProcessNode
         NodeSetUp.Owner,
         PauseListener,
         ScriptedRecovery.StartingNode {
-  record View(boolean ready) {}
+  /** The state of a process cannot be read. */
+  record View() {}
 
   /** Only the fingerprint has it. Standard error is left out, because logs may name local paths. */
   record Printed(String line) {}
@@ -52,6 +53,9 @@ final class ProcessNode
    * message still arrives after it was sent.
    */
   private static final long MAX_SKEW_NANOS = 10_000;
+
+  /** The wall clock of Linux lies between 1970 and about this, whatever a fault does to it. */
+  private static final long LAST_SECOND = 8_000_000_000L;
 
   private final Context<Message> context;
   private final MaelstromDeployment system;
@@ -81,7 +85,7 @@ final class ProcessNode
     this.processNumber = coordinator.nextProcessNumber(context.self());
     this.skewNanos = context.random().nextLong(MAX_SKEW_NANOS);
     this.setUp = new NodeSetUp(context, system, router, coordinator, this);
-    this.wake = context.timer("timeout", () -> run(Optional.empty()));
+    this.wake = context.timer("wake-up", () -> run(Optional.empty()));
   }
 
   @Override
@@ -129,7 +133,11 @@ final class ProcessNode
   }
 
   private void run(Optional<String> line) {
-    long wallClock = ChronoUnit.NANOS.between(Instant.EPOCH, context.clock().instant()) + skewNanos;
+    Instant now = context.clock().instant();
+    long wallClock =
+        Math.clamp(now.getEpochSecond(), 0, LAST_SECOND) * 1_000_000_000
+            + now.getNano()
+            + skewNanos;
     ProcessResponse response =
         Objects.requireNonNull(process)
             .handle(
@@ -155,7 +163,7 @@ final class ProcessNode
 
   private void log(String line) {
     context.report(new LogLine(line));
-    lastLines.add(shortened(line));
+    lastLines.add(line);
     if (lastLines.size() > LAST_LINES) {
       lastLines.remove();
     }
@@ -200,17 +208,15 @@ final class ProcessNode
     release();
     context.report(new LogMark(reason));
     List<String> details = new ArrayList<>();
-    line.ifPresent(text -> details.add("it printed:\n  " + shortened(text)));
+    line.ifPresent(text -> details.add("it printed:\n  " + Json.excerpt(text, MAX_SHOWN_LENGTH)));
     if (!lastLines.isEmpty()) {
-      details.add("its last lines on stderr:\n  " + String.join("\n  ", lastLines));
+      details.add(
+          "its last lines on stderr:\n  "
+              + lastLines.stream()
+                  .map(text -> Json.excerpt(text, MAX_SHOWN_LENGTH))
+                  .collect(Collectors.joining("\n  ")));
     }
     return new NodeFailureException(kind.checkName(), reason, String.join("\n", details));
-  }
-
-  private static String shortened(String line) {
-    return line.codePointCount(0, line.length()) <= MAX_SHOWN_LENGTH
-        ? line
-        : line.substring(0, line.offsetByCodePoints(0, MAX_SHOWN_LENGTH)) + "…";
   }
 
   @Override
@@ -242,6 +248,6 @@ final class ProcessNode
 
   @Override
   public Record view() {
-    return new View(setUp.isReady());
+    return new View();
   }
 }

@@ -151,6 +151,9 @@ final class WorkloadClient implements Client<Message, Record, Object> {
                 () -> hadNoEffect ? new Step.Done(new Outcome.Failed<>(name)) : Step.unknown());
     if (next instanceof Step.Done(Outcome<Object> outcome) && !(outcome instanceof Outcome.Ok)) {
       request.invocation().labels().error(name);
+      if (code.filter(ErrorCode::isRefusal).isPresent()) {
+        request.invocation().labels().refuse();
+      }
     }
     return next;
   }

@@ -113,6 +113,12 @@ public interface MaelstromWorkload
     return Optional.empty();
   }
 
+  /** Some errors are {@linkplain dev.faultline.maelstrom.message.ErrorCode#isRefusal refusals}. */
+  @Override
+  default boolean refuses() {
+    return true;
+  }
+
   @Override
   default Duration defaultTimeout() {
     return TIMEOUT;

@@ -33,12 +33,13 @@ class MaelstromScenarioValidatorTest {
       quoteCharacter = '`',
       textBlock =
           """
-          system.config.command=[]                           | expected the program of a node
-          system.config.directory=missing-folder             | there is no folder
-          system.config.processors=0                         | must be from 1 to 64
+              system.config.command=[]                           | expected the program of a node
+              system.config.directory=missing-folder             | there is no folder
+              system.config.processors=0                         | must be from 1 to 64
+              network.checksums=false                            | always dropped
           system.config.bin=a                                | under 'command'
-          faults=[{ at: 1s, crash: { target: n3 } }]         | n0 to n2
-          faults=[{ at: 1s, crash: { target: lin-kv } }]     | lin-kv is a service
+              faults=[{ at: 1s, crash: { target: n3 } }]         | n0 to n2
+              faults=[{ at: 1s, crash: { target: lin-kv } }]     | lin-kv is a service
           """)
   void refusesWhatCannotRun(String override, String message) {
     assertThatThrownBy(() -> cluster.load("", override))

@@ -55,6 +55,15 @@ class WorkloadClientTest {
     assertThat(outcome).isInstanceOf(isDefinite ? Outcome.Failed.class : Outcome.Unknown.class);
   }
 
+  @ParameterizedTest
+  @CsvSource({"22, 0", "11, 1"})
+  void aFailedPreconditionIsNoLossOfAvailability(int code, int lost) {
+    RunResult result = replying("{'type':'error','code':" + code + "}").run(ONE);
+
+    assertThat(result.measurements().value("okFraction").orElseThrow().amount()).isZero();
+    assertThat(result.availability().due() - result.availability().succeeded()).isEqualTo(lost);
+  }
+
   @Test
   void aClientGivesUpAfterFiveSecondsAndIgnoresTheLateReply() {
     List<Operation> history =

@@ -10,15 +10,17 @@ import java.util.List;
  * lazily, since few steps are ever printed.
  *
  * @param ended the ids of the operations that completed in this step
+ * @param logLines the last lines that programs logged in it
  */
-record DebuggerStep(List<Happening> happenings, List<Long> ended) {
+record DebuggerStep(List<Happening> happenings, List<Long> ended, List<String> logLines) {
   DebuggerStep {
     happenings = List.copyOf(happenings);
     ended = List.copyOf(ended);
+    logLines = List.copyOf(logLines);
   }
 
   DebuggerStep(List<Happening> happenings) {
-    this(happenings, List.of());
+    this(happenings, List.of(), List.of());
   }
 
   /** Returns all entries in chronological order. */

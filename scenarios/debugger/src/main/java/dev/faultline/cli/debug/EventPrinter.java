@@ -89,6 +89,7 @@ final class EventPrinter {
       print(event, step);
       sent(step, event).forEach(this::printFaint);
     }
+    step.logLines().forEach(this::printFaint);
   }
 
   /** Prints an event and the facts that it reported. */

@@ -1,8 +1,11 @@
 package dev.faultline.cli.debug;
 
 import dev.faultline.recording.Happening;
+import dev.faultline.recording.OutputSanitizer;
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.Tape;
+import dev.faultline.trace.Fact;
+import dev.faultline.trace.LogLine;
+import dev.faultline.trace.NodeLogListener;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
@@ -14,12 +17,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A bounded log of the most recent steps of a run. */
-final class RecentStepBuffer implements Tape {
+final class RecentStepBuffer implements NodeLogListener {
   static final int MAX_STEPS = 5_000;
+
+  /** A step keeps this many of its last log lines, cut to this length. */
+  private static final int MAX_LOG_LINES = 20;
+
+  private static final int MAX_LINE_LENGTH = 240;
 
   private final Deque<DebuggerStep> steps = new ArrayDeque<>();
   private final List<Happening> current = new ArrayList<>();
   private final List<Long> ended = new ArrayList<>();
+  private final Deque<String> logLines = new ArrayDeque<>();
   private boolean stale;
 
   @Override
@@ -54,6 +63,27 @@ final class RecentStepBuffer implements Tape {
   }
 
   @Override
+  public void logged(long event, long time, NodeId node, Fact entry) {
+    String text = entry instanceof LogLine(String line) ? "| " + line : "* " + entry.inWords();
+    logLines.add(
+        node
+            + " "
+            + OutputSanitizer.of(
+                text.length() <= MAX_LINE_LENGTH
+                    ? text
+                    : text.substring(0, MAX_LINE_LENGTH) + "…"));
+    if (logLines.size() > MAX_LOG_LINES) {
+      logLines.remove();
+    }
+  }
+
+  @Override
+  public void terminated(long event, long time, NodeId node, String how) {}
+
+  @Override
+  public void failed(long event, long time, NodeId node, String check) {}
+
+  @Override
   public void ended(long event, long operation) {
     ended.add(operation);
   }
@@ -68,8 +98,9 @@ final class RecentStepBuffer implements Tape {
       steps.clear();
     }
     if (hasEvent) {
-      steps.add(new DebuggerStep(current, ended));
+      steps.add(new DebuggerStep(current, ended, List.copyOf(logLines)));
       current.clear();
+      logLines.clear();
       stale = false;
       if (steps.size() > MAX_STEPS) {
         steps.remove();
