@@ -141,6 +141,22 @@ class NetworkTest {
   }
 
   @Test
+  void anUpgradedNodeRunsTheOtherCommandAndServicesAreReachedFromAnyRegion() {
+    FakeCluster cluster = asking("lin-tso", "ts");
+    RunResult result =
+        cluster.run(
+            ECHO
+                + "network: { regions: [a, b], matrix: { a: { b: 20ms } } }\nfaults: [{ at: 2s, for: 1s, upgrade: { target: n1 } }]",
+            "system.upgrade.command=next");
+
+    assertThat(result.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(cluster.launched())
+        .filteredOn(node -> node.spec().command().contains("next"))
+        .extracting(FakeNode::id)
+        .containsExactly("n1");
+  }
+
+  @Test
   void aRecordingReplays() {
     FakeCluster cluster = asking("n0", "ping");
     Scenario scenario =

@@ -109,6 +109,37 @@ class NodeSetUpTest {
   }
 
   @Test
+  void topologyFollowsTheInitOfAllNodesAndEachRestart() {
+    List<String> steps = new ArrayList<>();
+    new FakeCluster(node ->
+        Stream.of("init", "topology")
+            .forEach(type ->
+                node.on(
+                        type,
+                        in -> {
+                          steps.add(type);
+                          node.reply(in, Json.body(type + "_ok"));
+                        })
+                    .answer("broadcast", in -> Json.body("broadcast_ok"))
+                    .answer("read", in -> Json.body("read_ok").putNull("messages"))))
+        .run(
+            "workload: { service: broadcast }\nchecks: [maelstrom]\nfaults: [{ at: 1s, for: 1s, crash: { target: n1 } }]",
+            "system.nodes=2");
+
+    assertThat(steps).startsWith("init", "init", "topology", "topology", "init", "topology");
+  }
+
+  @Test
+  void aMissingReplyToTopologyIsReported() {
+    RunResult result =
+        new FakeCluster(node -> node.on("topology", in -> {}))
+            .run("workload: { service: broadcast }");
+
+    assertThat(result.violations().getFirst().message())
+        .contains("did not answer topology within 5s");
+  }
+
+  @Test
   void aSilentNodeIsReportedEvenInAShortRun() {
     assertThat(violation(node -> node.on("init", in -> {})).message())
         .startsWith("n0 did not answer init within 10s");
