@@ -62,13 +62,18 @@ class ArchitectureTest {
                       ROOT + ".junit..")))
           .as("simulated code");
 
-  /** The code that runs in a worker JVM or manages workers, which are shared by a whole JVM. */
+  /** The code that runs in a worker JVM or manages processes, which are shared by a whole JVM. */
   private static final DescribedPredicate<JavaClass> WORKERS =
       resideInAPackage(ROOT + ".program.*")
           .and(
               DescribedPredicate.not(
                   resideInAnyPackage("..config", "..storage", "..system", "..wire")))
-          .or(resideInAnyPackage(ROOT + ".standin..", ROOT + ".family.kafka.guest"));
+          .or(
+              resideInAnyPackage(
+                  ROOT + ".standin..",
+                  ROOT + ".family.kafka.guest",
+                  ROOT + ".maelstrom.linux",
+                  ROOT + ".maelstrom.supervisor"));
 
   @Test
   void theProjectIsSeen() {

@@ -32,7 +32,11 @@ final class FamilyCode {
 
   private static final Predicate<JavaClass> PACKAGES =
       resideInAnyPackage(
-          ROOT + "protocols..", ROOT + "program..", ROOT + "family..", ROOT + "callgraph");
+          ROOT + "protocols..",
+          ROOT + "program..",
+          ROOT + "maelstrom..",
+          ROOT + "family..",
+          ROOT + "callgraph");
 
   /**
    * Matches a family's types in the platform's packages. Containers are part of the world model.

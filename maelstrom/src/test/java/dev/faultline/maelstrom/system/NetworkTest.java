@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Verdict;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.testing.FakeCluster;
+import dev.faultline.maelstrom.testing.FakeNode;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;

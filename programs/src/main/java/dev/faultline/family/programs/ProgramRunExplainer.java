@@ -34,7 +34,7 @@ public final class ProgramRunExplainer implements RunExplainerPlugin {
       return Optional.of(new ProgramFailureExplainer(account, violation).story());
     }
     boolean isConflict = violation.stack().isEmpty() && !violation.operations().isEmpty();
-    return isConflict && account.recording().hasOpaqueTraffic()
+    return isConflict && account.hasOpaqueTraffic()
         ? Optional.of(explainConflict(account, new HistoryAnomalyExplainer(account, violation)))
         : Optional.empty();
   }

@@ -10,6 +10,7 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.network.NamedMessage;
 import dev.faultline.recording.Recording;
 import dev.faultline.service.CustomOperation;
 import dev.faultline.service.CustomService;
@@ -215,5 +216,11 @@ public record Account(
     return operation.outcome() instanceof Outcome.Ok<?> ok
         ? Optional.of(ok.result())
         : Optional.empty();
+  }
+
+  /** Returns whether the nodes run programs whose messages are only bytes. */
+  public boolean hasOpaqueTraffic() {
+    return recording().hasPrograms()
+        && recording().steps().stream().noneMatch(step -> step.content() instanceof NamedMessage);
   }
 }

@@ -59,7 +59,7 @@ final class CausalSlice {
     this.context = SliceContext.of(account, criterion);
     this.graph = context.graph();
     // The threads of a program share one timer, and its messages are only bytes.
-    this.selected = account.recording().hasOpaqueTraffic() ? List.of() : select(context, most);
+    this.selected = account.hasOpaqueTraffic() ? List.of() : select(context, most);
   }
 
   /** Selects greedily, and prefers behaviour that the slice does not have yet. */

@@ -79,7 +79,7 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
 
   /** Says what a network fault does to programs, whose explanations list no lost messages. */
   private String impairments() {
-    if (!account.recording().hasOpaqueTraffic()
+    if (!account.hasOpaqueTraffic()
         || !(account.effect(fault).orElse(null) instanceof Effect.Noise noise)) {
       return "";
     }

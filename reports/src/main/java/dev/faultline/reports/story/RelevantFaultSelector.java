@@ -148,7 +148,7 @@ public final class RelevantFaultSelector {
   }
 
   private boolean hasDuplicatedDatagrams(FaultSpan fault) {
-    return recording.hasOpaqueTraffic()
+    return account.hasOpaqueTraffic()
         && !new MessageFaultDescriber(recording, nodes, begin(fault), end(fault))
             .duplicateDeliveries()
             .isEmpty();

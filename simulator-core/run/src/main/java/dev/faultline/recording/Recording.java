@@ -1,6 +1,5 @@
 package dev.faultline.recording;
 
-import dev.faultline.network.NamedMessage;
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Happening.Told;
@@ -294,12 +293,6 @@ public class Recording implements NodeLogListener {
   /** Returns whether the nodes run programs, as opposed to a protocol's state machines. */
   public boolean hasPrograms() {
     return !logs.isEmpty();
-  }
-
-  /** Returns whether the nodes run programs whose messages are only bytes. */
-  public boolean hasOpaqueTraffic() {
-    return hasPrograms()
-        && steps.stream().noneMatch(step -> step.content() instanceof NamedMessage);
   }
 
   /** Returns the logs, sorted by node. Only nodes that run programs have one. */

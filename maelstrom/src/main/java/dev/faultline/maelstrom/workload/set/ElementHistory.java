@@ -3,9 +3,9 @@ package dev.faultline.maelstrom.workload.set;
 import static dev.faultline.check.LinearizabilityFindingBuilder.precedes;
 
 import dev.faultline.history.Operation;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,7 +96,7 @@ final class ElementHistory {
   long latencyMillis() {
     Operation last = state() == State.STABLE ? lastAbsent : lastPresent;
     long settled = last == null ? 0 : last.invoked() + 1;
-    return TimeUnit.NANOSECONDS.toMillis(
-        Math.max(0, settled - Objects.requireNonNull(known).completed()));
+    return Duration.ofNanos(Math.max(0, settled - Objects.requireNonNull(known).completed()))
+        .toMillis();
   }
 }

@@ -8,10 +8,10 @@ import dev.faultline.history.Operation;
 import dev.faultline.maelstrom.workload.set.ElementHistory.State;
 import dev.faultline.metrics.HistoryMetricCollector;
 import dev.faultline.trace.Fact;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the figures of Jepsen's checker {@code set-full}, over the whole run. */
@@ -116,7 +116,7 @@ final class SetCollector implements HistoryMetricCollector {
       values.add(
           sortedMillis.length == 0
               ? metric.unmeasured(reasonIfNone)
-              : metric.exactly(TimeUnit.MILLISECONDS.toNanos(quantile.of(sortedMillis))));
+              : metric.exactly(Duration.ofMillis(quantile.of(sortedMillis)).toNanos()));
     }
     return values;
   }
