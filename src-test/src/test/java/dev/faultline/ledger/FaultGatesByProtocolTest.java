@@ -59,7 +59,6 @@ class FaultGatesByProtocolTest {
           "generals",
           "link",
           "logical-clocks",
-          "maelstrom",
           "paxos",
           "program",
           "redlock",

@@ -1,7 +1,7 @@
 package dev.faultline.library;
 
 import dev.faultline.scenario.Protocols;
-import dev.faultline.simulation.ClassPathAwareProtocol;
+import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.simulation.Protocol;
 import java.util.List;
 
@@ -12,7 +12,7 @@ public final class BuiltInModels {
 
   public static List<String> names() {
     return Protocols.installed().all().stream()
-        .filter(protocol -> !(protocol instanceof ClassPathAwareProtocol))
+        .filter(protocol -> !(protocol.defaults() instanceof ExternalProcessConfig))
         .map(Protocol::name)
         .toList();
   }
