@@ -60,8 +60,13 @@ abstract class CounterWorkload implements MaelstromWorkload, DescribedService {
   @Override
   public String describe(Record operation, Optional<Object> result) {
     return operation instanceof Update update
-        ? (result.isPresent() ? "added " : "asked to add ") + update.delta()
-        : result.map(count -> "read " + ((Count) count).value()).orElse("asked to read");
+        ? result
+            .map(reply -> "added " + update.delta() + " through " + ((Acknowledged) reply).node())
+            .orElse("asked to add " + update.delta())
+        : result
+            .map(Count.class::cast)
+            .map(count -> "read " + count.value() + " from " + count.node())
+            .orElse("asked to read");
   }
 
   @Override

@@ -60,7 +60,8 @@ public final class UniqueIdsWorkload implements MaelstromWorkload, DescribedServ
   @Override
   public String describe(Record operation, Optional<Object> result) {
     return result
-        .map(id -> "got the id " + Json.excerpt(((GeneratedId) id).json()))
+        .map(GeneratedId.class::cast)
+        .map(id -> "got the id " + Json.excerpt(id.json()) + " from " + id.node())
         .orElse("asked for an id");
   }
 

@@ -16,7 +16,6 @@ import java.util.Optional;
 
 /** The workload {@code broadcast}. */
 public final class BroadcastWorkload extends SetWorkload {
-  private static final List<Kind> KINDS = kindsWith("broadcast", Broadcast.class, Broadcast::new);
 
   private final TopologyKind topology;
 
@@ -25,7 +24,7 @@ public final class BroadcastWorkload extends SetWorkload {
   }
 
   private BroadcastWorkload(TopologyKind topology) {
-    super("message");
+    super("message", "broadcast", Broadcast.class, Broadcast::new);
     this.topology = topology;
   }
 
@@ -37,11 +36,6 @@ public final class BroadcastWorkload extends SetWorkload {
   @Override
   public String about() {
     return "Maelstrom's workload in which each message must eventually reach every node.";
-  }
-
-  @Override
-  public List<Kind> kinds() {
-    return KINDS;
   }
 
   @Override

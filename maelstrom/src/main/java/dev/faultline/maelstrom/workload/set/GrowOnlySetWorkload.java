@@ -6,15 +6,13 @@ import dev.faultline.maelstrom.workload.Acknowledged;
 import dev.faultline.maelstrom.workload.ClientSession;
 import dev.faultline.maelstrom.workload.Step;
 import dev.faultline.maelstrom.workload.set.SetOperation.Add;
-import java.util.List;
 import java.util.Optional;
 
 /** The workload {@code g-set}. */
 public final class GrowOnlySetWorkload extends SetWorkload {
-  private static final List<Kind> KINDS = kindsWith("add", Add.class, Add::new);
 
   public GrowOnlySetWorkload() {
-    super("element");
+    super("element", "add", Add.class, Add::new);
   }
 
   @Override
@@ -25,11 +23,6 @@ public final class GrowOnlySetWorkload extends SetWorkload {
   @Override
   public String about() {
     return "Maelstrom's workload of an eventually consistent set that only grows.";
-  }
-
-  @Override
-  public List<Kind> kinds() {
-    return KINDS;
   }
 
   @Override

@@ -33,13 +33,12 @@ final class SetCollector implements HistoryMetricCollector {
           new Quantile("P99", "p99", 0.99),
           new Quantile("Max", "maximum", 1));
 
-  private final String noun;
   private final long durationNanos;
   private @Nullable List<Operation> history;
 
-  /** Takes what the workload calls an element, and the end of the fault phase. */
-  SetCollector(String noun, long durationNanos) {
-    this.noun = noun;
+  /** Takes the virtual time at which the fault phase ends. */
+  SetCollector(long durationNanos) {
+
     this.durationNanos = durationNanos;
   }
 
@@ -66,21 +65,21 @@ final class SetCollector implements HistoryMetricCollector {
   }
 
   private Measurements measure(SetAnalysis analysis) {
-    String plural = noun + "s";
+
     long[] stable = analysis.latenciesMillis(State.STABLE);
     // Without a final read, an element that seems lost may only be late.
     boolean hasSettled = !analysis.finalReads().isEmpty();
     long[] lost = hasSettled ? analysis.latenciesMillis(State.LOST) : new long[0];
-    Metric lostCount = count("lostCount", "lost " + plural);
-    Metric missingCount = count("missingCount", plural + " missing from a final read");
+    Metric lostCount = count("lostCount", "lost elements");
+    Metric missingCount = count("missingCount", "elements missing from a final read");
     List<MetricValue> values = new ArrayList<>();
-    values.add(count("attemptCount", "attempted " + plural).exactly(analysis.elements().size()));
-    values.add(count("stableCount", "stable " + plural).exactly(stable.length));
+    values.add(count("attemptCount", "attempted elements").exactly(analysis.elements().size()));
+    values.add(count("stableCount", "stable elements").exactly(stable.length));
     values.add(
-        count("staleCount", "stale " + plural)
+        count("staleCount", "stale elements")
             .exactly(Arrays.stream(stable).filter(millis -> millis > 0).count()));
     values.add(
-        count("neverReadCount", plural + " never read")
+        count("neverReadCount", "elements never read")
             .exactly(analysis.in(State.NEVER_READ).size()));
     values.add(hasSettled ? lostCount.exactly(lost.length) : lostCount.unmeasured(NO_FINAL_READ));
     values.add(
@@ -88,11 +87,11 @@ final class SetCollector implements HistoryMetricCollector {
             ? missingCount.exactly(analysis.missing().size())
             : missingCount.unmeasured(NO_FINAL_READ));
     values.add(
-        count("duplicatedCount", plural + " duplicated in a read")
+        count("duplicatedCount", "elements duplicated in a read")
             .exactly(analysis.duplicatedCount()));
-    values.addAll(latencies("stable", stable, "no " + noun + " was stable"));
+    values.addAll(latencies("stable", stable, "no element was stable"));
     List<MetricValue> ofLost =
-        latencies("lost", lost, hasSettled ? "no " + noun + " was lost" : NO_FINAL_READ);
+        latencies("lost", lost, hasSettled ? "no element was lost" : NO_FINAL_READ);
     values.addAll(ofLost);
     return new Measurements(values, List.of(), List.of())
         .withInapplicable(
@@ -110,7 +109,7 @@ final class SetCollector implements HistoryMetricCollector {
       Metric metric =
           new Metric(
               state + "Latency" + quantile.suffix(),
-              state + " latency, " + quantile.label(),
+              quantile.label() + " " + state + " latency",
               MetricUnit.NANOSECONDS);
       // Not a percentile(), whose gate would need more elements than Maelstrom asks for.
       values.add(

@@ -6,7 +6,9 @@ import dev.faultline.history.Operation;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.message.ReplySchema;
 import dev.faultline.maelstrom.message.Schema;
+import dev.faultline.maelstrom.workload.Acknowledged;
 import dev.faultline.maelstrom.workload.MaelstromWorkload;
+import dev.faultline.maelstrom.workload.NumberedArguments;
 import dev.faultline.maelstrom.workload.Step;
 import dev.faultline.maelstrom.workload.set.SetOperation.Insertion;
 import dev.faultline.maelstrom.workload.set.SetOperation.Read;
@@ -14,27 +16,45 @@ import dev.faultline.service.DescribedService;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import dev.faultline.workload.FinalOperations;
+import dev.faultline.workload.OperationGenerator;
+import dev.faultline.workload.WorkloadSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /** A workload in which clients add the integers from 0 to a set, and read all of it. */
-abstract class SetWorkload implements MaelstromWorkload, DescribedService {
+abstract class SetWorkload
+    implements MaelstromWorkload, DescribedService, OperationGenerator.Provider {
   private static final Share HALF = new Share(0.5);
 
   /** What the workload calls an element. */
   private final String noun;
 
-  SetWorkload(String noun) {
+  private final LongFunction<Record> insertion;
+  private final List<Kind> kinds;
+
+  <I extends Record & Insertion> SetWorkload(
+      String noun, String kind, Class<I> type, LongFunction<I> insertion) {
     this.noun = noun;
+    this.insertion = insertion::apply;
+    this.kinds =
+        List.of(
+            Kind.writing(
+                kind, type, HALF, choose -> insertion.apply(NumberedArguments.value(choose))),
+            Kind.reading("read", Read.class, HALF, choose -> new Read()));
   }
 
-  static <I extends Record & Insertion> List<Kind> kindsWith(
-      String name, Class<I> type, LongFunction<I> insertion) {
-    return List.of(
-        Kind.writing(name, type, HALF, choose -> insertion.apply(choose.countUse(name))),
-        Kind.reading("read", Read.class, HALF, choose -> new Read()));
+  @Override
+  public List<Kind> kinds() {
+    return kinds;
+  }
+
+  /** Numbers the elements across all clients. The kinds draw only those of shrunk scenarios. */
+  @Override
+  public OperationGenerator newGenerator(WorkloadSettings settings) {
+    return (client, kind, choose) ->
+        kind.readsOnly() ? new Read() : insertion.apply(choose.countUse(kind.name()));
   }
 
   /** Returns a read whose reply has the elements in this field. */
@@ -66,19 +86,29 @@ abstract class SetWorkload implements MaelstromWorkload, DescribedService {
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(new SetCollector(noun, durationNanos));
+    return List.of(new SetCollector(durationNanos));
   }
 
   @Override
   public String describe(Record operation, Optional<Object> result) {
     return switch ((SetOperation) operation) {
-      case SetOperation.Add add ->
-          (result.isPresent() ? "added " : "asked to add ") + add.element();
+      case SetOperation.Add add -> describe("add", "added", add, result);
       case SetOperation.Broadcast broadcast ->
-          (result.isPresent() ? "broadcast " : "asked to broadcast ") + broadcast.message();
+          describe("broadcast", "broadcast", broadcast, result);
       case Read read ->
-          result.map(elements -> "read " + ((Elements) elements).excerpt()).orElse("asked to read");
+          result
+              .map(Elements.class::cast)
+              .map(elements -> "read " + elements.excerpt() + " from " + elements.node())
+              .orElse("asked to read");
     };
+  }
+
+  private static String describe(
+      String verb, String past, Insertion insertion, Optional<Object> result) {
+    return result
+        .map(
+            reply -> past + " " + insertion.element() + " through " + ((Acknowledged) reply).node())
+        .orElse("asked to " + verb + " " + insertion.element());
   }
 
   @Override

@@ -135,7 +135,7 @@ class SetAnalysisTest {
 
   /** Returns the measured figures, with times in milliseconds. */
   static Map<String, Long> figures(Ending ending) {
-    SetCollector collector = new SetCollector("element", ending.duration());
+    SetCollector collector = new SetCollector(ending.duration());
     collector.onHistory(ending.history());
     Map<String, Long> figures = new TreeMap<>();
     for (MetricValue value : collector.measure(ending.end()).values()) {

@@ -3,6 +3,9 @@ package dev.faultline.maelstrom.workload.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.Shape;
+import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
@@ -14,7 +17,9 @@ import dev.faultline.maelstrom.workload.set.SetOperation.Broadcast;
 import dev.faultline.maelstrom.workload.set.SetOperation.Insertion;
 import dev.faultline.maelstrom.workload.set.SetOperation.Read;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.workload.PlannedOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -239,6 +244,32 @@ class SetWorkloadsTest {
     assertThat(figure(total, "stableLatencyMax")).isBetween(50e6, 100e6);
     assertThat(line.verdict()).isEqualTo(Verdict.VIOLATION);
     assertThat(total.verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void shrinksALossToOneBroadcastThatAFileReproduces() {
+    FakeCluster cluster = withoutRetries();
+    Minimal minimal =
+        new Shrinker(cluster.protocols(), "test", Effort.USUAL.withRuns(200))
+            .shrink(cluster.load(BROADCAST + PARTITION))
+            .orElseThrow();
+    String file = new ScenarioWriter(cluster.protocols()).printBriefly(minimal.scenario());
+
+    assertThat(minimal.scenario().operations())
+        .singleElement()
+        .extracting(PlannedOperation::operation)
+        .isInstanceOf(Broadcast.class);
+    assertThat(minimal.steps().toString()).contains("through n");
+    assertThat(cluster.run(file).violations())
+        .extracting(Violation::message)
+        .containsExactly(minimal.violation().message());
+    assertThat(correct().run(file).verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void drawsDistinctElementsForShrinking() {
+    assertThat(new BroadcastWorkload().draw("broadcast", "k1", "v2", "v1"))
+        .isEqualTo(new Broadcast(2));
   }
 
   @Test
