@@ -29,6 +29,7 @@ class ReferencesTest {
           "reference/scenarios",
           "reference/workloads",
           "reference/data-files",
+          "reference/maelstrom-workloads",
           "reference/settings-files",
           "reference/faults",
           "reference/checks",
