@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Operation;
-import dev.faultline.testkit.scenario.Scenarios;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.testkit.scenario.Scenarios;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +19,8 @@ class PythonNodesTest {
       Scenarios.ROOT.resolve("maelstrom/src/test/resources/nodes/python");
 
   /** Prefers the system's interpreter to a version manager's script, which is slow to start. */
-  private static final String PYTHON = Files.isExecutable(Path.of("/usr/bin/python3")) ? "/usr/bin/python3" : "python3";
+  private static final String PYTHON =
+      Files.isExecutable(Path.of("/usr/bin/python3")) ? "/usr/bin/python3" : "python3";
 
   @ParameterizedTest
   @CsvSource({
