@@ -8,6 +8,7 @@ import dev.faultline.maelstrom.process.NodeProcess;
 import dev.faultline.maelstrom.process.ProcessOutput;
 import dev.faultline.maelstrom.process.ProcessRequest;
 import dev.faultline.maelstrom.process.ProcessResponse;
+import dev.faultline.maelstrom.workload.NodeFailed;
 import dev.faultline.node.Context;
 import dev.faultline.node.ExternalResourceOwner;
 import dev.faultline.node.Node;
@@ -207,6 +208,7 @@ final class ProcessNode
   public NodeFailureException failure(NodeFailure kind, String reason, Optional<String> line) {
     release();
     context.report(new LogMark(reason));
+    context.report(new NodeFailed(kind.checkName()));
     List<String> details = new ArrayList<>();
     line.ifPresent(text -> details.add("it printed:\n  " + Json.excerpt(text, MAX_SHOWN_LENGTH)));
     if (!lastLines.isEmpty()) {

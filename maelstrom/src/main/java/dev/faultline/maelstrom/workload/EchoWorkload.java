@@ -56,6 +56,6 @@ public final class EchoWorkload implements MaelstromWorkload {
 
   @Override
   public List<Validation> checks() {
-    return List.of(new EchoCheck());
+    return List.of(new CompleteRunCheck(new EchoCheck()));
   }
 }

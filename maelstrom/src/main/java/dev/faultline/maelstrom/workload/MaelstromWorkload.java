@@ -98,7 +98,9 @@ public interface MaelstromWorkload
   @Override
   default List<Validation> rules() {
     return Stream.concat(
-            checks().stream(), Stream.of(new ReplyFormatCheck(this), new OperationStatsCheck(this)))
+            checks().stream(),
+            Stream.of(new ReplyFormatCheck(this), new OperationStatsCheck(this))
+                .map(CompleteRunCheck::new))
         .toList();
   }
 

@@ -29,7 +29,7 @@ class NodeSetUpTest {
   private static Violation violation(Consumer<FakeNode> program) {
     List<Violation> violations =
         new FakeCluster(program).run(ECHO, "system.nodes=1", "duration=1s").violations();
-    assertThat(violations.getFirst().check()).isEqualTo("maelstrom/init");
+    assertThat(violations).extracting(Violation::check).containsExactly("maelstrom/init");
     return violations.getFirst();
   }
 

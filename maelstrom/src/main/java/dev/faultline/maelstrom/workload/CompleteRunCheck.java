@@ -1,0 +1,39 @@
+package dev.faultline.maelstrom.workload;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.FactObserver;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.Optional;
+
+/** A check that is undecided after a node has failed, because that explains any missing reply. */
+final class CompleteRunCheck implements Validation, FactObserver {
+  private final Validation check;
+  private boolean hasNodeFailed;
+
+  CompleteRunCheck(Validation check) {
+    this.check = check;
+  }
+
+  @Override
+  public String name() {
+    return check.name();
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, long time, long event) {
+    hasNodeFailed |= fact instanceof NodeFailed;
+    if (check instanceof FactObserver observer) {
+      observer.on(fact, node, time, event);
+    }
+  }
+
+  @Override
+  public Judgement judge(Ending ending) {
+    return hasNodeFailed
+        ? new Judgement(Verdict.UNDECIDED, 0, Optional.of("a node failed"), Optional.empty())
+        : check.judge(ending);
+  }
+}
