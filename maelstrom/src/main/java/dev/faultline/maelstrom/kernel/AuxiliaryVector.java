@@ -1,12 +1,13 @@
 package dev.faultline.maelstrom.kernel;
 
+import dev.faultline.maelstrom.linux.SupportMemory;
 import dev.faultline.maelstrom.linux.Tracee;
 import dev.faultline.maelstrom.linux.TraceeMemory;
 
 /** The values that Linux puts on the stack of a new program, after its environment. */
 final class AuxiliaryVector {
   private static final long AT_NULL = 0;
-  private static final long AT_IGNORE = 1;
+
   private static final long AT_RANDOM = 25;
   private static final long AT_SYSINFO_EHDR = 33;
   private static final int RANDOM_BYTES = 16;
@@ -14,7 +15,7 @@ final class AuxiliaryVector {
 
   private AuxiliaryVector() {}
 
-  /** Seeds the random bytes, and hides the vDSO so that reading a clock takes a system call. */
+  /** Seeds the random bytes, and substitutes the supervisor's vDSO for that of Linux. */
   static void rewrite(Tracee tracee, SeededRandom random) {
     TraceeMemory memory = tracee.memory();
     long stack = tracee.registers().stackPointer();
@@ -29,7 +30,7 @@ final class AuxiliaryVector {
       } else if (type == AT_RANDOM) {
         memory.write(memory.readLong(entry + Long.BYTES), random.bytes(RANDOM_BYTES));
       } else if (type == AT_SYSINFO_EHDR) {
-        memory.writeLongs(entry, AT_IGNORE, 0);
+        memory.writeLongs(entry + Long.BYTES, SupportMemory.VDSO);
       }
     }
   }

@@ -201,6 +201,6 @@ public final class Kernel implements AutoCloseable {
 
   @Override
   public void close() {
-    processes.killAll();
+    processes.close();
   }
 }

@@ -1,5 +1,7 @@
 package dev.faultline.maelstrom.kernel;
 
+import dev.faultline.maelstrom.linux.Vdso;
+
 /**
  * Parks a thread that polls in a loop instead of blocking. Simulated time would otherwise pass at
  * the rate of its system calls. The longer it has polled in vain, the longer it is parked.
@@ -50,6 +52,7 @@ final class PollingBackoff {
         switch (kind) {
           case PLAIN, PREEMPTIBLE -> 0;
           case CLOCK_READING -> factor;
+          case CLOCK_READINGS -> factor * Vdso.READINGS;
           case EMPTY_POLL -> factor * EMPTY_POLL_WEIGHT;
         };
     if (weight < THRESHOLD) {

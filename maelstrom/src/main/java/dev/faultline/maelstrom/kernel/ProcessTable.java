@@ -2,6 +2,7 @@ package dev.faultline.maelstrom.kernel;
 
 import dev.faultline.maelstrom.linux.Errno;
 import dev.faultline.maelstrom.linux.Signals;
+import dev.faultline.maelstrom.linux.SupportMemory;
 import dev.faultline.maelstrom.linux.Syscall;
 import dev.faultline.maelstrom.linux.Tracee;
 import dev.faultline.maelstrom.linux.WaitStatus;
@@ -55,7 +56,7 @@ public final class ProcessTable {
 
   public TracedThread addProcess(Tracee tracee, int parentId) {
     TracedProcess process = new TracedProcess(kernel.libc(), tracee.id(), nextId, parentId);
-    process.hasScratchMemory = true;
+
     processes.add(process);
     if (processes.stream().filter(other -> !other.hasEnded()).count() >= MAX_PROCESSES) {
       throw new NodeEndedException(EndCause.LIMIT, "ran more than " + MAX_PROCESSES + " processes");
@@ -80,7 +81,9 @@ public final class ProcessTable {
     List.copyOf(process.threads).stream().filter(other -> other != thread).forEach(this::reap);
     process.timers().keySet().removeIf(id -> id.kind() != TracedProcess.TimerKind.ALARM);
     process.executed();
+    kernel.clock().invalidatePublished();
     thread.setClearIdAddress(0);
+    SupportMemory.map(thread.tracee());
     AuxiliaryVector.rewrite(thread.tracee(), kernel.random());
     kernel.noteActivity();
   }
@@ -151,14 +154,8 @@ public final class ProcessTable {
     kernel.futexes().cancel(thread);
   }
 
-  /** Kills all processes. The caller reaps them. */
-  void killAll() {
-    for (TracedProcess process : processes) {
-      if (!process.hasEnded()) {
-        kernel.libc().kill(process.realId());
-        process.descriptors().close();
-      }
-    }
+  void close() {
+    processes.forEach(process -> process.descriptors().close());
     processes.clear();
   }
 }

@@ -5,7 +5,6 @@ import dev.faultline.maelstrom.kernel.SyscallResult.Kind;
 import dev.faultline.maelstrom.kernel.TracedThread.Wait;
 import dev.faultline.maelstrom.linux.ErrnoException;
 import dev.faultline.maelstrom.linux.ProcFs;
-import dev.faultline.maelstrom.linux.ScratchMemory;
 import dev.faultline.maelstrom.linux.WaitStatus;
 import dev.faultline.maelstrom.process.EndCause;
 import java.util.ArrayList;
@@ -18,8 +17,8 @@ import java.util.function.Supplier;
  * none ever blocks in Linux: a call that would block waits here, with its thread stopped.
  */
 final class Scheduler {
-  /** The mean time of a call. It varies, so that two nodes do not read the same times. */
-  private static final int CALL_NANOS = 100;
+  /** A call takes up to this long. It varies, so that two nodes do not read the same times. */
+  private static final int MAX_CALL_NANOS = 200;
 
   private static final double SWITCH_PROBABILITY = 0.5;
   private static final double MIN_PREEMPTION_NANOS = 50_000;
@@ -83,6 +82,7 @@ final class Scheduler {
         return;
       }
       thread.wait = null;
+
       if (!wait.isDescheduled) {
         thread.backoff.waited(clock.now() - wait.since);
       }
@@ -97,6 +97,7 @@ final class Scheduler {
     kernel.setRunning(thread);
     int signal = 0;
     while (true) {
+      clock.publish(thread);
       WaitStatus status = thread.tracee().resume(signal);
       signal = 0;
       stopLimit.add(1);
@@ -106,11 +107,7 @@ final class Scheduler {
       } else if (status.stopSignal() != 0) {
         signal = signalStops.handle(thread, status.stopSignal());
       } else if (status.isSeccompStop() && !handleCall(thread)) {
-        // Calls that are not traced, such as epoll_ctl, may have unblocked another thread.
-        kernel.noteActivity();
-        if (thread.wait != null) {
-          thread.wait.checkedAt = kernel.activity();
-        }
+
         return;
       }
     }
@@ -119,11 +116,7 @@ final class Scheduler {
   /** Returns whether the thread keeps the processor. */
   private boolean handleCall(TracedThread thread) {
     Call call = new Call(thread, thread.tracee().registers());
-    if (!thread.process().hasScratchMemory) {
-      ScratchMemory.map(thread.tracee(), call.entry());
-      thread.process().hasScratchMemory = true;
-      return true;
-    }
+
     SyscallResult result;
     try {
       result = handler.handle(call);
@@ -179,7 +172,8 @@ final class Scheduler {
 
   /** Returns whether a thread loses the processor after a call. */
   private boolean preempt(Call call, Kind kind) {
-    clock.spend(CALL_NANOS / 2 + random.below(CALL_NANOS));
+    clock.spend(random.below(MAX_CALL_NANOS));
+
     long parkNanos = call.thread().backoff.parkNanos(kind);
     if (parkNanos > 0) {
       long progress = kernel.progress();
@@ -212,6 +206,7 @@ final class Scheduler {
 
   private void deschedule(Call call, Block until) {
     Wait wait = new Wait(call, until, clock.now());
+    wait.checkedAt = kernel.activity();
     wait.isDescheduled = true;
     call.thread().wait = wait;
   }

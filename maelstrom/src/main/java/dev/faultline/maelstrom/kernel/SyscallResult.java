@@ -43,6 +43,8 @@ public sealed interface SyscallResult {
     PREEMPTIBLE,
     /** It is preemptible, and many in a row are busy polling. */
     CLOCK_READING,
+    /** It is a clock reading that follows all those that the vDSO has answered. */
+    CLOCK_READINGS,
     /**
      * It found nothing to do. Another thread runs after it, and a few in a row are busy polling.
      */
@@ -52,7 +54,7 @@ public sealed interface SyscallResult {
   /**
    * The thread blocks, unless the attempt succeeds at once or the deadline has passed.
    *
-   * @param attempt is repeated whenever another thread has run or input has arrived
+   * @param attempt is repeated after each {@linkplain Kernel#noteActivity activity}
    * @param onSignal is absent if signals do not interrupt the wait
    * @param signalMask replaces that of the thread during the wait
    */

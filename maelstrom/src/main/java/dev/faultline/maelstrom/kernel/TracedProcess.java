@@ -17,9 +17,6 @@ public final class TracedProcess {
 
   final List<TracedThread> threads = new ArrayList<>();
 
-  /** False from {@code execve} until the next traced call. */
-  boolean hasScratchMemory;
-
   private boolean hasExecuted;
 
   /** The kinds of timers, each of which has its own numbers. */
@@ -75,6 +72,5 @@ public final class TracedProcess {
 
   void executed() {
     hasExecuted = true;
-    hasScratchMemory = false;
   }
 }

@@ -1,6 +1,11 @@
 package dev.faultline.maelstrom.kernel;
 
+import dev.faultline.maelstrom.linux.Errno;
+import dev.faultline.maelstrom.linux.ErrnoException;
+import dev.faultline.maelstrom.linux.Vdso;
 import java.time.Duration;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The time of a node. It never goes back, and is ahead of the simulation while the node works or
@@ -20,11 +25,29 @@ public final class VirtualClock {
   private long wallClockOffset;
   private long cpuNanos;
 
+  /** The process whose vDSO has the current time. */
+  private @Nullable TracedProcess published;
+
   /** The clocks that a program can read. */
   public enum Source {
     WALL,
     MONOTONIC,
-    CPU
+    CPU;
+
+    /** Returns the clock of a {@code clockid_t}. */
+    public static Source of(int id) {
+      return switch (id) {
+        case 0, 5, 8, 11 -> WALL; // REALTIME, its COARSE and ALARM forms, and TAI
+        case 1, 4, 6, 7, 9 -> MONOTONIC; // with RAW, COARSE, and both forms of BOOTTIME
+        case 2, 3 -> CPU;
+        default -> {
+          if (id >= 0) {
+            throw new ErrnoException(Errno.EINVAL);
+          }
+          yield CPU; // of a particular thread or process
+        }
+      };
+    }
   }
 
   /** Returns the time on the clock of the simulated node. */
@@ -61,11 +84,29 @@ public final class VirtualClock {
 
   void advanceTo(long time) {
     now = Math.max(now, time);
+    invalidatePublished();
+  }
+
+  /** Lets a thread read the time from its vDSO, and accounts for all the readings that it can. */
+  void publish(TracedThread thread) {
+    if (published != thread.process()) {
+      long[] times = new long[Vdso.CLOCKS];
+      Arrays.setAll(times, id -> Source.of(id) == Source.CPU ? 0 : read(Source.of(id)));
+      Vdso.setClocks(thread.tracee().memory(), times);
+      spend(Vdso.READINGS * Vdso.NANOS_PER_READING);
+      published = thread.process();
+    }
+  }
+
+  /** Notes that no vDSO has the current time. */
+  void invalidatePublished() {
+    published = null;
   }
 
   /** Accounts for work. */
   void spend(long nanos) {
     now += nanos;
     cpuNanos += nanos;
+    invalidatePublished();
   }
 }

@@ -59,12 +59,7 @@ public final class ChildStarter {
   public static Tracee spawn(Tracer tracer, StandardPipes pipes) {
     return DescriptorTable.withoutCopies(() -> {
       Tracee child = tracer.tracee(spawnShell(tracer.libc(), pipes.childEnds()));
-      try {
-        child.seize();
-      } catch (SystemCallException e) {
-        tracer.libc().kill(child.id());
-        throw e;
-      }
+      child.seize();
       return child;
     });
   }
@@ -164,7 +159,7 @@ public final class ChildStarter {
   }
 
   private long allocate(int length) {
-    return run(Syscall.MMAP, ScratchMemory.mmapArguments(0, length));
+    return run(Syscall.MMAP, SupportMemory.mmapArguments(0, length));
   }
 
   private long run(Syscall call, long... arguments) {

@@ -15,6 +15,7 @@ public final class DescriptorTable implements AutoCloseable {
 
   private final Libc libc;
   private final int pidfd;
+  private boolean isClosed;
 
   public DescriptorTable(Libc libc, int processId) {
     this.libc = libc;
@@ -56,6 +57,9 @@ public final class DescriptorTable implements AutoCloseable {
 
   @Override
   public void close() {
-    libc.close(pidfd);
+    if (!isClosed) {
+      isClosed = true;
+      libc.close(pidfd);
+    }
   }
 }

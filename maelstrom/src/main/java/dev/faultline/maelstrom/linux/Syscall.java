@@ -40,9 +40,6 @@ public enum Syscall {
 
   // Descriptors, without blocking and without reaching outside the node.
   DUP(32, Policy.ALLOWED),
-  DUP2(33, Policy.ALLOWED),
-  DUP3(292, Policy.ALLOWED),
-  CLOSE_RANGE(436, Policy.ALLOWED),
   LSEEK(8, Policy.ALLOWED),
   PWRITE64(18, Policy.ALLOWED),
   PWRITEV(296, Policy.ALLOWED),
@@ -58,13 +55,11 @@ public enum Syscall {
   MEMFD_CREATE(319, Policy.ALLOWED),
   EPOLL_CREATE(213, Policy.ALLOWED),
   EPOLL_CREATE1(291, Policy.ALLOWED),
-  EPOLL_CTL(233, Policy.ALLOWED),
   SOCKETPAIR(53, Policy.ALLOWED),
   GETSOCKNAME(51, Policy.ALLOWED),
   GETPEERNAME(52, Policy.ALLOWED),
   GETSOCKOPT(55, Policy.ALLOWED),
   SETSOCKOPT(54, Policy.ALLOWED),
-  SHUTDOWN(48, Policy.ALLOWED),
 
   // Nothing in a simulation depends on these.
   FSYNC(74, Policy.IGNORED),
@@ -189,6 +184,11 @@ public enum Syscall {
   WRITE(1),
   WRITEV(20),
   CLOSE(3),
+  SHUTDOWN(48),
+  EPOLL_CTL(233),
+  CLOSE_RANGE(436),
+  DUP3(292),
+  DUP2(33),
   IOCTL(16),
   FCNTL(72),
   POLL(7),

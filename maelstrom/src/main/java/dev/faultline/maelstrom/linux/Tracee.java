@@ -4,6 +4,8 @@ import java.nio.ByteBuffer;
 
 /** A traced thread. Except while it is being resumed, it is stopped. */
 public final class Tracee {
+  private static final int PEEKTEXT = 1;
+  private static final int POKETEXT = 4;
   private static final int CONT = 7;
   private static final int GETREGS = 12;
   private static final int SETREGS = 13;
@@ -16,6 +18,8 @@ public final class Tracee {
 
   /** {@code PTRACE_O_}: TRACESYSGOOD, FORK, VFORK, CLONE, EXEC, SECCOMP and EXITKILL. */
   private static final int OPTIONS = 0x1 | 0x2 | 0x4 | 0x8 | 0x10 | 0x80 | 0x10_0000;
+
+  private static final long SYSCALL_INSTRUCTION = 0x050f;
 
   public static final int SIGINFO_BYTES = 128;
 
@@ -74,6 +78,21 @@ public final class Tracee {
   public long execute(Registers entry, Syscall call, long... arguments) {
     setRegisters(entry.calling(call, arguments));
     return runToSyscallStop().result();
+  }
+
+  /** Executes a system call in a thread that is not entering one, and leaves it as it was. */
+  long inject(Syscall call, long... arguments) {
+    Registers saved = registers();
+    long address = saved.instructionPointer();
+    ptrace(PEEKTEXT, address, libc.bufferAddress());
+    long code = libc.buffer().getLong(0);
+    ptrace(POKETEXT, address, SYSCALL_INSTRUCTION);
+    setRegisters(saved.calling(call, arguments).returning(call.number()));
+    runToSyscallStop();
+    long result = runToSyscallStop().result();
+    ptrace(POKETEXT, address, code);
+    setRegisters(saved);
+    return result;
   }
 
   public Registers registers() {

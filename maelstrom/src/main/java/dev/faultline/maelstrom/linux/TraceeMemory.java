@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 
 /** The memory of a traced thread. An invalid address makes its system call fail with EFAULT. */
 public final class TraceeMemory {
-  private static final int PAGE_BYTES = 4096;
+  private static final int PAGE_BYTES = SupportMemory.PAGE_BYTES;
   private static final int MAX_PATH_BYTES = 4096;
 
   private final Libc libc;

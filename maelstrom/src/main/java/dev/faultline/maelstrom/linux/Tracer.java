@@ -1,7 +1,9 @@
 package dev.faultline.maelstrom.linux;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The thread that traces one tree of processes. Linux accepts {@code ptrace} requests only from
@@ -16,11 +18,15 @@ public final class Tracer {
   /** What other threads reported while one was awaited: their first stop, or their end. */
   private final Map<Integer, WaitStatus> unclaimed = new HashMap<>();
 
+  /** The threads that have not been reaped, and whose ids therefore cannot have been reused. */
+  private final Set<Integer> unreaped = new HashSet<>();
+
   public Libc libc() {
     return libc;
   }
 
   public Tracee tracee(int threadId) {
+    unreaped.add(threadId);
     return new Tracee(this, threadId);
   }
 
@@ -36,6 +42,11 @@ public final class Tracer {
     while (true) {
       int reporter = (int) Errno.check(awaitAny(), "wait4");
       WaitStatus status = new WaitStatus(libc.buffer().getInt(0));
+      if (status.hasEnded()) {
+        unreaped.remove(reporter);
+      } else {
+        unreaped.add(reporter);
+      }
       if (reporter == threadId) {
         return status;
       }
@@ -43,13 +54,15 @@ public final class Tracer {
     }
   }
 
-  /** Reaps all tracees after they have been killed, and kills any that was just being created. */
-  public void reapAll() {
+  /** Kills and reaps all tracees, including any that is just being created. */
+  public void killAll() {
+    unreaped.forEach(libc::kill);
     for (long reporter = awaitAny(); reporter > 0; reporter = awaitAny()) {
       if (!new WaitStatus(libc.buffer().getInt(0)).hasEnded()) {
         libc.kill((int) reporter);
       }
     }
+    unreaped.clear();
   }
 
   private long awaitAny() {

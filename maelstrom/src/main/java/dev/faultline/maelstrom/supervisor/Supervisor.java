@@ -68,13 +68,8 @@ final class Supervisor implements AutoCloseable {
         Executable.resolve(spec.command(), spec.directory(), environment.searchPath());
     try {
       Tracee child = ChildStarter.spawn(tracer, pipes);
-      try {
-        ChildStarter.exec(tracer, child, command, environment.entries(), spec.directory());
-        kernel.adopt(child, seed);
-      } catch (RuntimeException e) {
-        tracer.libc().kill(child.id());
-        throw e;
-      }
+      ChildStarter.exec(tracer, child, command, environment.entries(), spec.directory());
+      kernel.adopt(child, seed);
     } catch (SystemCallException e) {
       throw new IllegalArgumentException(StartDiagnosis.of(e, spec), e);
     }
@@ -82,8 +77,8 @@ final class Supervisor implements AutoCloseable {
 
   @Override
   public void close() {
+    tracer.killAll();
     kernel.close();
-    tracer.reapAll();
     pipes.close(tracer.libc());
     ProcessorPool.SHARED.release(processor);
     files.close();

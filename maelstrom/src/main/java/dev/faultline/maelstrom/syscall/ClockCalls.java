@@ -6,7 +6,7 @@ import dev.faultline.maelstrom.kernel.SyscallResult.Block;
 import dev.faultline.maelstrom.kernel.VirtualClock;
 import dev.faultline.maelstrom.kernel.VirtualClock.Source;
 import dev.faultline.maelstrom.linux.Errno;
-import dev.faultline.maelstrom.linux.ErrnoException;
+import dev.faultline.maelstrom.linux.Vdso;
 
 /** Clocks and sleeps. */
 final class ClockCalls {
@@ -15,30 +15,22 @@ final class ClockCalls {
   private static final long NANOS_PER_TICK = 10_000_000;
   private static final int RUSAGE_BYTES = 144;
 
+  /** Linux prolongs a sleep by as much. It spares most wake-ups of Go's monitor thread. */
+  private static final long TIMER_SLACK_NANOS = 50_000;
+
   private final VirtualClock clock;
 
   ClockCalls(VirtualClock clock) {
     this.clock = clock;
   }
 
-  /** Returns the clock of a {@code clockid_t}. */
-  static Source source(int id) {
-    return switch (id) {
-      case 0, 5, 8, 11 -> Source.WALL; // REALTIME, its COARSE and ALARM forms, and TAI
-      case 1, 4, 6, 7, 9 -> Source.MONOTONIC; // with RAW, COARSE, and both forms of BOOTTIME
-      case 2, 3 -> Source.CPU;
-      default -> {
-        if (id >= 0) {
-          throw new ErrnoException(Errno.EINVAL);
-        }
-        yield Source.CPU; // of a particular thread or process
-      }
-    };
-  }
-
   SyscallResult clockGettime(Call call) {
-    TimeStructs.TIMESPEC.write(call, call.arg(1), clock.read(source(call.intArg(0))));
-    return reading(0);
+    TimeStructs.TIMESPEC.write(call, call.arg(1), clock.read(Source.of(call.intArg(0))));
+    boolean exhaustedVdso =
+        Vdso.contains(call.entry().instructionPointer()) && Source.of(call.intArg(0)) != Source.CPU;
+    return exhaustedVdso
+        ? new SyscallResult.Return(0, SyscallResult.Kind.CLOCK_READINGS)
+        : reading(0);
   }
 
   SyscallResult clockGetres(Call call) {
@@ -90,11 +82,12 @@ final class ClockCalls {
     long time = TimeStructs.TIMESPEC.read(call, call.arg(2));
     return (call.intArg(1) & TIMER_ABSTIME) == 0
         ? sleep(call, clock.after(time), call.arg(3))
-        : sleep(call, clock.when(source(call.intArg(0)), time), 0);
+        : sleep(call, clock.when(Source.of(call.intArg(0)), time), 0);
   }
 
   private SyscallResult sleep(Call call, long deadline, long remainderAddress) {
-    return Block.until(deadline, () -> SyscallResult.emptyPoll(0))
+    long end = deadline == VirtualClock.NEVER ? deadline : deadline + TIMER_SLACK_NANOS;
+    return Block.until(end, () -> SyscallResult.emptyPoll(0))
         .onSignal(() -> {
           TimeStructs.TIMESPEC.write(call, remainderAddress, clock.remaining(deadline));
           return SyscallResult.error(Errno.EINTR);

@@ -92,6 +92,12 @@ final class DescriptorCalls {
                 .map(unused -> SyscallResult.value(call.execute(syscall, arguments))));
   }
 
+  /** Handles the calls that do not block, but can end the wait of another thread. */
+  SyscallResult changeReadiness() {
+    kernel.noteActivity();
+    return SyscallResult.RESUME;
+  }
+
   SyscallResult ioctl(Call call) {
     return PLAIN_IOCTLS.contains(call.intArg(1))
         ? SyscallResult.RESUME

@@ -7,7 +7,7 @@ import dev.faultline.maelstrom.linux.Errno;
 import dev.faultline.maelstrom.linux.ErrnoException;
 import dev.faultline.maelstrom.linux.FileStatus;
 import dev.faultline.maelstrom.linux.ProcFs;
-import dev.faultline.maelstrom.linux.ScratchMemory;
+import dev.faultline.maelstrom.linux.SupportMemory;
 import dev.faultline.maelstrom.linux.Syscall;
 import dev.faultline.maelstrom.linux.TraceeMemory;
 import java.nio.ByteBuffer;
@@ -186,7 +186,7 @@ final class PathCalls {
 
   /** Copies a path into the program, and returns its address. */
   private static long place(Call call, int slot, Path file) {
-    long address = ScratchMemory.ADDRESS + (long) slot * ScratchMemory.SLOT_BYTES;
+    long address = SupportMemory.pathSlot(slot);
     call.memory().write(address, TraceeMemory.terminated(file.toString()));
     return address;
   }

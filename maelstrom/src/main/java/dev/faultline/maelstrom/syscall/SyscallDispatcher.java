@@ -98,8 +98,9 @@ public final class SyscallDispatcher implements SyscallHandler {
       case FCNTL -> descriptors.fcntl(call);
       case CLOSE -> {
         timers.closed(call);
-        yield SyscallResult.RESUME;
+        yield descriptors.changeReadiness();
       }
+      case CLOSE_RANGE, DUP2, DUP3, EPOLL_CTL, SHUTDOWN -> descriptors.changeReadiness();
       case POLL -> polls.poll(call);
       case PPOLL -> polls.ppoll(call);
       case SELECT -> polls.select(call, TimeStructs.TIMEVAL);

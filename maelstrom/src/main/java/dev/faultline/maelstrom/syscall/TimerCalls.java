@@ -63,7 +63,7 @@ final class TimerCalls {
     }
     int signal = event == 0 ? Signals.SIGALRM : call.memory().readInt(event + SIGNAL);
     SignalCalls.requireValid(signal);
-    IntervalTimer timer = signalling(call.process(), ClockCalls.source(call.intArg(0)), signal);
+    IntervalTimer timer = signalling(call.process(), Source.of(call.intArg(0)), signal);
     call.memory().writeInt(call.arg(2), nextPosixTimer);
     call.process().timers().put(new TimerId(TimerKind.POSIX, nextPosixTimer++), timer);
     return SyscallResult.SUCCESS;
@@ -79,7 +79,7 @@ final class TimerCalls {
    * An eventfd takes the place of the timer. It has the same flags, and is read in the same way.
    */
   SyscallResult timerfdCreate(Call call) {
-    Source source = ClockCalls.source(call.intArg(0));
+    Source source = Source.of(call.intArg(0));
     int number = (int) call.execute(Syscall.EVENTFD2, 0, call.arg(1));
     if (number >= 0) {
       TracedProcess process = call.process();

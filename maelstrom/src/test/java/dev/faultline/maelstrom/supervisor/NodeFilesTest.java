@@ -1,0 +1,111 @@
+package dev.faultline.maelstrom.supervisor;
+
+import static dev.faultline.maelstrom.supervisor.ProcessRun.python;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.maelstrom.process.ProcessOutput;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("system")
+class NodeFilesTest {
+  @TempDir Path folder;
+
+  @Test
+  void aNodeSeesItsOwnWritesAndTheRealFilesStayAsTheyWere() throws IOException {
+    Path log = Files.writeString(folder.resolve("node.log"), "real");
+    ProcessRun program =
+        python(
+                """
+                with open("node.log", "a") as log: log.write(" and more")
+                print(open(os.path.abspath("node.log")).read())
+                open("node.log", "w").close()
+                print(os.path.getsize("node.log"), int(os.path.getmtime("node.log")))
+                os.makedirs("data/wal")
+                os.chdir("data")
+                with open("wal/1.tmp", "w") as file: file.write("entry")
+                os.rename("wal/1.tmp", "wal/1")
+                print(os.getcwd(), os.listdir("wal"), open("../data/wal/1").read())
+                os.remove("wal/1")
+                print(os.listdir("wal"), os.path.getsize("../node.log"))
+                """)
+            .in(folder.toRealPath());
+
+    List<String> first = program.run().printed();
+
+    assertThat(first)
+        .containsExactly(
+            "real and more",
+            "0 " + ProcessRun.EPOCH_SECONDS,
+            folder.toRealPath().resolve("data") + " ['1'] entry",
+            "[] 0");
+    assertThat(program.run().printed()).isEqualTo(first);
+    assertThat(folder.toFile().list()).containsExactly("node.log");
+    assertThat(log).hasContent("real");
+  }
+
+  @Test
+  void noCallChangesARealFile() throws IOException {
+    Path file = Files.writeString(folder.resolve("file"), "real");
+    Files.createSymbolicLink(folder.resolve("link"), file);
+    Map<String, Object> before = Files.readAttributes(file, "unix:mode,lastModifiedTime,nlink");
+    ProcessRun program =
+        python(
+                """
+                for change in [
+                    lambda: os.remove("file"),
+                    lambda: os.rename("file", "other"),
+                    lambda: os.symlink(os.path.abspath("file"), "other"),
+                    lambda: os.link("file", "other"),
+                    lambda: open("missing/file", "w"),
+                    lambda: open("file", "x"),
+                    lambda: os.mkdir("."),
+                    lambda: os.chmod("file", 0),
+                    lambda: os.utime("file", (0, 0)),
+                    lambda: open("link", "w").close(),
+                    lambda: os.truncate("file", 1),
+                    lambda: os.write(os.open("file", os.O_WRONLY, dir_fd=os.open(".", 0)), b"x"),
+                ]:
+                    try: change(); print(0)
+                    except OSError as error: print(error.errno)
+                """)
+            .in(folder);
+
+    assertThat(String.join(" ", program.run().printed())).isEqualTo("30 30 1 1 2 17 17 0 0 0 0 0");
+    assertThat(file).hasContent("real");
+    assertThat(Files.readAttributes(file, "unix:mode,lastModifiedTime,nlink")).isEqualTo(before);
+    assertThat(folder.toFile().list()).containsExactlyInAnyOrder("file", "link");
+  }
+
+  @Test
+  void theStandardStreamsAreFoundUnderAnyDescriptorOrName() {
+    ProcessRun.Result result =
+        python(
+                """
+                os.writev(os.dup(1), [b"in ", b"parts\\r\\nand ", "\\u00e9".encode()[:1]])
+                os.write(1, "\\u00e9\\n".encode()[1:])
+                with open("/dev/stderr", "w") as log: log.write("by name\\n")
+                print(len(input()))
+                os.write(2, b"unfinished")
+                """)
+            .input(Duration.ofSeconds(1), "x".repeat(1_000_000))
+            .run();
+
+    assertThat(result.outputs())
+        .extracting(ProcessRun.Timed::output)
+        .containsExactly(
+            new ProcessOutput.Stdout("in parts"),
+            new ProcessOutput.Stdout("and é"),
+            new ProcessOutput.Stderr("by name"),
+            new ProcessOutput.Stdout("1000000"),
+            new ProcessOutput.Stderr("unfinished"),
+            ProcessRun.exited(0));
+  }
+}
