@@ -32,7 +32,7 @@ final class CommandExecutor implements AutoCloseable {
   private static final Pattern PROGRESS = Pattern.compile("(?m)^faultline: progress: .*\\R");
 
   private static final List<String> JVM_OPTIONS =
-      List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+      List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED");
   private static final Path LIBRARY = Path.of("scenarios/library");
 
   /** The folders of the checkout that commands read, but never write. */

@@ -167,9 +167,11 @@ record MaelstromScenarioGenerator(
 
   /** Returns whether nodes may have to elect a leader, which takes seconds in Maelstrom's guide. */
   private boolean needsAgreement() {
-    return pinned.base().workload().map(protocols::serviceOf).orElse(null)
-            instanceof MaelstromWorkload workload
-        && !workload.guarantees().isEmpty();
+    return service().filter(workload -> !workload.guarantees().isEmpty()).isPresent();
+  }
+
+  private Optional<MaelstromWorkload> service() {
+    return pinned.base().workload().map(protocols::serviceOf).map(MaelstromWorkload.class::cast);
   }
 
   private void drawDuration(ScenarioDraft draft, Optional<Rate> rate) {
@@ -186,7 +188,9 @@ record MaelstromScenarioGenerator(
         random
             .at("duration")
             .logUniform(needsAgreement() ? 6 : 2, (double) MAX_DURATION.toSeconds());
-    double affordable = rate.map(each -> MAX_OPERATIONS / each.perSecond()).orElse(seconds);
+    // Some bugs need a partition that outlasts all retries.
+    double operations = MAX_OPERATIONS * (random.at("isLong").chance(0.3) ? 4 : 1);
+    double affordable = rate.map(each -> operations / each.perSecond()).orElse(seconds);
     double shortest = Math.max(1, seconds / 3);
     Duration drawn = ValueRangeSampler.duration(1e9 * Math.clamp(affordable, shortest, seconds));
     draft.duration = Collections.min(List.of(drawn, draft.duration));
@@ -215,12 +219,15 @@ record MaelstromScenarioGenerator(
             ? written.clients()
             : stated(
                 fuzz.clients(), "clients", nodes * random.at("clients").pick(List.of(2, 2, 4)));
+    boolean hasKeys = service().flatMap(MaelstromWorkload::defaultKeys).isPresent();
     int usualKeys = written.keys().count();
     int keys =
         stated(
             fuzz.keys(),
             "keys",
-            Math.min(usualKeys, random.at("keys").pick(List.of(1, 2, 3, usualKeys))));
+            hasKeys
+                ? Math.min(usualKeys, random.at("keys").pick(List.of(1, 2, 3, usualKeys)))
+                : usualKeys);
     return new WorkloadSettings(
         written.service(),
         clients,

@@ -14,7 +14,10 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
+import dev.faultline.workload.PlannedOperation;
+import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -76,11 +79,33 @@ public final class MaelstromShrinkRestrictions implements ShrinkRestrictionsPlug
             .map(latency ->
                 scenario.edited(draft ->
                     draft.network = ExplicitFuzzSettings.with(draft.network, "latency", latency)));
-    return Stream.concat(
+    return Stream.of(
             Stream.of(scenario.edited(draft -> draft.system = withoutPreemption(draft.system))),
-            steady)
+            steady,
+            withFewerClients(scenario))
+        .flatMap(all -> all)
         .filter(simpler -> !simpler.equals(scenario))
         .toList();
+  }
+
+  /** Clients are assigned to nodes in turn, so each operation still goes to the same node. */
+  private static Stream<Scenario> withFewerClients(Scenario scenario) {
+    int nodes = scenario.system().nodes().size();
+    int clients = scenario.workload().map(WorkloadSettings::clients).orElse(0);
+    return Stream.of(nodes, 2 * nodes)
+        .filter(count -> count < clients)
+        .map(count ->
+            scenario.edited(draft -> {
+              draft.workload = draft.workload.map(load -> load.withClients(count));
+              draft.operations =
+                  draft.operations.stream().map(each -> amongFirst(count, each)).toList();
+            }));
+  }
+
+  private static PlannedOperation amongFirst(int clients, PlannedOperation planned) {
+    int index = Integer.parseInt(planned.client().name().substring(1)) - 1;
+    return new PlannedOperation(
+        planned.at(), NodeId.of("c" + (index % clients + 1)), planned.operation());
   }
 
   @Override

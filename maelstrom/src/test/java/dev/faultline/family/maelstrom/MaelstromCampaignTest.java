@@ -176,6 +176,8 @@ class MaelstromCampaignTest {
     assertThat(small.operations()).hasSize(1);
     assertThat(small.faults()).map(Fault::effect).map(Effect::kind).containsExactly("partition");
     assertThat(((MaelstromConfig) small.system().config()).preemption()).isEqualTo(Share.NONE);
+    assertThat(small.workload().orElseThrow().clients()).isEqualTo(small.system().nodes().size());
+    assertThat(small.extensions().values()).isEmpty();
     assertThat(minimal.runs()).isLessThan(150);
     assertThat(new SeedRunner(GOSSIPS.protocols()).run(small).outcome())
         .isEqualTo(SeedOutcome.PASSED);

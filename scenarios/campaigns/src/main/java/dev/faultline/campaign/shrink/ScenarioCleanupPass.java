@@ -5,6 +5,8 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.values.RecordExtensions;
+import dev.faultline.workload.Pacing;
 import dev.faultline.workload.PlannedOperation;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +27,9 @@ record ScenarioCleanupPass(Scenario origin, ScenarioWriter writer) implements Sh
             ScenarioCleanupPass::inOrder,
             writer::withUsualIds);
     ScenarioWithResult finished = new ScenarioWithResult(named(sample.scenario()), sample.result());
+    if (finished.scenario().extensions().get(Pacing.class).isPresent()) {
+      finished = runner.attempt(withoutPacing(finished.scenario())).orElse(finished);
+    }
     for (UnaryOperator<Scenario> edit : edits) {
       Scenario candidate = edit.apply(finished.scenario());
       finished = runner.attempt(candidate).orElse(finished);
@@ -41,6 +46,12 @@ record ScenarioCleanupPass(Scenario origin, ScenarioWriter writer) implements Sh
       draft.about = "";
       draft.expect = new Expectation.Pass();
     });
+  }
+
+  private static Scenario withoutPacing(Scenario scenario) {
+    List<Record> others =
+        scenario.extensions().values().stream().filter(each -> !(each instanceof Pacing)).toList();
+    return scenario.edited(draft -> draft.extensions = new RecordExtensions(others));
   }
 
   private static Scenario inOrder(Scenario scenario) {

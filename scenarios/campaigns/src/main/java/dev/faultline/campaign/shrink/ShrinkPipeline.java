@@ -92,11 +92,10 @@ final class ShrinkPipeline {
     return inOrder(
         settings,
         removals(),
-        FixedPointPass.of(
-            settings,
-            greedy(TimestampRoundingPass::shorter),
-            greedy(TimestampRoundingPass::sooner),
-            ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE)),
+        greedy(TimestampRoundingPass::shorter),
+        greedy(TimestampRoundingPass::sooner),
+        settings,
+        ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE),
         FixedPointPass.of(
             greedy(scenario -> OperationSimplifier.withSimplerOperation(scenario, protocols)),
             ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE)),

@@ -32,6 +32,7 @@ final class RunListener implements CommandListener {
   private final List<Supplier<SequencedMap<String, String>>> figures = new ArrayList<>();
   private final List<Path> folders = new ArrayList<>();
   private volatile boolean hasUserCode;
+  private volatile boolean hasTranslatedScenario;
 
   RunListener(WatchedFiles files, BooleanSupplier cancelled, Optional<Path> temporaryOutput) {
     this.files = files;
@@ -41,6 +42,10 @@ final class RunListener implements CommandListener {
 
   Set<Path> scenarios() {
     return Set.copyOf(scenarios);
+  }
+
+  boolean hasScenario() {
+    return hasTranslatedScenario || !scenarios.isEmpty();
   }
 
   List<Path> folders() {
@@ -93,6 +98,11 @@ final class RunListener implements CommandListener {
       throw new ScenarioException(file + ": --watch expected a file, got a pipe or a device");
     }
     watchScenario(WatchedFiles.absolute(file));
+  }
+
+  @Override
+  public void onTranslatedScenario() {
+    hasTranslatedScenario = true;
   }
 
   @Override

@@ -54,8 +54,8 @@ final class WatchLoop {
       try (WatchedRun run = new WatchedRun(environment, files, scenarios, Optional.empty())) {
         int code = run.execute(application, arguments);
         scenarios = run.listener().scenarios();
-        // Without a scenario file the command line is wrong, and no edit can fix that.
-        if ((scenarios.isEmpty() && !run.wasCancelled())
+        // Without a scenario the command line is wrong, and no edit can fix that.
+        if ((!run.listener().hasScenario() && !run.wasCancelled())
             || environment.interruption().happened()
             || SystemExitDetector.isUnderWay()) {
           return code;

@@ -13,8 +13,14 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>A relative path is looked up beside the scenario, in the working directory, and then in the
  * folders above the scenario. It is written relative to the working directory, so a stored run
  * works in another checkout and from another folder.
+ *
+ * @param isInput whether a run depends on all that the path contains, unlike a working directory
  */
-record PathCodec(Path folder) implements Codec<Path> {
+record PathCodec(Path folder, boolean isInput) implements Codec<Path> {
+
+  PathCodec(Path folder) {
+    this(folder, true);
+  }
 
   @Override
   public String what() {
@@ -36,7 +42,8 @@ record PathCodec(Path folder) implements Codec<Path> {
       bases.add(above);
     }
     return bases.stream()
-        .map(base -> value.namesFile(base.resolve(path).normalize()))
+        .map(base -> base.resolve(path).normalize())
+        .map(each -> isInput ? value.namesFile(each) : each)
         .filter(each -> Files.exists(withoutWildcard(each)))
         .findFirst()
         .orElse(own.resolve(path).normalize());

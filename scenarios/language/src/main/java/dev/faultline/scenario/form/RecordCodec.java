@@ -389,6 +389,9 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
       Type item = ((ParameterizedType) declared.getGenericType()).getActualTypeArguments()[0];
       return Codecs.anyNumberOf(codecs.of(item));
     }
+    if (declared.isAnnotationPresent(RelativeToScenario.class)) {
+      return new PathCodec(codecs.folder(), /* isInput= */ false);
+    }
     Codec<?> codec = codecs.of(component.valueType());
     if (!isSection(component)) {
       if (isPropertySection()) {

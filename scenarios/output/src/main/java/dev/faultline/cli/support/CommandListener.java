@@ -24,6 +24,9 @@ public interface CommandListener {
   /** Is called before a scenario file is read. The file need not exist. */
   default void onScenario(Path file) {}
 
+  /** Is called when valid options have taken the place of a scenario file. */
+  default void onTranslatedScenario() {}
+
   /** Receives an argument that names no scenario. */
   default void onMissingScenario(String argument) {}
 

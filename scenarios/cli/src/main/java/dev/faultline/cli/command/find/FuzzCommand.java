@@ -128,6 +128,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     if (translated.isEmpty() && options.scenarios.isEmpty()) {
       throw FamilyOptions.missingScenario(spec);
     }
+    translated.ifPresent(any -> environment.listener().onTranslatedScenario());
     try {
       return action.run();
     } finally {

@@ -148,6 +148,7 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
     if (translated.isEmpty()) {
       return run(ScenarioOptions.of(onlyScenario(), runOptions));
     }
+    environment.listener().onTranslatedScenario();
     try (TranslatedScenario scenario = translated.get()) {
       return run(ScenarioOptions.of(scenario, runOptions));
     }
