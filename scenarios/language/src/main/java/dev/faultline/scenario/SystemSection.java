@@ -122,4 +122,10 @@ public record SystemSection(
   public boolean hasExternalProcesses() {
     return config instanceof ExternalProcessConfig;
   }
+
+  /** Returns whether the nodes run in {@linkplain ExternalProcessConfig#usesWorkerJvms JVMs}. */
+  @API(status = API.Status.INTERNAL)
+  public boolean usesWorkerJvms() {
+    return config instanceof ExternalProcessConfig processes && processes.usesWorkerJvms();
+  }
 }

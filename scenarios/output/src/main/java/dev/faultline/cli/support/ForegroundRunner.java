@@ -120,7 +120,7 @@ public final class ForegroundRunner {
     if (environment.listener().isCancelled()) {
       return;
     }
-    if (run.scenario().system().hasExternalProcesses()
+    if (run.scenario().system().usesWorkerJvms()
         || (environment.interactive() && run.wallNanos() > LONG_RUN_NANOS)) {
       RunProgressReporter.earlyVerdict(run.result()).ifPresent(CliEnvironment::printProgress);
     }

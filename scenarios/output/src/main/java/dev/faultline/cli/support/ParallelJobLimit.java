@@ -2,7 +2,6 @@ package dev.faultline.cli.support;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.ExternalProcessConfig;
 import java.lang.management.ManagementFactory;
 import java.util.Collection;
 import java.util.function.Consumer;
@@ -16,10 +15,7 @@ public final class ParallelJobLimit {
 
   /** Returns how many of the jobs fit into this machine's memory, and warns if not all do. */
   public static int apply(int jobs, Collection<Scenario> scenarios, Consumer<String> warnings) {
-    return scenarios.stream()
-            .anyMatch(each ->
-                each.system().config() instanceof ExternalProcessConfig processes
-                    && processes.usesWorkerJvms())
+    return scenarios.stream().anyMatch(each -> each.system().usesWorkerJvms())
         ? apply(
             jobs,
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize(),
