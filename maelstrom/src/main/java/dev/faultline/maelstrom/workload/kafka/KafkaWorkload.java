@@ -12,6 +12,7 @@ import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Crash;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Poll;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Rewind;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Send;
+import dev.faultline.service.DescribedService;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import dev.faultline.workload.FinalOperations;
@@ -23,7 +24,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The workload {@code kafka}. */
-public final class KafkaWorkload implements MaelstromWorkload, OperationGenerator.Provider {
+public final class KafkaWorkload
+    implements MaelstromWorkload, DescribedService, OperationGenerator.Provider {
   private static final double ASSIGNS = 1.0 / 64;
   private static final Share HALF_OF_THE_REST = new Share((1 - ASSIGNS) / 2);
 
@@ -115,5 +117,15 @@ public final class KafkaWorkload implements MaelstromWorkload, OperationGenerato
   @Override
   public List<Validation> checks() {
     return KafkaCheck.all();
+  }
+
+  @Override
+  public String describe(Record operation, Optional<Object> result) {
+    return KafkaOperationDescriber.describe((KafkaOperation) operation, result);
+  }
+
+  @Override
+  public String guarantee() {
+    return "Clients rely on each acknowledged message to have an offset of its own, and on polls to return all messages in order.";
   }
 }

@@ -17,6 +17,7 @@ import dev.faultline.maelstrom.workload.NumberedArguments;
 import dev.faultline.maelstrom.workload.Step;
 import dev.faultline.maelstrom.workload.WorkloadOptions;
 import dev.faultline.service.Chooser;
+import dev.faultline.service.DescribedService;
 import dev.faultline.values.Share;
 import dev.faultline.workload.OperationGenerator;
 import dev.faultline.workload.WorkloadSettings;
@@ -34,7 +35,7 @@ import tools.jackson.databind.node.ArrayNode;
  * @param <T> the record of a transaction
  */
 abstract class TxnWorkload<T extends Record & TxnWorkload.Steps>
-    implements MaelstromWorkload, OperationGenerator.Provider {
+    implements MaelstromWorkload, DescribedService, OperationGenerator.Provider {
   /** A transaction of either workload. */
   interface Steps {
     List<TxnStep> steps();
@@ -164,6 +165,17 @@ abstract class TxnWorkload<T extends Record & TxnWorkload.Steps>
   public List<HistoryChecker> checkers() {
     IsolationChecker checker = isolationChecker().withTransactions(this::transaction);
     return List.of(options.exhaustive() ? checker.exhaustive() : checker.elleCompatible());
+  }
+
+  /** The operations of an anomaly have the checker's own description, with what they read. */
+  @Override
+  public String describe(Record operation, Optional<Object> result) {
+    return (result.isPresent() ? "committed " : "asked for ") + type.cast(operation).steps();
+  }
+
+  @Override
+  public String guarantee() {
+    return "Clients rely on transactions to be isolated from each other.";
   }
 
   private Transaction transaction(Operation operation) {

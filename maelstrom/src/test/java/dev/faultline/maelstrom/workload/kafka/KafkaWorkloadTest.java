@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -327,6 +328,23 @@ class KafkaWorkloadTest {
     assertThat(cluster.run(file).violations())
         .extracting(Violation::check)
         .containsExactly("kafka/no-lost-writes");
+  }
+
+  @Test
+  void describesOperationsInWords() {
+    List<String> words =
+        run(LogNode::new, THREE_SENDS_AND_POLLS).history().stream()
+            .map(each ->
+                new KafkaWorkload()
+                    .describe(
+                        each.operation(), Optional.of(((Outcome.Ok<?>) each.outcome()).result())))
+            .toList();
+
+    assertThat(words)
+        .startsWith(
+            "assigned key 9",
+            "sent message 11 to key 9 at offset 1",
+            "polled key 9: 11 at offset 1");
   }
 
   @Test
