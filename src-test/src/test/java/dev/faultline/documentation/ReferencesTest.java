@@ -30,6 +30,7 @@ class ReferencesTest {
           "reference/workloads",
           "reference/data-files",
           "reference/maelstrom-workloads",
+          "reference/maelstrom-transactions",
           "reference/settings-files",
           "reference/faults",
           "reference/checks",
