@@ -147,7 +147,7 @@ public final class Kernel implements AutoCloseable {
   }
 
   void setRunning(TracedThread thread) {
-    runningThreadId = thread.tracee().id();
+    runningThreadId = thread.tracee().realId();
     if (isAborted) {
       throw new KilledFromOutsideException();
     }

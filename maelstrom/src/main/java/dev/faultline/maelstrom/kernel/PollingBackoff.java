@@ -7,63 +7,72 @@ import dev.faultline.maelstrom.linux.Vdso;
  * the rate of its system calls. The longer it has polled in vain, the longer it is parked.
  */
 final class PollingBackoff {
-  /** A shorter wait is a poll. */
-  private static final long SHORT_WAIT_NANOS = 200_000;
+  /** A thread that has waited for this long does not poll. */
+  private static final long MIN_BLOCKED_NANOS = 200_000;
 
   private static final long MIN_PARK_NANOS = 50_000;
+  private static final long MIN_POLLER_PARK_NANOS = 500_000;
   private static final long MAX_PARK_NANOS = 10_000_000;
+  private static final int POLLS_PER_PARK = 8;
 
-  /** A thread is parked after 100 clock readings or 8 empty polls. */
-  private static final int THRESHOLD = 100;
+  /**
+   * A loop that only reads the clock may be a computation. It takes about as long as on a real
+   * machine, and counts as polling only after very many readings.
+   */
+  private static final int READINGS_PER_PARK = 8192;
 
-  private static final int EMPTY_POLL_WEIGHT = 13;
+  private static final long NANOS_PER_READING = 50;
+  private static final int READINGS_OF_A_POLLER = 32 * READINGS_PER_PARK;
 
-  /** How much sooner and longer a thread is parked that has been seen to do nothing but poll. */
-  private static final int POLLER_FACTOR = 10;
-
-  /** A loop that only reads the clock may be a computation, so its parks grow more slowly. */
-  private static final int CLOCK_ONLY_DIVISOR = 8;
-
-  private int weight;
-  private long parkedNanos;
-  private boolean hasPolled;
+  /** Whether it has done nothing but poll for a long time. It is then parked after each poll. */
   private boolean isPoller;
+
+  private long readingsSinceBlocked;
+  private int readings;
+  private int polls;
+  private long parkedNanos;
 
   /** Starts again, because the thread has done something useful or has new input. */
   void reset() {
-    weight = 0;
+    polls = 0;
     parkedNanos = 0;
-    hasPolled = false;
   }
 
   /** Notes that a system call has blocked. */
   void waited(long nanos) {
-    if (nanos >= SHORT_WAIT_NANOS) {
+    if (nanos >= MIN_BLOCKED_NANOS) {
       reset();
       isPoller = false;
+      readings = 0;
+      readingsSinceBlocked = 0;
     }
   }
 
   /** Counts a call, and returns how long to park the thread; usually zero. */
   long parkNanos(SyscallResult.Kind kind) {
-    int factor = isPoller ? POLLER_FACTOR : 1;
-    hasPolled |= kind == SyscallResult.Kind.EMPTY_POLL;
-    weight +=
-        switch (kind) {
-          case PLAIN, PREEMPTIBLE -> 0;
-          case CLOCK_READING -> factor;
-          case CLOCK_READINGS -> factor * Vdso.READINGS;
-          case EMPTY_POLL -> factor * EMPTY_POLL_WEIGHT;
-        };
-    if (weight < THRESHOLD) {
+    return switch (kind) {
+      case PLAIN, PREEMPTIBLE -> 0;
+      case CLOCK_READING -> readClock(1);
+      case VDSO_EXHAUSTED -> readClock(Vdso.READINGS);
+      case EMPTY_POLL -> ++polls >= (isPoller ? 2 : POLLS_PER_PARK) ? backOff() : 0;
+    };
+  }
+
+  private long readClock(int count) {
+    readings += count;
+    readingsSinceBlocked += count;
+    isPoller |= readingsSinceBlocked >= READINGS_OF_A_POLLER;
+    if (readings < (isPoller ? Vdso.READINGS : READINGS_PER_PARK)) {
       return 0;
     }
+    readings = 0;
+    return isPoller ? backOff() : READINGS_PER_PARK * NANOS_PER_READING;
+  }
+
+  private long backOff() {
     long park =
-        Math.clamp(
-            hasPolled || isPoller ? parkedNanos : parkedNanos / CLOCK_ONLY_DIVISOR,
-            factor * MIN_PARK_NANOS,
-            MAX_PARK_NANOS);
-    weight = 0;
+        Math.clamp(parkedNanos, isPoller ? MIN_POLLER_PARK_NANOS : MIN_PARK_NANOS, MAX_PARK_NANOS);
+    polls = 0;
     parkedNanos += park;
     isPoller |= park == MAX_PARK_NANOS;
     return park;

@@ -55,7 +55,7 @@ public final class ProcessTable {
   }
 
   public TracedThread addProcess(Tracee tracee, int parentId) {
-    TracedProcess process = new TracedProcess(kernel.libc(), tracee.id(), nextId, parentId);
+    TracedProcess process = new TracedProcess(kernel.libc(), tracee.realId(), nextId, parentId);
 
     processes.add(process);
     if (processes.stream().filter(other -> !other.hasEnded()).count() >= MAX_PROCESSES) {
@@ -95,7 +95,7 @@ public final class ProcessTable {
     }
     Errno.check(
         thread.isPresent()
-            ? kernel.libc().syscall(Syscall.TKILL, thread.get().tracee().id(), signal)
+            ? kernel.libc().syscall(Syscall.TKILL, thread.get().tracee().realId(), signal)
             : kernel.libc().syscall(Syscall.KILL, process.realId(), signal),
         "kill");
     if (signal == Signals.SIGKILL) {

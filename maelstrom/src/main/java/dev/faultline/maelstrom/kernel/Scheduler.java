@@ -165,7 +165,7 @@ final class Scheduler {
     if (!thread.signalled) {
       return false;
     }
-    ProcFs.SignalState signals = ProcFs.signals(thread.tracee().id());
+    ProcFs.SignalState signals = ProcFs.signals(thread.tracee().realId());
     thread.signalled = signals.pending() != 0;
     return signals.interrupts(wait.block.signalMask().orElse(signals.blocked()));
   }

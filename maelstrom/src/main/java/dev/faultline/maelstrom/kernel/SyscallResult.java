@@ -44,7 +44,7 @@ public sealed interface SyscallResult {
     /** It is preemptible, and many in a row are busy polling. */
     CLOCK_READING,
     /** It is a clock reading that follows all those that the vDSO has answered. */
-    CLOCK_READINGS,
+    VDSO_EXHAUSTED,
     /**
      * It found nothing to do. Another thread runs after it, and a few in a row are busy polling.
      */

@@ -66,7 +66,7 @@ public final class TracedThread {
 
   /** Returns the signals that are pending for it or its process. */
   public long pendingSignals() {
-    return signalled ? ProcFs.signals(tracee.id()).pending() : 0;
+    return signalled ? ProcFs.signals(tracee.realId()).pending() : 0;
   }
 
   /** Returns the futex that is cleared and woken when it exits; zero if there is none. */

@@ -112,7 +112,7 @@ public final class ChildStarter {
     run(Syscall.CLOSE_RANGE, 3, Integer.MAX_VALUE, 0);
     run(Syscall.UMASK, 022);
     child.unblockSignals();
-    long ignored = ProcFs.signals(child.id()).ignored();
+    long ignored = ProcFs.signals(child.realId()).ignored();
     long defaultAction = copy(new byte[SIGACTION_BYTES]);
     for (int signal = 1; signal <= Signals.MAX; signal++) {
       if ((ignored & Signals.bit(signal)) != 0) {
@@ -122,7 +122,7 @@ public final class ChildStarter {
     for (Limit limit : Limit.values()) {
       libc.buffer().putLong(0, limit.value).putLong(8, limit.value);
       // It fails only if the limit is lower already.
-      libc.syscall(Syscall.PRLIMIT64, child.id(), limit.resource, libc.bufferAddress(), 0);
+      libc.syscall(Syscall.PRLIMIT64, child.realId(), limit.resource, libc.bufferAddress(), 0);
     }
   }
 

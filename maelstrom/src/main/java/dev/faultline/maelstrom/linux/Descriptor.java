@@ -16,6 +16,8 @@ public final class Descriptor {
 
   private static final int F_GETFL = 3;
   private static final int O_NONBLOCK = 0x800;
+  private static final int SEEK_SET = 0;
+  private static final int SEEK_CUR = 1;
 
   private final Libc libc;
   private final int number;
@@ -32,6 +34,14 @@ public final class Descriptor {
 
   public boolean isNonBlocking() {
     return (libc.syscall(Syscall.FCNTL, number, F_GETFL) & O_NONBLOCK) != 0;
+  }
+
+  public long offset() {
+    return libc.syscall(Syscall.LSEEK, number, 0, SEEK_CUR);
+  }
+
+  public long seek(long offset) {
+    return Errno.check(libc.syscall(Syscall.LSEEK, number, offset, SEEK_SET), "lseek");
   }
 
   /** Sets an eventfd to zero, and returns whether it was not. */

@@ -46,6 +46,7 @@ final class SeccompFilter {
       case ALLOWED -> ALLOW;
       case IGNORED -> ERRNO;
       case ABSENT -> ERRNO | Errno.ENOSYS;
+      case NOT_SUPPORTED -> ERRNO | Errno.EOPNOTSUPP;
       case DENIED -> ERRNO | Errno.EPERM;
       case TRACED -> TRACE;
     };

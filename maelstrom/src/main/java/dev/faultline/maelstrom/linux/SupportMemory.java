@@ -28,7 +28,7 @@ public final class SupportMemory {
     if (Errno.check(address, "mmap") != VDSO) {
       throw new SystemCallException("mmap", Errno.EEXIST);
     }
-    program.memory().write(VDSO, Vdso.image());
+    program.memory().write(VDSO, Vdso.LIBRARY.image(/* isWritable= */ false));
     Errno.check(program.inject(Syscall.MPROTECT, VDSO, PAGE_BYTES, READ_AND_EXECUTE), "mprotect");
   }
 

@@ -45,8 +45,6 @@ public enum Syscall {
   PWRITEV(296, Policy.ALLOWED),
   FTRUNCATE(77, Policy.ALLOWED),
   FALLOCATE(285, Policy.ALLOWED),
-  GETDENTS(78, Policy.ALLOWED),
-  GETDENTS64(217, Policy.ALLOWED),
   FCHDIR(81, Policy.ALLOWED),
   PIPE(22, Policy.ALLOWED),
   PIPE2(293, Policy.ALLOWED),
@@ -59,7 +57,6 @@ public enum Syscall {
   GETSOCKNAME(51, Policy.ALLOWED),
   GETPEERNAME(52, Policy.ALLOWED),
   GETSOCKOPT(55, Policy.ALLOWED),
-  SETSOCKOPT(54, Policy.ALLOWED),
 
   // Nothing in a simulation depends on these.
   FSYNC(74, Policy.IGNORED),
@@ -78,6 +75,7 @@ public enum Syscall {
   SCHED_GETSCHEDULER(145, Policy.IGNORED),
   SETPRIORITY(141, Policy.IGNORED),
   SETPGID(109, Policy.IGNORED),
+  SETSOCKOPT(54, Policy.IGNORED),
   SETSID(112, Policy.IGNORED),
   CHMOD(90, Policy.IGNORED),
   FCHMOD(91, Policy.IGNORED),
@@ -118,16 +116,22 @@ public enum Syscall {
   MBIND(237, Policy.ABSENT),
   SCHED_GETATTR(315, Policy.ABSENT),
   CAPGET(125, Policy.ABSENT),
-  GETXATTR(191, Policy.ABSENT),
-  LGETXATTR(192, Policy.ABSENT),
-  FGETXATTR(193, Policy.ABSENT),
-  LISTXATTR(194, Policy.ABSENT),
-  LLISTXATTR(195, Policy.ABSENT),
-  FLISTXATTR(196, Policy.ABSENT),
 
-  // A link could lead out of the node's own folder.
-  LINK(86, Policy.DENIED),
-  LINKAT(265, Policy.DENIED),
+  // Extended attributes.
+  SETXATTR(188, Policy.NOT_SUPPORTED),
+  LSETXATTR(189, Policy.NOT_SUPPORTED),
+  FSETXATTR(190, Policy.NOT_SUPPORTED),
+  GETXATTR(191, Policy.NOT_SUPPORTED),
+  LGETXATTR(192, Policy.NOT_SUPPORTED),
+  FGETXATTR(193, Policy.NOT_SUPPORTED),
+  LISTXATTR(194, Policy.NOT_SUPPORTED),
+  LLISTXATTR(195, Policy.NOT_SUPPORTED),
+  FLISTXATTR(196, Policy.NOT_SUPPORTED),
+  REMOVEXATTR(197, Policy.NOT_SUPPORTED),
+  LREMOVEXATTR(198, Policy.NOT_SUPPORTED),
+  FREMOVEXATTR(199, Policy.NOT_SUPPORTED),
+
+  // A symbolic link could lead out of the node's own folder.
   SYMLINK(88, Policy.DENIED),
   SYMLINKAT(266, Policy.DENIED),
 
@@ -225,6 +229,9 @@ public enum Syscall {
   RENAME(82),
   RENAMEAT(264),
   RENAMEAT2(316),
+  GETDENTS64(217),
+  LINK(86),
+  LINKAT(265),
   TRUNCATE(76),
 
   // The machine.
@@ -286,6 +293,8 @@ public enum Syscall {
     IGNORED,
     /** It fails with ENOSYS, as on an older kernel. */
     ABSENT,
+    /** It fails with EOPNOTSUPP, as on a simpler file system. */
+    NOT_SUPPORTED,
     /** It fails with EPERM. */
     DENIED,
     /** The supervisor handles it, or ends the run if it has no handler. */

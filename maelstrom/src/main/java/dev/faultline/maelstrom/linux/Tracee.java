@@ -36,7 +36,7 @@ public final class Tracee {
   }
 
   /** Returns the thread's id on this machine. */
-  public int id() {
+  public int realId() {
     return id;
   }
 

@@ -1,5 +1,6 @@
 package dev.faultline.maelstrom.supervisor;
 
+import dev.faultline.maelstrom.linux.RandomDeviceLibrary;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,7 @@ final class NodeEnvironment {
           "GOMAXPROCS", "1",
           // The files would be discarded with the incarnation.
           "PYTHONDONTWRITEBYTECODE", "1",
+          "LD_PRELOAD", RandomDeviceLibrary.PATH,
           // Hides RDRAND and RDSEED.
           "OPENSSL_ia32cap", "~0x4000000000000000:~0x40000");
 

@@ -77,10 +77,13 @@ final class Supervisor implements AutoCloseable {
 
   @Override
   public void close() {
-    tracer.killAll();
-    kernel.close();
-    pipes.close(tracer.libc());
-    ProcessorPool.SHARED.release(processor);
-    files.close();
+    try {
+      tracer.killAll();
+    } finally {
+      kernel.close();
+      pipes.close(tracer.libc());
+      ProcessorPool.SHARED.release(processor);
+      files.close();
+    }
   }
 }

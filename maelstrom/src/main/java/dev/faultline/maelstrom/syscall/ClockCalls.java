@@ -29,7 +29,7 @@ final class ClockCalls {
     boolean exhaustedVdso =
         Vdso.contains(call.entry().instructionPointer()) && Source.of(call.intArg(0)) != Source.CPU;
     return exhaustedVdso
-        ? new SyscallResult.Return(0, SyscallResult.Kind.CLOCK_READINGS)
+        ? new SyscallResult.Return(0, SyscallResult.Kind.VDSO_EXHAUSTED)
         : reading(0);
   }
 
@@ -87,7 +87,7 @@ final class ClockCalls {
 
   private SyscallResult sleep(Call call, long deadline, long remainderAddress) {
     long end = deadline == VirtualClock.NEVER ? deadline : deadline + TIMER_SLACK_NANOS;
-    return Block.until(end, () -> SyscallResult.emptyPoll(0))
+    return Block.until(end, () -> SyscallResult.SUCCESS)
         .onSignal(() -> {
           TimeStructs.TIMESPEC.write(call, remainderAddress, clock.remaining(deadline));
           return SyscallResult.error(Errno.EINTR);

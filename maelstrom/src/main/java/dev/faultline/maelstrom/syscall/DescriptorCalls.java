@@ -5,11 +5,13 @@ import dev.faultline.maelstrom.kernel.Kernel;
 import dev.faultline.maelstrom.kernel.StandardOutputs;
 import dev.faultline.maelstrom.kernel.SyscallResult;
 import dev.faultline.maelstrom.kernel.SyscallResult.Block;
+import dev.faultline.maelstrom.kernel.TracedProcess;
 import dev.faultline.maelstrom.linux.Descriptor;
 import dev.faultline.maelstrom.linux.DescriptorTable;
 import dev.faultline.maelstrom.linux.Errno;
 import dev.faultline.maelstrom.linux.FileStatus;
 import dev.faultline.maelstrom.linux.Syscall;
+import dev.faultline.maelstrom.linux.TraceeMemory;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +36,11 @@ final class DescriptorCalls {
 
   /** {@code F_SETLK}, {@code F_SETLKW}, and the same for open file descriptions. */
   private static final Set<Integer> LOCKING_FCNTLS = Set.of(6, 7, 37, 38);
+
+  /** {@code F_GETLK} and {@code F_OFD_GETLK}. */
+  private static final Set<Integer> LOCK_QUERIES = Set.of(5, 36);
+
+  private static final short F_UNLCK = 2;
 
   private static final Optional<SyscallResult> EXECUTE = Optional.of(SyscallResult.RESUME);
 
@@ -76,20 +83,27 @@ final class DescriptorCalls {
     return writeInParts(call, source);
   }
 
-  /** Handles {@code recvfrom} and {@code recvmsg} on one end of a socket pair. */
-  SyscallResult receive(Call call, int flags) {
-    return whenReady(call, file -> transfer(file, Descriptor.POLLIN, flags));
-  }
-
-  /** Handles {@code sendto} and {@code sendmsg} on one end of a socket pair. */
-  SyscallResult send(Call call, Syscall syscall, int flagsArgument) {
+  /** Sends or receives on one end of a socket pair, as much as is possible without blocking. */
+  SyscallResult exchange(Call call, Syscall syscall, int event, int flagsArgument) {
     long[] arguments = call.entry().arguments();
     arguments[flagsArgument] |= MSG_DONTWAIT;
     return whenReady(
         call,
         file ->
-            transfer(file, Descriptor.POLLOUT, call.intArg(flagsArgument))
+            transfer(file, event, call.intArg(flagsArgument))
                 .map(unused -> SyscallResult.value(call.execute(syscall, arguments))));
+  }
+
+  /** Handles a call that closes or replaces a range of descriptors. */
+  SyscallResult close(Call call, int first, long last) {
+    call.process()
+        .timers()
+        .keySet()
+        .removeIf(id ->
+            id.kind() == TracedProcess.TimerKind.DESCRIPTOR
+                && id.number() >= first
+                && id.number() <= last);
+    return changeReadiness();
   }
 
   /** Handles the calls that do not block, but can end the wait of another thread. */
@@ -108,6 +122,9 @@ final class DescriptorCalls {
   SyscallResult fcntl(Call call) {
     if (PLAIN_FCNTLS.contains(call.intArg(1))) {
       return SyscallResult.RESUME;
+    } else if (LOCK_QUERIES.contains(call.intArg(1))) {
+      call.memory().write(call.arg(2), TraceeMemory.allocate(Short.BYTES).putShort(F_UNLCK));
+      return SyscallResult.SUCCESS;
     }
     return LOCKING_FCNTLS.contains(call.intArg(1))
         ? SyscallResult.SUCCESS
@@ -126,7 +143,9 @@ final class DescriptorCalls {
               if (written > 0) {
                 kernel.noteProgress();
               }
-              if (written < 0) {
+              if (written == -Errno.EPIPE && bytes.position() == 0) {
+                return EXECUTE; // Linux also sends SIGPIPE.
+              } else if (written < 0) {
                 return Optional.of(writtenOr.apply((int) -written));
               }
               return bytes.hasRemaining() && !file.isNonBlocking()

@@ -7,25 +7,42 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files that one incarnation of a node has written. They are in a temporary folder, under their
- * absolute paths, and hide the real files of those names, which are never changed.
+ * The changes that one incarnation of a node has made to the file system. Its files are in a
+ * temporary folder, under their absolute paths, and hide the real files of those names, which are
+ * never changed.
  */
 public final class PrivateFiles implements AutoCloseable {
+  /** The folders of the nodes that are still running when the JVM exits are deleted then. */
+  private static final Set<Path> FOLDERS = ConcurrentHashMap.newKeySet();
+
+  static {
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(() -> FOLDERS.forEach(PrivateFiles::delete), "node-files"));
+  }
+
+  /** The real files that the node has deleted or renamed. */
+  private final Set<Path> removed = new HashSet<>();
+
   private @Nullable Path root;
 
   /** Returns the file that the node reads under a name. */
   Path forReading(Path name) {
-    return existingCopy(name)
-        .filter(copy -> !Files.isDirectory(copy) || !Files.isDirectory(name))
-        .orElse(name);
+    if (root == null) {
+      return name;
+    }
+    Path copy = copyOf(name);
+    boolean hidesReal = Files.isDirectory(copy) ? !Files.isDirectory(name) : Files.exists(copy);
+    return hidesReal || removed.contains(name) ? copy : name;
   }
 
   /**
@@ -35,17 +52,14 @@ public final class PrivateFiles implements AutoCloseable {
    */
   Path forWriting(Path name, boolean keepsContent) {
     try {
-      Path copy = copyOf(name, root());
+      createRoot();
+      Path copy = copyOf(name);
       Path folder = name.getParent();
       if (folder != null && Files.isDirectory(folder)) {
-        Files.createDirectories(copyOf(folder, root()));
+        Files.createDirectories(copyOf(folder));
       }
-      if (!Files.exists(copy)) {
-        if (Files.isDirectory(name)) {
-          Files.createDirectory(copy);
-        } else if (Files.isRegularFile(name)) {
-          copyUp(name, copy, keepsContent);
-        }
+      if (!Files.exists(copy) && !removed.contains(name)) {
+        copyUp(name, copy, keepsContent);
       }
       return copy;
     } catch (AccessDeniedException e) {
@@ -55,20 +69,30 @@ public final class PrivateFiles implements AutoCloseable {
     }
   }
 
-  /** Returns the private file that the node deletes or renames. A real file is read-only. */
-  Path forRemoval(Path name) {
-    Path file = forReading(name);
-    if (file.equals(name)) {
-      boolean exists = Files.exists(name, LinkOption.NOFOLLOW_LINKS);
-      throw new ErrnoException(exists ? Errno.EROFS : Errno.ENOENT);
+  /** Returns the private file that the node deletes or renames. A real folder is read-only. */
+  Path forRemoval(Path name, boolean keepsContent) {
+    if (Files.isDirectory(name)) {
+      throw new ErrnoException(Errno.EROFS);
     }
-    return file;
+    Path copy = forWriting(name, keepsContent);
+    removed.add(name);
+    return copy;
+  }
+
+  /** Returns the sorted names in a folder, as the node sees it. */
+  List<String> list(Path name) {
+    Set<String> names = new TreeSet<>(entries(name));
+    names.removeIf(entry -> removed.contains(name.resolve(entry)));
+    if (root != null) {
+      names.addAll(entries(copyOf(name)));
+    }
+    return List.copyOf(names);
   }
 
   /** Returns the name under which the node knows a file. */
   Path nameOf(Path file) {
     return root != null && file.startsWith(root)
-        ? root.getRoot().resolve(root.relativize(file))
+        ? file.resolve("/").resolve(root.relativize(file))
         : file;
   }
 
@@ -76,39 +100,44 @@ public final class PrivateFiles implements AutoCloseable {
     return root == null;
   }
 
+  private static List<String> entries(Path folder) {
+    String[] names = folder.toFile().list();
+    return names == null ? List.of() : List.of(names);
+  }
+
   private static void copyUp(Path name, Path copy, boolean keepsContent) throws IOException {
-    try (InputStream content =
-        keepsContent ? Files.newInputStream(name) : InputStream.nullInputStream()) {
-      Files.copy(content, copy);
+    if (Files.isDirectory(name)) {
+      Files.createDirectory(copy);
+    } else if (Files.isRegularFile(name)) {
+      try (InputStream content =
+          keepsContent ? Files.newInputStream(name) : InputStream.nullInputStream()) {
+        Files.copy(content, copy);
+      }
     }
   }
 
-  private Optional<Path> existingCopy(Path name) {
-    return Optional.ofNullable(root).map(folder -> copyOf(name, folder)).filter(Files::exists);
+  private Path copyOf(Path name) {
+    return Objects.requireNonNull(root).resolve(name.resolve("/").relativize(name));
   }
 
-  private static Path copyOf(Path name, Path folder) {
-    return folder.resolve(name.getRoot().relativize(name));
-  }
-
-  private Path root() throws IOException {
+  private void createRoot() throws IOException {
     if (root == null) {
       root = Files.createTempDirectory("faultline-node-").toRealPath();
+      FOLDERS.add(root);
     }
-    return root;
   }
 
   @Override
   public void close() {
     if (root != null) {
-      try (Stream<Path> files = Files.walk(root)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-      root = null;
+      delete(root);
+      FOLDERS.remove(root);
     }
+  }
+
+  /** Deletes what it can; a file that is left in the temporary folder does no harm. */
+  private static void delete(Path file) {
+    entries(file).forEach(entry -> delete(file.resolve(entry)));
+    file.toFile().delete();
   }
 }

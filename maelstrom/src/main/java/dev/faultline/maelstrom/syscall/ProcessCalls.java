@@ -107,11 +107,11 @@ final class ProcessCalls {
     return SyscallResult.value(call.thread().id());
   }
 
-  SyscallResult execve(Call call, long path) {
+  SyscallResult execve(Call call, long[] arguments) {
     if (!call.thread().isMain()) {
       throw NodeEndedException.unsupported("called execve outside its main thread");
     }
-    long result = call.execute(Syscall.EXECVE, path);
+    long result = call.execute(Syscall.EXECVE, arguments);
     if (result < 0) {
       return SyscallResult.value(result);
     }

@@ -48,7 +48,8 @@ final class SignalCalls {
     if (signal != 0) {
       targets.forEach(process -> table.signal(process, Optional.empty(), signal));
     }
-    return targets.isEmpty() ? SyscallResult.error(Errno.ESRCH) : SyscallResult.SUCCESS;
+    // The sender yields, so that the main thread can take a signal to their process.
+    return targets.isEmpty() ? SyscallResult.error(Errno.ESRCH) : SyscallResult.emptyPoll(0);
   }
 
   /** Handles {@code tkill} and {@code tgkill}. */

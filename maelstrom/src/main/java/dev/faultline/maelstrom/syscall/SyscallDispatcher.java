@@ -7,6 +7,7 @@ import dev.faultline.maelstrom.kernel.ProcessTable;
 import dev.faultline.maelstrom.kernel.SyscallHandler;
 import dev.faultline.maelstrom.kernel.SyscallResult;
 import dev.faultline.maelstrom.kernel.TracedProcess.TimerKind;
+import dev.faultline.maelstrom.linux.Descriptor;
 import dev.faultline.maelstrom.linux.Syscall;
 
 /** Passes each traced system call to its handler. A call without one ends the run. */
@@ -24,7 +25,8 @@ public final class SyscallDispatcher implements SyscallHandler {
   private final PollCalls polls;
   private final PathCalls paths;
   private final MachineCalls machine;
-  private final NetworkGuard network = new NetworkGuard();
+  private final StatCalls stats;
+  private final DirectoryCalls directories;
 
   public SyscallDispatcher(Kernel kernel, PrivateFiles files) {
     this.table = kernel.processes();
@@ -35,7 +37,10 @@ public final class SyscallDispatcher implements SyscallHandler {
     this.signals = new SignalCalls(kernel);
     this.descriptors = new DescriptorCalls(kernel);
     this.polls = new PollCalls(kernel.clock());
-    this.paths = new PathCalls(kernel.clock(), files);
+    PathResolver resolver = new PathResolver(files);
+    this.paths = new PathCalls(files, resolver);
+    this.stats = new StatCalls(kernel.clock(), resolver, paths);
+    this.directories = new DirectoryCalls(files, resolver);
     this.machine = new MachineCalls(kernel);
   }
 
@@ -45,7 +50,7 @@ public final class SyscallDispatcher implements SyscallHandler {
     Syscall syscall =
         Syscall.of(number)
             .orElseThrow(() -> NodeEndedException.unsupported("made system call " + number));
-    network.check(call, syscall);
+
     return switch (syscall) {
       case CLOCK_GETTIME -> clocks.clockGettime(call);
       case CLOCK_GETRES -> clocks.clockGetres(call);
@@ -72,7 +77,7 @@ public final class SyscallDispatcher implements SyscallHandler {
       case CLONE -> processes.clone(call, call.arg(0), call.arg(1));
       case FORK -> processes.fork(call);
       case VFORK -> processes.vfork(call);
-      case EXECVE -> processes.execve(call, paths.pathForReading(call, PathArgument.FIRST));
+      case EXECVE -> processes.execve(call, paths.argumentsForReading(call, PathArgument.FIRST));
       case EXIT -> processes.exit(call);
       case EXIT_GROUP -> SyscallResult.RESUME;
       case WAIT4 -> processes.wait4(call);
@@ -96,11 +101,11 @@ public final class SyscallDispatcher implements SyscallHandler {
       case WRITEV -> descriptors.write(call, IoVector.ofArray(call));
       case IOCTL -> descriptors.ioctl(call);
       case FCNTL -> descriptors.fcntl(call);
-      case CLOSE -> {
-        timers.closed(call);
-        yield descriptors.changeReadiness();
-      }
-      case CLOSE_RANGE, DUP2, DUP3, EPOLL_CTL, SHUTDOWN -> descriptors.changeReadiness();
+      case CLOSE -> descriptors.close(call, call.intArg(0), call.intArg(0));
+      case CLOSE_RANGE ->
+          descriptors.close(call, call.intArg(0), Integer.toUnsignedLong(call.intArg(1)));
+      case DUP2, DUP3 -> descriptors.close(call, call.intArg(1), call.intArg(1));
+      case EPOLL_CTL, SHUTDOWN -> descriptors.changeReadiness();
       case POLL -> polls.poll(call);
       case PPOLL -> polls.ppoll(call);
       case SELECT -> polls.select(call, TimeStructs.TIMEVAL);
@@ -108,16 +113,16 @@ public final class SyscallDispatcher implements SyscallHandler {
       case EPOLL_WAIT -> polls.epollWait(call);
       case EPOLL_PWAIT -> polls.epollPwait(call);
 
-      case SOCKET -> network.socket(call);
-      case RECVFROM -> descriptors.receive(call, call.intArg(3));
-      case RECVMSG -> descriptors.receive(call, call.intArg(2));
+      case SOCKET -> NetworkGuard.socket(call);
+      case RECVFROM -> descriptors.exchange(call, syscall, Descriptor.POLLIN, 3);
+      case RECVMSG -> descriptors.exchange(call, syscall, Descriptor.POLLIN, 2);
       case SENDTO -> {
         NetworkGuard.requireNoAddress(call.arg(4), syscall);
-        yield descriptors.send(call, syscall, 3);
+        yield descriptors.exchange(call, syscall, Descriptor.POLLOUT, 3);
       }
       case SENDMSG -> {
         NetworkGuard.requireNoAddress(call.memory().readLong(call.arg(1)), syscall);
-        yield descriptors.send(call, syscall, 2);
+        yield descriptors.exchange(call, syscall, Descriptor.POLLOUT, 2);
       }
       case CONNECT, BIND, LISTEN, ACCEPT, ACCEPT4, SENDMMSG, RECVMMSG ->
           throw NetworkGuard.refusal(syscall);
@@ -125,19 +130,22 @@ public final class SyscallDispatcher implements SyscallHandler {
       case OPEN -> paths.open(call, syscall, PathArgument.FIRST, call.intArg(1));
       case OPENAT -> paths.open(call, syscall, PathArgument.FIRST_AT, call.intArg(2));
       case CREAT -> paths.open(call, syscall, PathArgument.FIRST, PathCalls.CREAT_FLAGS);
-      case STAT, LSTAT -> paths.stat(call, syscall, PathArgument.FIRST);
-      case NEWFSTATAT -> paths.stat(call, syscall, PathArgument.FIRST_AT);
-      case FSTAT -> paths.fstat(call);
-      case ACCESS, READLINK, CHDIR -> paths.read(call, syscall, PathArgument.FIRST);
-      case FACCESSAT, READLINKAT -> paths.read(call, syscall, PathArgument.FIRST_AT);
+      case STAT, LSTAT -> stats.stat(call, syscall, PathArgument.FIRST);
+      case NEWFSTATAT -> stats.stat(call, syscall, PathArgument.FIRST_AT);
+      case FSTAT -> stats.fstat(call);
+      case GETDENTS64 -> directories.getdents(call);
+      case ACCESS, CHDIR -> paths.read(call, syscall, PathArgument.FIRST);
+      case READLINK -> paths.readlink(call, syscall, PathArgument.FIRST);
+      case READLINKAT -> paths.readlink(call, syscall, PathArgument.FIRST_AT);
+      case FACCESSAT -> paths.read(call, syscall, PathArgument.FIRST_AT);
       case GETCWD -> paths.getcwd(call);
       case MKDIR, TRUNCATE -> paths.write(call, syscall, PathArgument.FIRST, true);
       case MKDIRAT -> paths.write(call, syscall, PathArgument.FIRST_AT, true);
       case RMDIR, UNLINK -> paths.remove(call, syscall, PathArgument.FIRST);
       case UNLINKAT -> paths.remove(call, syscall, PathArgument.FIRST_AT);
-      case RENAME -> paths.rename(call, syscall, PathArgument.FIRST, PathArgument.SECOND);
-      case RENAMEAT, RENAMEAT2 ->
-          paths.rename(call, syscall, PathArgument.FIRST_AT, PathArgument.SECOND_AT);
+      case RENAME, LINK -> paths.move(call, syscall, PathArgument.FIRST, PathArgument.SECOND);
+      case RENAMEAT, RENAMEAT2, LINKAT ->
+          paths.move(call, syscall, PathArgument.FIRST_AT, PathArgument.SECOND_AT);
 
       case GETRANDOM -> machine.getrandom(call);
       case SCHED_GETAFFINITY -> machine.schedGetaffinity(call);

@@ -109,10 +109,6 @@ final class TimerCalls {
     return get(call, find(call, kind), TimeStructs.TIMESPEC, call.arg(1));
   }
 
-  void closed(Call call) {
-    call.process().timers().remove(new TimerId(TimerKind.DESCRIPTOR, call.intArg(0)));
-  }
-
   /** Sets a timer from a structure with the interval and then the first expiration. */
   private SyscallResult set(
       Call call, IntervalTimer timer, TimeStructs layout, int flags, long setting, long previous) {

@@ -78,9 +78,12 @@ class ChildProcessesTest {
                 signal.alarm(1)
                 try: wait()
                 except TimeoutError: print(int(time.time()) % 10)
+            threading.Timer(1, os.kill, [os.getpid(), signal.SIGALRM]).start()
+            try: time.sleep(50)
+            except TimeoutError: print(int(time.time()) % 10)
             """);
 
-    assertThat(program.run().printed()).containsExactly("1", "2", "3", "4", "5");
+    assertThat(program.run().printed()).containsExactly("1", "2", "3", "4", "5", "6");
   }
 
   @Test

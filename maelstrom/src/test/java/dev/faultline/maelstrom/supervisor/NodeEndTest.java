@@ -21,8 +21,8 @@ class NodeEndTest {
           os.abort()                                              | EXIT        | was killed by SIGABRT
           os.kill(os.getpid(), 9)                                 | EXIT        | was killed by SIGKILL
           import ctypes; ctypes.string_at(8)                      | EXIT        | was killed by SIGSEGV
-          import _socket; s = _socket.socket(); input()           | UNSUPPORTED | called socket, but
-          import _socket; _socket.socketpair()[0].listen()        | UNSUPPORTED | called listen, but
+          import _socket; _socket.socket().listen()               | UNSUPPORTED | called listen on a socket
+          import _socket; _socket.socket().sendto(b"", ("", 0))   | UNSUPPORTED | called sendto on a socket
           os.mkfifo("pipe")                                       | UNSUPPORTED | called mknod
           import ctypes; ctypes.CDLL(None).syscall(500)           | UNSUPPORTED | made system call 500
           while True: os.write(2, b"\\\\n" * 1000)                | LIMIT       | more than 100,000 lines
@@ -63,8 +63,9 @@ class NodeEndTest {
     ProcessRun program =
         python(
             """
-            import _socket
+            import _socket, uuid
             _socket.socket(_socket.AF_INET6).close()
+            uuid.uuid1()
             try: _socket.socket(_socket.AF_UNIX)
             except OSError as error: print(error.errno)
             left, right = _socket.socketpair()

@@ -60,8 +60,8 @@ class NodeFilesTest {
         python(
                 """
                 for change in [
-                    lambda: os.remove("file"),
-                    lambda: os.rename("file", "other"),
+                    lambda: os.write(os.open("/dev/fd/%d" % os.open("file", 0), os.O_WRONLY), b"x"),
+                    lambda: os.rmdir("."),
                     lambda: os.symlink(os.path.abspath("file"), "other"),
                     lambda: os.link("file", "other"),
                     lambda: open("missing/file", "w"),
@@ -72,16 +72,57 @@ class NodeFilesTest {
                     lambda: open("link", "w").close(),
                     lambda: os.truncate("file", 1),
                     lambda: os.write(os.open("file", os.O_WRONLY, dir_fd=os.open(".", 0)), b"x"),
+                    lambda: os.rename("file", "moved"),
+                    lambda: os.remove("file"),
+                    lambda: os.remove("link"),
                 ]:
                     try: change(); print(0)
                     except OSError as error: print(error.errno)
                 """)
             .in(folder);
 
-    assertThat(String.join(" ", program.run().printed())).isEqualTo("30 30 1 1 2 17 17 0 0 0 0 0");
+    assertThat(String.join(" ", program.run().printed()))
+        .isEqualTo("0 30 1 0 2 17 17 0 0 0 0 0 0 2 0");
     assertThat(file).hasContent("real");
     assertThat(Files.readAttributes(file, "unix:mode,lastModifiedTime,nlink")).isEqualTo(before);
     assertThat(folder.toFile().list()).containsExactlyInAnyOrder("file", "link");
+  }
+
+  @Test
+  void aListingIsSortedAndHasTheNodesChangesButNotOurOutput() throws IOException {
+    for (String name : List.of("c", "faultline-out", "a", "d")) {
+      Files.createFile(folder.resolve(name));
+    }
+    ProcessRun program =
+        python(
+                """
+                open("b", "w").close()
+                os.remove("d")
+                print(os.listdir("."), os.path.exists("d"), os.listdir("/proc"))
+                os.mkdir("many")
+                for i in range(300): open("many/%0200d" % i, "w").close()
+                print(len(set(os.listdir("many"))))
+                """)
+            .in(folder);
+
+    assertThat(program.run().printed()).containsExactly("['a', 'b', 'c'] False []", "300");
+  }
+
+  @Test
+  void librariesThatLockAndLinkFilesWork() {
+    ProcessRun program =
+        python(
+                """
+                import _multiprocessing, shutil, sqlite3
+                database = sqlite3.connect("node.db")
+                print(database.execute("pragma journal_mode = wal").fetchone())
+                database.execute("create table t (x)")
+                shutil.copy2("node.db", "copy.db")
+                print(_multiprocessing.SemLock(1, 1, 1, "/lock", True).acquire())
+                """)
+            .in(folder);
+
+    assertThat(program.run().printed()).containsExactly("('wal',)", "True");
   }
 
   @Test

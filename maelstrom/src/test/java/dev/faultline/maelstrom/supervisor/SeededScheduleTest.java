@@ -23,11 +23,12 @@ class SeededScheduleTest {
             print(open("/dev/urandom", "rb").read(8).hex())
             print(ctypes.string_at(getauxval(25), 16).hex())
             print(hash("text"))
+            print(ctypes.CDLL(None)._ZNSt13random_device9_M_getvalEv())
             """);
 
     List<String> first = program.seed(1).run().printed();
 
-    assertThat(program.seed(1).run().printed()).hasSize(4).isEqualTo(first);
+    assertThat(program.seed(1).run().printed()).hasSize(5).isEqualTo(first);
     assertThat(program.seed(2).run().printed()).doesNotContainAnyElementsOf(first);
   }
 
@@ -46,7 +47,10 @@ class SeededScheduleTest {
             print(os.getpid(), ids)
             print(len(os.sched_getaffinity(0)), os.cpu_count(), os.path.exists("/proc/uptime"))
             print(address, id(object()), ctypes.CFUNCTYPE(ctypes.c_uint32)(address)())
-            print(time.process_time_ns(), os.times(), resource.getrusage(0), os.fstat(0).st_mtime)
+            print(time.process_time_ns(), os.times(), resource.getrusage(0), os.fstat(0))
+            log = open("log", "w")
+            print(os.stat("log").st_ino, os.readlink("/dev/fd/%d" % log.fileno()))
+            print(os.path.realpath("/dev/stdout"))
             """);
 
     List<String> first = program.run().printed();

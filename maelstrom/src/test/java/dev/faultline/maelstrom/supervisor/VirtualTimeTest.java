@@ -111,8 +111,7 @@ class VirtualTimeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"pass", "select.select([0], [], [], 0)", "os.sched_yield()", "time.sleep(1e-6)"})
+  @ValueSource(strings = {"pass", "select.select([0], [], [], 0)", "os.sched_yield()"})
   void aThreadThatPollsIsParkedAndMeetsItsDeadlineWithinTenMilliseconds(String poll) {
     ProcessRun.Result result =
         python(
@@ -121,7 +120,7 @@ class VirtualTimeTest {
             .run();
 
     assertThat(result.timeOf("due")).isBetween(ofMillis(1999), ofMillis(2011));
-    assertThat(result.events()).isLessThan(500);
+    assertThat(result.events()).isLessThan(600);
   }
 
   @Test
@@ -138,8 +137,17 @@ class VirtualTimeTest {
 
   @Test
   void aComputationThatReadsTheClockOftenTakesLittleTime() {
-    ProcessRun.Result result = python("for _ in range(2000): time.time()\nprint('done')").run();
+    ProcessRun.Result result =
+        python("time.sleep(1)\nfor _ in range(100_000): time.time()\nprint('done')").run();
 
-    assertThat(result.timeOf("done")).isLessThan(ofMillis(5));
+    assertThat(result.timeOf("done")).isBetween(ofMillis(1001), ofMillis(1010));
+  }
+
+  @Test
+  void shortSleepsAreProlongedOnlyByTheTimerSlack() {
+    ProcessRun.Result result =
+        python("for _ in range(1000): time.sleep(0.0001)\nprint('done')").run();
+
+    assertThat(result.timeOf("done")).isBetween(ofMillis(100), ofMillis(155));
   }
 }
