@@ -13,42 +13,40 @@ public final class Vdso {
   /** The number of clock ids, from zero, that it can read. */
   public static final int CLOCKS = 8;
 
-  /** The state has the elapsed time, its limit, and then a time for each clock. */
-  private static final String CLOCK_GETTIME =
-      """
-      4c8d05%08x      lea  r8, [state]
-      89ff            mov  edi, edi
-      83ff%02x        cmp  edi, CLOCKS
-      732e            jae  slow
-      498b4cf810      mov  rcx, [r8 + 16 + 8*rdi]
-      4885c9          test rcx, rcx
-      7424            jz   slow
-      498b00          mov  rax, [r8]
-      493b4008        cmp  rax, [r8 + 8]
-      731b            jae  slow
-      498300%02x      add  qword [r8], NANOS_PER_READING
-      4801c8          add  rax, rcx
-      31d2            xor  edx, edx
-      b900ca9a3b      mov  ecx, 1000000000
-      48f7f1          div  rcx
-      488906          mov  [rsi], rax
-      48895608        mov  [rsi + 8], rdx
-      31c0            xor  eax, eax
-      c3              ret
-      b8e4000000      slow: mov eax, SYS_clock_gettime
-      0f05            syscall
-      c3              ret
-      """;
-
   /** The distance from the end of the first instruction to the state, in the next page. */
   private static final int STATE_DISTANCE = SupportMemory.PAGE_BYTES - SharedLibrary.CODE - 7;
 
+  /** Its state has the elapsed time, its limit, and then a time for each clock. */
   static final SharedLibrary LIBRARY =
       new SharedLibrary(
           "linux-vdso.so.1",
           "__vdso_clock_gettime",
           "LINUX_2.6",
-          CLOCK_GETTIME.formatted(Integer.reverseBytes(STATE_DISTANCE), CLOCKS, NANOS_PER_READING));
+          """
+          4c8d05%08x      lea  r8, [state]
+          89ff            mov  edi, edi
+          83ff%02x        cmp  edi, CLOCKS
+          732e            jae  slow
+          498b4cf810      mov  rcx, [r8 + 16 + 8*rdi]
+          4885c9          test rcx, rcx
+          7424            jz   slow
+          498b00          mov  rax, [r8]
+          493b4008        cmp  rax, [r8 + 8]
+          731b            jae  slow
+          498300%02x      add  qword [r8], NANOS_PER_READING
+          4801c8          add  rax, rcx
+          31d2            xor  edx, edx
+          b900ca9a3b      mov  ecx, 1000000000
+          48f7f1          div  rcx
+          488906          mov  [rsi], rax
+          48895608        mov  [rsi + 8], rdx
+          31c0            xor  eax, eax
+          c3              ret
+          b8e4000000      slow: mov eax, SYS_clock_gettime
+          0f05            syscall
+          c3              ret
+          """
+              .formatted(Integer.reverseBytes(STATE_DISTANCE), CLOCKS, NANOS_PER_READING));
 
   private Vdso() {}
 

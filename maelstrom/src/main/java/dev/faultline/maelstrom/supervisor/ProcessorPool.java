@@ -1,55 +1,69 @@
 package dev.faultline.maelstrom.supervisor;
 
-import java.util.ArrayList;
+import dev.faultline.maelstrom.linux.Affinity;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
- * Assigns one processor to all nodes of a run. A supervisor and its tracee take turns, and a switch
- * between them is several times faster on one processor than across two.
+ * Assigns one processor to a run's thread and all its nodes. They take turns, and a switch between
+ * them is three times as fast on one processor as across two.
  */
 final class ProcessorPool {
   static final ProcessorPool SHARED = new ProcessorPool();
 
-  private final List<Lease> leases = new ArrayList<>();
+  private final Map<Thread, Lease> leases = new HashMap<>();
 
-  /** The use of a processor by one process of a thread's runs. */
-  static final class Lease {
-    private final Thread borrower;
-    final int processor;
+  /** A thread's processor, which it keeps for as long as it has nodes. */
+  final class Lease implements AutoCloseable {
+    private final Thread borrower = Thread.currentThread();
+    private final Affinity affinity = new Affinity();
+    private final BitSet allowed = affinity.allowed();
+    private final int processor = leastUsed(allowed, affinity.current());
+    private int holders;
 
-    private Lease(Thread borrower, int processor) {
-      this.borrower = borrower;
-      this.processor = processor;
+    @Override
+    public void close() {
+      synchronized (ProcessorPool.this) {
+        if (--holders == 0) {
+          leases.remove(borrower);
+          restrict(allowed);
+        }
+      }
+    }
+
+    /** The carrier of a virtual thread also runs others. */
+    private void restrict(BitSet processors) {
+      if (!borrower.isVirtual() && borrower.isAlive()) {
+        affinity.restrict(processors);
+      }
     }
   }
 
-  /**
-   * Returns the processor of a thread's other nodes, or else one with the fewest. Among those it
-   * prefers the current one, because Linux knows which processors other commands are using.
-   */
-  synchronized Lease acquire(Thread borrower, BitSet allowed, int current) {
-    int processor =
-        leases.stream()
-            .filter(lease -> lease.borrower == borrower)
-            .map(lease -> lease.processor)
-            .findFirst()
-            .orElseGet(() ->
-                allowed.stream()
-                    .boxed()
-                    .min(Comparator.comparingLong(this::load).thenComparing(p -> p != current))
-                    .orElse(current));
-    Lease lease = new Lease(borrower, processor);
-    leases.add(lease);
+  /** Pins the calling thread, and so the threads and processes that it starts. */
+  synchronized Lease acquire() {
+    Lease lease = leases.get(Thread.currentThread());
+    if (lease == null) {
+      lease = new Lease();
+      leases.put(lease.borrower, lease);
+      BitSet processor = new BitSet();
+      processor.set(lease.processor);
+      lease.restrict(processor);
+    }
+    lease.holders++;
     return lease;
   }
 
-  synchronized void release(Lease lease) {
-    leases.remove(lease);
+  /** Prefers the current processor, because Linux knows which ones other commands are using. */
+  private int leastUsed(BitSet allowed, int current) {
+    return allowed.stream()
+        .boxed()
+        .min(Comparator.comparingLong(this::load).thenComparing(each -> each != current))
+        .orElse(current);
   }
 
   private long load(int processor) {
-    return leases.stream().filter(lease -> lease.processor == processor).count();
+    return leases.values().stream().filter(lease -> lease.processor == processor).count();
   }
 }

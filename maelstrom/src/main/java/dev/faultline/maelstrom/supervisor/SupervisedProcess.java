@@ -44,14 +44,16 @@ final class SupervisedProcess implements NodeProcess {
               .daemon()
               .inheritInheritableThreadLocals(false)
               .factory());
+  private final ProcessorPool.Lease processor = ProcessorPool.SHARED.acquire();
   private final Supervisor supervisor;
 
   SupervisedProcess(LaunchSpec spec) {
-    Thread borrower = Thread.currentThread();
+
     try {
-      this.supervisor = onTracer(() -> new Supervisor(spec, borrower)).join();
+      this.supervisor = onTracer(() -> new Supervisor(spec)).join();
     } catch (CompletionException e) {
       tracer.shutdown();
+      processor.close();
       throw failure(e.getCause());
     }
   }
@@ -127,6 +129,8 @@ final class SupervisedProcess implements NodeProcess {
         closed.join();
       } catch (CompletionException e) {
         throw failure(e.getCause());
+      } finally {
+        processor.close();
       }
     }
   }

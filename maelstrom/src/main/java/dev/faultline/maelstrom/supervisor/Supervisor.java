@@ -1,9 +1,7 @@
 package dev.faultline.maelstrom.supervisor;
 
 import dev.faultline.maelstrom.kernel.Kernel;
-import dev.faultline.maelstrom.linux.Affinity;
 import dev.faultline.maelstrom.linux.ChildStarter;
-import dev.faultline.maelstrom.linux.Libc;
 import dev.faultline.maelstrom.linux.StandardPipes;
 import dev.faultline.maelstrom.linux.SystemCallException;
 import dev.faultline.maelstrom.linux.Tracee;
@@ -24,20 +22,13 @@ final class Supervisor implements AutoCloseable {
   private final LaunchSpec spec;
   private final StandardPipes pipes;
   private final Kernel kernel;
-  private final ProcessorPool.Lease processor;
+
   private long events;
 
-  /**
-   * @param borrower the thread of the run
-   */
-  Supervisor(LaunchSpec spec, Thread borrower) {
-    Libc libc = tracer.libc();
+  Supervisor(LaunchSpec spec) {
     this.spec = spec;
-    this.pipes = StandardPipes.open(libc);
+    this.pipes = StandardPipes.open(tracer.libc());
     this.kernel = new Kernel(spec, tracer, pipes, owner -> new SyscallDispatcher(owner, files));
-    this.processor =
-        ProcessorPool.SHARED.acquire(borrower, Affinity.allowed(libc), Affinity.current(libc));
-    Affinity.pin(libc, processor.processor);
   }
 
   Kernel kernel() {
@@ -82,7 +73,7 @@ final class Supervisor implements AutoCloseable {
     } finally {
       kernel.close();
       pipes.close(tracer.libc());
-      ProcessorPool.SHARED.release(processor);
+
       files.close();
     }
   }

@@ -2,26 +2,46 @@ package dev.faultline.maelstrom.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.maelstrom.linux.Affinity;
 import java.util.BitSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class ProcessorPoolTest {
   private final ProcessorPool pool = new ProcessorPool();
-  private final BitSet allowed = BitSet.valueOf(new long[] {0b1110});
-  private final Thread first = new Thread(() -> {});
-  private final Thread second = new Thread(() -> {});
 
   @Test
-  void theNodesOfARunShareAProcessorThatOtherRunsAvoid() {
-    assertThat(pool.acquire(first, allowed, 2).processor).isEqualTo(2);
-    assertThat(pool.acquire(first, allowed, 3).processor).isEqualTo(2);
-    assertThat(pool.acquire(second, allowed, 2).processor).isIn(1, 3);
+  void aThreadIsPinnedUntilItsLastNodeEnds() {
+    Affinity affinity = new Affinity();
+    BitSet before = affinity.allowed();
+
+    ProcessorPool.Lease first = pool.acquire();
+    ProcessorPool.Lease second = pool.acquire();
+    first.close();
+    BitSet during = affinity.allowed();
+    second.close();
+
+    assertThat(during.cardinality()).isOne();
+    assertThat(affinity.allowed()).isEqualTo(before);
   }
 
   @Test
-  void aReleasedProcessorIsFreeAgain() {
-    pool.release(pool.acquire(first, allowed, 2));
+  void concurrentRunsUseAllProcessors() {
+    BitSet all = new Affinity().allowed();
+    BitSet used = new BitSet();
 
-    assertThat(pool.acquire(second, allowed, 2).processor).isEqualTo(2);
+    for (int run = 0; run < all.cardinality(); run++) {
+      try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+        thread.execute(() -> {
+          pool.acquire();
+          used.or(new Affinity().allowed());
+        });
+      }
+    }
+
+    assertThat(used).isEqualTo(all);
   }
 }
