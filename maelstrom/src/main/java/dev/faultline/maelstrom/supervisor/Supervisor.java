@@ -2,6 +2,7 @@ package dev.faultline.maelstrom.supervisor;
 
 import dev.faultline.maelstrom.kernel.Kernel;
 import dev.faultline.maelstrom.linux.ChildStarter;
+import dev.faultline.maelstrom.linux.Descriptor;
 import dev.faultline.maelstrom.linux.StandardPipes;
 import dev.faultline.maelstrom.linux.SystemCallException;
 import dev.faultline.maelstrom.linux.Tracee;
@@ -61,6 +62,8 @@ final class Supervisor implements AutoCloseable {
       Tracee child = ChildStarter.spawn(tracer, pipes);
       ChildStarter.exec(tracer, child, command, environment.entries(), spec.directory());
       kernel.adopt(child, seed);
+      // A machine can permit tracing and still refuse this.
+      kernel.processes().processes().getFirst().descriptors().poll(0, Descriptor.POLLIN);
     } catch (SystemCallException e) {
       throw new IllegalArgumentException(StartDiagnosis.of(e, spec), e);
     }
