@@ -16,8 +16,8 @@ import java.util.Map;
  * @param processNumber differs between all nodes and incarnations of a run, and determines the
  *     process id; not negative
  * @param processors how many processors the program sees
- * @param preemption the share of writes, clock readings and thread wake-ups after which the calling
- *     thread is descheduled
+ * @param preemption the share of writes to the standard streams and thread wake-ups after which the
+ *     calling thread is descheduled
  * @param preemptionDelay the longest time for which it is descheduled
  */
 public record LaunchSpec(

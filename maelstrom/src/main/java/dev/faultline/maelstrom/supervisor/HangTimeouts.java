@@ -1,42 +1,31 @@
 package dev.faultline.maelstrom.supervisor;
 
-import dev.faultline.simulation.WorkerJvmSupervisor;
+import dev.faultline.simulation.ExternalProcessSupervisor;
+import dev.faultline.simulation.FallbackHangTimeout;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Passes the hang timeout of a command or test to the runs that wait for a node's process. */
-public final class HangTimeouts implements WorkerJvmSupervisor {
-  private static final Duration DEFAULT = Duration.ofSeconds(30);
+public final class HangTimeouts implements ExternalProcessSupervisor {
+  private static final FallbackHangTimeout FALLBACK = new FallbackHangTimeout();
 
   /** The timeout of each thread that waits, by its id. */
   private static final Map<Long, Duration> WAITING = new ConcurrentHashMap<>();
 
-  private static final AtomicLong LONGEST_NANOS = new AtomicLong();
-
   @Override
   public boolean takeOver(long threadId, Duration hangTimeout) {
-    // A run in a debugger has no timeout, which must not apply to the later runs of this JVM.
-    if (hangTimeout.toNanos() < Long.MAX_VALUE) {
-      LONGEST_NANOS.accumulateAndGet(hangTimeout.toNanos(), Math::max);
-    }
+    FALLBACK.observe(hangTimeout);
     return WAITING.replace(threadId, hangTimeout) != null;
   }
 
-  @Override
-  public void discardWorkers() {
-    // Each incarnation executes its program anew.
-  }
-
   static void beginWait() {
-    long longest = LONGEST_NANOS.get();
-    WAITING.put(
-        Thread.currentThread().threadId(), longest == 0 ? DEFAULT : Duration.ofNanos(longest));
+
+    WAITING.put(Thread.currentThread().threadId(), FALLBACK.get());
   }
 
   static Duration current() {
-    return WAITING.getOrDefault(Thread.currentThread().threadId(), DEFAULT);
+    return WAITING.getOrDefault(Thread.currentThread().threadId(), FALLBACK.get());
   }
 
   static void endWait() {

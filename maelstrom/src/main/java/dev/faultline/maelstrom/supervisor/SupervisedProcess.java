@@ -12,9 +12,8 @@ import dev.faultline.maelstrom.process.ProcessOutput;
 import dev.faultline.maelstrom.process.ProcessRequest;
 import dev.faultline.maelstrom.process.ProcessResponse;
 import dev.faultline.node.SimulatorFailureException;
+import dev.faultline.simulation.HangTimer;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * only one thread. The run's thread meanwhile watches for a hang.
  */
 final class SupervisedProcess implements NodeProcess {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private static final ProcessOutput.Ended HANG =
       new ProcessOutput.Ended(EndCause.HANG, "never blocked: it ran for longer than --hang-after");
@@ -88,22 +86,16 @@ final class SupervisedProcess implements NodeProcess {
 
   private ProcessResponse await(Future<ProcessResponse> response)
       throws ExecutionException, InterruptedException {
-    Map<Integer, Long> cpuNanos = new HashMap<>();
-    long spentNanos = 0;
+    HangTimer timer = new HangTimer();
     while (true) {
       try {
-        return response.get(POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
+        return response.get(HangTimer.POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
       } catch (TimeoutException stillRunning) {
         int thread = supervisor.kernel().runningThreadId();
-        long now = ProcFs.cpuNanos(thread);
-        long used = now - Objects.requireNonNullElse(cpuNanos.put(thread, now), now);
-        spentNanos +=
-            used == 0 && ProcFs.isAsleep(thread)
-                ? POLL_INTERVAL.toNanos()
-                : Math.clamp(used, 0, POLL_INTERVAL.toNanos());
+        Duration spent = timer.poll(ProcFs.cpuNanos(thread), () -> ProcFs.isAsleep(thread));
         if (MemoryLimit.isExceededBy(thread)) {
           return abort(MemoryLimit.EXCEEDED);
-        } else if (spentNanos >= HangTimeouts.current().toNanos()) {
+        } else if (spent.compareTo(HangTimeouts.current()) >= 0) {
           return abort(HANG);
         }
       }

@@ -4,6 +4,7 @@ import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.process.LaunchSpec;
 import dev.faultline.maelstrom.workload.WorkloadOptions;
 import dev.faultline.simulation.ExternalProcessConfig;
+import dev.faultline.simulation.LogLineFactExtractor;
 import dev.faultline.values.About;
 import dev.faultline.values.Alias;
 import dev.faultline.values.Inline;
@@ -37,9 +38,12 @@ public record MaelstromConfig(
         SortedMap<String, String> environment,
     @About("The number of processors that a node sees.") int processors,
     @About(
-            "The probability that a thread is preempted after it writes, reads a clock or wakes another.")
+            "The probability that a thread is preempted after it prints, or wakes or starts another.")
         Share preemption,
     @About("The longest time for which a preempted thread does not run.") Duration preemptionDelay,
+    @About(
+            "Regular expressions for the lines of standard error that become facts, by name; leader and follower track leadership.")
+        SortedMap<String, String> facts,
     @Inline WorkloadOptions options)
     implements ExternalProcessConfig {
   private static final int MAX_PROCESSORS = 64;
@@ -52,6 +56,7 @@ public record MaelstromConfig(
           4,
           Share.NONE,
           Duration.ZERO,
+          Collections.emptySortedMap(),
           WorkloadOptions.DEFAULT);
 
   public MaelstromConfig {
@@ -65,6 +70,7 @@ public record MaelstromConfig(
           "processors must be from 1 to " + MAX_PROCESSORS + ", got " + processors);
     }
     Require.withinADay("preemptionDelay", preemptionDelay);
+    LogLineFactExtractor.check(facts);
   }
 
   private static void requireVariable(String name, String value) {
@@ -78,7 +84,7 @@ public record MaelstromConfig(
 
   public MaelstromConfig withPreemption(Share probability, Duration delay) {
     return new MaelstromConfig(
-        command, directory, environment, processors, probability, delay, options);
+        command, directory, environment, processors, probability, delay, facts, options);
   }
 
   public LaunchSpec launchSpec(int processNumber) {
@@ -122,7 +128,12 @@ public record MaelstromConfig(
 
   @Override
   public List<String> factNames() {
-    return List.of(NodeSetUp.Initialized.class.getSimpleName());
+    return Stream.concat(
+            LogLineFactExtractor.factNames(facts),
+            Stream.of(NodeSetUp.Initialized.class.getSimpleName()))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   @Override

@@ -16,9 +16,9 @@ import dev.faultline.node.NodeFailureException;
 import dev.faultline.node.PauseListener;
 import dev.faultline.node.RunScopedState;
 import dev.faultline.node.Termination;
-import dev.faultline.node.Timer;
+import dev.faultline.simulation.LogLineFactExtractor;
 import dev.faultline.simulation.ScriptedRecovery;
-import dev.faultline.trace.LogLine;
+import dev.faultline.simulation.WakeUpTimer;
 import dev.faultline.trace.LogMark;
 import dev.faultline.values.NodeId;
 import java.time.Instant;
@@ -65,13 +65,14 @@ final class ProcessNode
   private final NodeSetUp setUp;
   private final int processNumber;
   private final long skewNanos;
-  private final Timer wake;
+  private final WakeUpTimer wake;
+  private final LogLineFactExtractor log;
 
   /** The messages that wait for the process to start or, if they are from clients, to be set up. */
   private final List<Message> held = new ArrayList<>();
 
   private final Deque<String> lastLines = new ArrayDeque<>();
-  private long wakeAt;
+
   private @Nullable NodeProcess process;
 
   ProcessNode(Context<Message> context, MaelstromDeployment system, MessageRouter router) {
@@ -86,7 +87,13 @@ final class ProcessNode
     this.processNumber = coordinator.nextProcessNumber(context.self());
     this.skewNanos = context.random().nextLong(MAX_SKEW_NANOS);
     this.setUp = new NodeSetUp(context, system, router, coordinator, this);
-    this.wake = context.timer("wake-up", () -> run(Optional.empty()));
+    this.log =
+        new LogLineFactExtractor(
+            context,
+            system.config().facts(),
+            /* canLead= */ true,
+            NodeFailure.UNSUPPORTED.checkName());
+    this.wake = new WakeUpTimer(context, "wake-up", () -> run(Optional.empty()));
   }
 
   @Override
@@ -144,12 +151,7 @@ final class ProcessNode
             .handle(
                 new ProcessRequest(
                     context.nanoTime(), wallClock, context.random().nextLong(), line));
-    if (response.wakeAt().isEmpty()) {
-      wake.cancel();
-    } else if (!wake.isRunning() || wakeAt != response.wakeAt().getAsLong()) {
-      wakeAt = response.wakeAt().getAsLong();
-      wake.restart(Math.max(0, wakeAt - context.nanoTime()));
-    }
+    response.wakeAt().ifPresentOrElse(wake::setTo, wake::cancel);
     response.outputs().forEach(this::apply);
   }
 
@@ -163,7 +165,7 @@ final class ProcessNode
   }
 
   private void log(String line) {
-    context.report(new LogLine(line));
+    log.report(line);
     lastLines.add(line);
     if (lastLines.size() > LAST_LINES) {
       lastLines.remove();

@@ -1,13 +1,13 @@
 package dev.faultline.program.config;
 
 import dev.faultline.fault.Target;
+import dev.faultline.simulation.LogLineFactExtractor;
 import dev.faultline.values.NodeId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /** Checks a configuration without reading any file. Messages begin with the path of a setting. */
@@ -16,7 +16,6 @@ public final class ConfigValidator {
   /** The most servers, and the most clients: all their processes share one JVM. */
   public static final int MAX_NODES = 100;
 
-  private static final Pattern FACT_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
   private static final Pattern PACKAGE_NAME =
       Pattern.compile("\\p{javaJavaIdentifierPart}++(?:\\.\\p{javaJavaIdentifierPart}++)*+");
   private static final int MAX_FILE_NAME = 255;
@@ -25,7 +24,7 @@ public final class ConfigValidator {
 
   /** Checks what does not depend on the servers. */
   public static void check(ProgramConfig config) {
-    config.facts().forEach(ConfigValidator::checkFact);
+    LogLineFactExtractor.check(config.facts());
     config
         .sections()
         .forEach((prefix, launch) -> checkPaths(prefix, launch, launch.over(config.launch())));
@@ -104,31 +103,6 @@ public final class ConfigValidator {
           "expected a package such as com.example, which includes those below it, got '"
               + name
               + "'");
-    }
-  }
-
-  private static void checkFact(String name, String pattern) {
-    require(
-        FACT_NAME.matcher(name).matches(),
-        "facts",
-        "expected a name of letters, digits, - and _, got '" + name + "'");
-    checkPattern("facts." + name, pattern);
-  }
-
-  static void checkPattern(String setting, String pattern) {
-    try {
-      require(
-          !Pattern.compile(pattern).pattern().isEmpty(),
-          setting,
-          "expected a regular expression, got an empty string");
-    } catch (PatternSyntaxException e) {
-      throw new IllegalArgumentException(
-          setting
-              + ": is not a regular expression: "
-              + e.getDescription()
-              + " near index "
-              + e.getIndex(),
-          e);
     }
   }
 

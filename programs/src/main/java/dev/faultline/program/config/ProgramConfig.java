@@ -4,6 +4,7 @@ import dev.faultline.program.wire.FailureKind;
 import dev.faultline.program.wire.OwnPackages;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.ExternalProcessConfig;
+import dev.faultline.simulation.LogLineFactExtractor;
 import dev.faultline.values.About;
 import dev.faultline.values.Alias;
 import dev.faultline.values.Inline;
@@ -69,9 +70,9 @@ public record ProgramConfig(
     implements ExternalProcessConfig {
 
   /** The name of the pattern for becoming leader. Its first group, if any, is the term. */
-  public static final String LEADER = "leader";
+  public static final String LEADER = LogLineFactExtractor.LEADER;
 
-  public static final String FOLLOWER = "follower";
+  public static final String FOLLOWER = LogLineFactExtractor.FOLLOWER;
 
   /** The name of the fact that a server reports whenever its process starts. */
   public static final String STARTED = "ProcessStarted";
@@ -209,15 +210,10 @@ public record ProgramConfig(
 
   @Override
   public List<String> factNames() {
-    Stream<String> logged =
-        facts.keySet().stream()
-            .map(name ->
-                switch (name) {
-                  case LEADER -> "BecameLeader";
-                  case FOLLOWER -> "BecameFollower";
-                  default -> name;
-                });
-    return Stream.concat(logged, Stream.of(STARTED)).distinct().sorted().toList();
+    return Stream.concat(LogLineFactExtractor.factNames(facts), Stream.of(STARTED))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   @Override

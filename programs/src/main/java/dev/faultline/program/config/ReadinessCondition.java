@@ -14,6 +14,6 @@ public record ReadinessCondition(
       throw new IllegalArgumentException("expected 'port' or 'log', got neither");
     }
     port.ifPresent(number -> Require.between("port", number, 1, 65_535));
-    log.ifPresent(pattern -> ConfigValidator.checkPattern("log", pattern));
+    log.ifPresent(pattern -> Require.regularExpression("log", pattern));
   }
 }

@@ -1,15 +1,11 @@
 package dev.faultline.program.launcher;
 
+import dev.faultline.simulation.HangTimer;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Kills a worker that takes too long for one request. It does not count time spent waiting for a
- * processor.
- */
+/** Kills a worker that takes too long for one request. */
 final class HangDetector {
-
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final WorkerProcess process;
   private volatile @Nullable Call current;
@@ -17,9 +13,8 @@ final class HangDetector {
 
   private static final class Call {
     final long threadId = Thread.currentThread().threadId();
+    final HangTimer timer = new HangTimer();
     volatile Duration timeout;
-    long cpuNanos = -1;
-    long spentNanos;
 
     Call(Duration timeout) {
       this.timeout = timeout;
@@ -64,7 +59,7 @@ final class HangDetector {
   private void watch() {
     try {
       while (process.isAlive()) {
-        Thread.sleep(POLL_INTERVAL);
+        Thread.sleep(HangTimer.POLL_INTERVAL);
         Call call = current;
         if (call != null && isOverdue(call)) {
           process.dumpThreads();
@@ -81,17 +76,6 @@ final class HangDetector {
   }
 
   private boolean isOverdue(Call call) {
-    long before = call.cpuNanos;
-    call.cpuNanos = process.cpuNanos();
-    if (before >= 0) {
-      long used = call.cpuNanos - before;
-      // A worker that used nothing is blocked, unless the machine is busy. One that used more
-      // than the interval was also compiling.
-      call.spentNanos +=
-          used == 0 && process.isAsleep()
-              ? POLL_INTERVAL.toNanos()
-              : Math.min(used, POLL_INTERVAL.toNanos());
-    }
-    return call.spentNanos >= call.timeout.toNanos();
+    return call.timer.poll(process.cpuNanos(), process::isAsleep).compareTo(call.timeout) >= 0;
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.program.launcher;
 
 import dev.faultline.node.SimulatorFailureException;
+import dev.faultline.simulation.FallbackHangTimeout;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class WorkerPool {
 
   static final WorkerPool SHARED = new WorkerPool();
-
-  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
   /** A run's thread, and the JVM options that the run needs. */
   private record Borrower(Thread thread, List<String> options) {}
@@ -48,7 +46,7 @@ final class WorkerPool {
   /** The ids of the threads that wait for the JDK to be patched or a worker to start. */
   private final Set<Long> starting = ConcurrentHashMap.newKeySet();
 
-  private final AtomicLong longestTimeoutNanos = new AtomicLong();
+  private final FallbackHangTimeout fallback = new FallbackHangTimeout();
 
   private @Nullable PatchedJdk jdk;
 
@@ -132,23 +130,15 @@ final class WorkerPool {
     return leases.keySet().stream().anyMatch(each -> each.thread().equals(Thread.currentThread()));
   }
 
-  /**
-   * Returns the hang timeout of runs that nobody watches, such as repetitions: the longest finite
-   * one of any watched run.
-   */
   Duration fallbackTimeout() {
-    long longest = longestTimeoutNanos.get();
-    return longest == 0 ? DEFAULT_TIMEOUT : Duration.ofNanos(longest);
+    return fallback.get();
   }
 
   /**
    * Returns whether a thread is waiting for a worker, and if so applies the timeout to its request.
    */
   boolean takeOver(long threadId, Duration hangTimeout) {
-    // A run in a debugger has no timeout, which must not apply to the later runs of this JVM.
-    if (hangTimeout.toNanos() < Long.MAX_VALUE) {
-      longestTimeoutNanos.accumulateAndGet(hangTimeout.toNanos(), Math::max);
-    }
+    fallback.observe(hangTimeout);
     return starting.contains(threadId)
         || workers.stream().anyMatch(worker -> worker.setHangTimeout(threadId, hangTimeout));
   }

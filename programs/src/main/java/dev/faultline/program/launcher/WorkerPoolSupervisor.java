@@ -1,10 +1,10 @@
 package dev.faultline.program.launcher;
 
-import dev.faultline.simulation.WorkerJvmSupervisor;
+import dev.faultline.simulation.ExternalProcessSupervisor;
 import java.time.Duration;
 
 /** Passes the hang timeout of a command or test to the workers. */
-public final class WorkerPoolSupervisor implements WorkerJvmSupervisor {
+public final class WorkerPoolSupervisor implements ExternalProcessSupervisor {
 
   @Override
   public boolean takeOver(long threadId, Duration hangTimeout) {

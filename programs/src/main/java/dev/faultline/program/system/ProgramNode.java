@@ -23,6 +23,9 @@ import dev.faultline.program.wire.TcpSegment;
 import dev.faultline.program.wire.UdpPacket;
 import dev.faultline.program.wire.WorkerResponse;
 import dev.faultline.servicelevel.OperationLabels;
+import dev.faultline.simulation.LogLineFactExtractor;
+import dev.faultline.simulation.WakeUpTimer;
+import dev.faultline.trace.Fact;
 import dev.faultline.trace.LogMark;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
@@ -52,6 +55,14 @@ final class ProgramNode
 
   record View(String main, boolean running) {}
 
+  /** Triggers know it as {@link ProgramConfig#STARTED}. */
+  record ProcessStarted() implements Fact {
+    @Override
+    public String inWords() {
+      return "started a process";
+    }
+  }
+
   private final Context<Packet> context;
   private final ProcessSpecBuilder specs;
   private final ProgramConfig config;
@@ -66,9 +77,9 @@ final class ProgramNode
   private final CallSiteReporter calls;
   private final NodeNetwork network;
   private final ProgramDiagnostics diagnostics;
-  private final Timer wake;
+  private final WakeUpTimer wake;
   private final Timer restart;
-  private long wakeAt;
+
   private @Nullable GuestProcessProxy process;
   private @Nullable Shutdown shutdown;
 
@@ -89,11 +100,13 @@ final class ProgramNode
     this.diagnostics = ProgramDiagnostics.of(context);
     diagnostics.up(
         context.self(), sequence, () -> process == null ? List.of() : process.busyThreads());
-    this.log = new LogLineFactExtractor(context, config, spec.isClient());
+    this.log =
+        new LogLineFactExtractor(
+            context, config.facts(), !spec.isClient(), FailureKind.UNSUPPORTED.checkName());
     this.runningTime = new RunningTimeClock(context::nanoTime);
     this.diskErrors = new DiskErrorTracker(runningTime);
     this.calls = new CallSiteReporter(context, runningTime, this::handle);
-    this.wake = context.timer("timeout", () -> handle(new ProcessInputEvent.Wake()));
+    this.wake = new WakeUpTimer(context, "timeout", () -> handle(new ProcessInputEvent.Wake()));
     this.restart = context.timer("restart", this::start);
   }
 
@@ -124,7 +137,7 @@ final class ProgramNode
     diskErrors.processStarted();
     process = new GuestProcessProxy(context);
     if (!launched.isClient() && sequence.runningStep().isEmpty()) {
-      context.report(new LogLineFactExtractor.ProcessStarted());
+      context.report(new ProcessStarted());
     }
     handle(new ProcessInputEvent.Start(launched, files.open(launched), context.semantics()));
   }
@@ -195,9 +208,8 @@ final class ProgramNode
         calls.finish(process, process.handle(input, context, files.isFull(), calls.watch()));
     if (response.wakeAt() == WorkerResponse.NEVER) {
       wake.cancel();
-    } else if (!wake.isRunning() || wakeAt != response.wakeAt()) {
-      wakeAt = response.wakeAt();
-      wake.restart(Math.max(0, wakeAt - context.nanoTime()));
+    } else {
+      wake.setTo(response.wakeAt());
     }
     response.outputs().forEach(this::apply);
   }

@@ -1,9 +1,9 @@
 package dev.faultline.campaign;
 
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.ExternalProcessSupervisor;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.Simulation;
-import dev.faultline.simulation.WorkerJvmSupervisor;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +91,7 @@ final class Watchdog {
 
   private boolean waitsForWorker(ActiveRun run) {
     return run.scenario().system().hasExternalProcesses()
-        && PluginLoader.providers(WorkerJvmSupervisor.class).stream()
+        && PluginLoader.providers(ExternalProcessSupervisor.class).stream()
             .anyMatch(supervisor -> supervisor.takeOver(run.thread().threadId(), timeout));
   }
 

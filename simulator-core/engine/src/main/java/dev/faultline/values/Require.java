@@ -1,6 +1,8 @@
 package dev.faultline.values;
 
 import java.time.Duration;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
 /** Precondition checks for the constructors of settings. Each throws a one-line error message. */
 public final class Require {
@@ -51,6 +53,25 @@ public final class Require {
           what + " must be at most 365d, got " + Durations.format(value));
     }
     atLeast(least, what, value.compareTo(DAY) > 0 ? DAY : value);
+  }
+
+  /** Requires a regular expression that is not empty. */
+  public static void regularExpression(String what, String pattern) {
+    if (pattern.isEmpty()) {
+      throw new IllegalArgumentException(
+          what + ": expected a regular expression, got an empty string");
+    }
+    try {
+      Pattern.compile(pattern);
+    } catch (PatternSyntaxException e) {
+      throw new IllegalArgumentException(
+          what
+              + ": is not a regular expression: "
+              + e.getDescription()
+              + " near index "
+              + e.getIndex(),
+          e);
+    }
   }
 
   /** Requires a number in a range; both bounds are inclusive. */

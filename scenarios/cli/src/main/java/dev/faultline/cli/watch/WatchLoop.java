@@ -4,8 +4,8 @@ import dev.faultline.campaign.SystemExitDetector;
 import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.simulation.ExternalProcessSupervisor;
 import dev.faultline.simulation.PluginLoader;
-import dev.faultline.simulation.WorkerJvmSupervisor;
 import dev.faultline.values.NumberFormats;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -117,8 +117,8 @@ final class WatchLoop {
     Set<Path> scenarios = previous.listener().scenarios();
     if (!scenarios.containsAll(changed) || !scenarios.containsAll(unnoticed)) {
       files.forgetEarlier();
-      PluginLoader.providers(WorkerJvmSupervisor.class)
-          .forEach(WorkerJvmSupervisor::discardWorkers);
+      PluginLoader.providers(ExternalProcessSupervisor.class)
+          .forEach(ExternalProcessSupervisor::discardWorkers);
     }
   }
 
