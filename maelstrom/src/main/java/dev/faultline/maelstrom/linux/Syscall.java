@@ -76,6 +76,7 @@ public enum Syscall {
   SETPRIORITY(141, Policy.IGNORED),
   SETPGID(109, Policy.IGNORED),
   SETSOCKOPT(54, Policy.IGNORED),
+  BIND(49, Policy.IGNORED),
   SETSID(112, Policy.IGNORED),
   CHMOD(90, Policy.IGNORED),
   FCHMOD(91, Policy.IGNORED),
@@ -246,7 +247,7 @@ public enum Syscall {
 
   // These have no handler. They are listed for their names, or for the supervisor's own use.
   CONNECT(42),
-  BIND(49),
+
   LISTEN(50),
   ACCEPT(43),
   ACCEPT4(288),

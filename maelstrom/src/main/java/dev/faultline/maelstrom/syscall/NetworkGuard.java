@@ -8,8 +8,8 @@ import dev.faultline.maelstrom.linux.Syscall;
 import dev.faultline.maelstrom.process.EndCause;
 
 /**
- * Keeps a node off the real network. A program may create a socket, as runtimes do to learn whether
- * there is IPv6, but to connect, bind, listen or send to an address ends the run.
+ * Keeps a node off the real network. A program may create and bind a socket, as runtimes do to
+ * learn whether there is IPv6, but to connect, listen or send to an address ends the run.
  */
 final class NetworkGuard {
   private static final int AF_UNIX = 1;

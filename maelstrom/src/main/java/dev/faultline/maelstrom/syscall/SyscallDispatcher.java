@@ -124,7 +124,7 @@ public final class SyscallDispatcher implements SyscallHandler {
         NetworkGuard.requireNoAddress(call.memory().readLong(call.arg(1)), syscall);
         yield descriptors.exchange(call, syscall, Descriptor.POLLOUT, 2);
       }
-      case CONNECT, BIND, LISTEN, ACCEPT, ACCEPT4, SENDMMSG, RECVMMSG ->
+      case CONNECT, LISTEN, ACCEPT, ACCEPT4, SENDMMSG, RECVMMSG ->
           throw NetworkGuard.refusal(syscall);
 
       case OPEN -> paths.open(call, syscall, PathArgument.FIRST, call.intArg(1));
