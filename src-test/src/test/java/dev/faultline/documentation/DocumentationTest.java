@@ -88,10 +88,12 @@ class DocumentationTest {
         .map(block -> DynamicTest.dynamicTest(block.toString(), () -> validate(block)));
   }
 
-  private void validate(Block block) throws IOException {
-    Path file = Files.createTempFile(folder, "snippet", ".yaml");
-    Files.writeString(file, completed(block.text()));
-    assertThat(new ScenarioLoader(Protocols.installed()).load(file, List.of())).isNotNull();
+  /** A snippet may name a program that the reader has, or that runs only on Linux. */
+  private void validate(Block block) {
+    assertThat(
+            new ScenarioLoader(Protocols.installed())
+                .parseForAnyMachine(completed(block.text()), "snippet", folder))
+        .isNotNull();
   }
 
   private static String completed(String text) {

@@ -41,9 +41,6 @@ final class MaelstromFaultGenerator {
   /** Outlasts the usual timeout of an RPC, and leaves most of the time before the final reads. */
   private static final double MAX_DELAY_MILLIS = 2_500;
 
-  /** An earlier fault may hit the set-up of the nodes, which has none in Maelstrom. */
-  static final long START_MILLIS = 100;
-
   private final PinnedScenarioSections pinned;
   private final Scene scene;
   private final List<FaultKind> kinds;
@@ -120,10 +117,7 @@ final class MaelstromFaultGenerator {
     double interval =
         random.at("interval").logUniform(Math.max(1, end / 20.0), Math.max(1, end / 1.5));
     double pause = interval * random.at("pause").pick(List.of(0.05, 0.5, 1.0));
-    long time =
-        Math.max(
-            Math.min(START_MILLIS, end / 2),
-            (long) (random.at("start").uniform() * Math.min(2 * interval, end / 2.0)));
+    long time = (long) (random.at("start").uniform() * Math.min(2 * interval, end / 2.0));
     for (int round = 0; time < end; round++) {
       SeededRandom own = random.at("round", round);
       long length = 1 + (long) (2 * interval * own.at("for").uniform());
@@ -144,8 +138,7 @@ final class MaelstromFaultGenerator {
   }
 
   private void single(FaultKind kind, SeededRandom random) {
-    long earliest = Math.min(START_MILLIS, end / 2);
-    long time = earliest + (long) (random.at("at").uniform() * (end - earliest));
+    long time = (long) (random.at("at").uniform() * end);
     long length =
         (long)
             ValueRangeSampler.rounded(

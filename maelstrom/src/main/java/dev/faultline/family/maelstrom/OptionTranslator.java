@@ -222,12 +222,7 @@ final class OptionTranslator {
 
   private static String fault(String kind, Duration interval) {
     if (kind.equals("partition")) {
-      // As in Maelstrom, the set-up of the nodes precedes the first partition.
-      return "{ at: "
-          + MaelstromFaultGenerator.START_MILLIS
-          + "ms, partitionNemesis: { interval: "
-          + Durations.format(interval)
-          + " } }";
+      return "{ at: 0s, partitionNemesis: { interval: " + Durations.format(interval) + " } }";
     }
     BigDecimal perHour = BigDecimal.valueOf(ValueRangeSampler.rounded(3.6e12 / interval.toNanos()));
     return "{ random: "

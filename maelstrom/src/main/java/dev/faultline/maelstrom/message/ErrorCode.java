@@ -39,7 +39,9 @@ public enum ErrorCode {
     return this != TIMEOUT && this != CRASH;
   }
 
-  /** Returns whether a system that works answers with it, because of the state of a key. */
+  /**
+   * Returns whether a key-value store that works answers with it, because of the state of a key.
+   */
   public boolean isRefusal() {
     return this == KEY_DOES_NOT_EXIST || this == KEY_ALREADY_EXISTS || this == PRECONDITION_FAILED;
   }

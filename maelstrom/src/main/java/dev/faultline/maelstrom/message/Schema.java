@@ -9,7 +9,11 @@ import tools.jackson.databind.JsonNode;
 public interface Schema {
   Schema ANY = (path, value) -> Optional.empty();
   Schema INTEGER = (path, value) -> unless(value.isIntegralNumber(), path, "an integer");
-  Schema STRING = (path, value) -> unless(value.isString(), path, "a string");
+  Schema LONG =
+      (path, value) ->
+          INTEGER
+              .problem(path, value)
+              .or(() -> unless(value.canConvertToLong(), path, "a signed integer of 64 bits"));
 
   /** Returns what is wrong with the value at a path, such as {@code msgs.a[0] must be an array}. */
   Optional<String> problem(String path, JsonNode value);

@@ -18,9 +18,9 @@ public interface BuiltInService {
   /** Creates the service with one of the {@link #NAMES}. */
   static BuiltInService create(String name) {
     return switch (name) {
-      case "lin-kv" -> new ReplicatedStore(1, /* createsOnCas= */ true);
+      case "lin-kv" -> new IndependentStores(1, /* createsOnCas= */ true);
       case "seq-kv" -> new SequentialStore();
-      case "lww-kv" -> new ReplicatedStore(2, /* createsOnCas= */ false);
+      case "lww-kv" -> new IndependentStores(2, /* createsOnCas= */ false);
       case "lin-tso" -> new TimestampOracle();
       default -> throw new IllegalArgumentException("there is no service " + name);
     };

@@ -25,6 +25,7 @@ import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunDependentDeployment;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.ScriptedRecovery;
+import dev.faultline.simulation.SetUpPhase;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.FinalOperations;
 import java.time.Duration;
@@ -47,7 +48,8 @@ public record MaelstromDeployment(
         OnDemandNodes,
         RunDependentDeployment,
         ScriptedRecovery,
-        ServiceConfigurer {
+        ServiceConfigurer,
+        SetUpPhase {
   /**
    * What stands for Maelstrom's latency of zero. A process's clock may run 20 µs ahead of its
    * event, and no message may arrive before it was sent.
@@ -66,12 +68,13 @@ public record MaelstromDeployment(
         : new ProcessNode(context, this, router(context));
   }
 
-  /** As in Jepsen, the clients are assigned to the nodes in turn, and never change them. */
   @Override
   public WorkloadClient client(String service, Context<Message> context) {
-    int index = Integer.parseInt(context.self().machine().name().substring(1)) - 1;
     return new WorkloadClient(
-        context, router(context), workload(service), nodes.get(index % nodes.size()));
+        context,
+        router(context),
+        workload(service),
+        MaelstromWorkload.nodeOf(context.self(), nodes));
   }
 
   private MessageRouter router(Context<Message> context) {
@@ -99,7 +102,7 @@ public record MaelstromDeployment(
 
   @Override
   public MaelstromWorkload configure(Service service) {
-    return ((MaelstromWorkload) service).with(config.options()).forNodes(nodes.size());
+    return ((MaelstromWorkload) service).with(config.options()).forNodes(nodes);
   }
 
   @Override
@@ -129,7 +132,7 @@ public record MaelstromDeployment(
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(new TrafficCollector());
+    return List.of(new TrafficCollector(), new SetUpTimeCollector(durationNanos));
   }
 
   /** Only availability depends on how many nodes are stopped, and no node promises any. */

@@ -9,6 +9,7 @@ import dev.faultline.maelstrom.workload.SetUpRequest;
 import dev.faultline.node.Context;
 import dev.faultline.node.NodeFailureException;
 import dev.faultline.node.Timer;
+import dev.faultline.simulation.SetUpPhase;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -51,8 +52,6 @@ final class NodeSetUp {
     READY
   }
 
-  private static final Duration INIT_TIMEOUT = Duration.ofSeconds(10);
-
   private final Context<Message> context;
   private final MessageRouter router;
   private final StartCoordinator coordinator;
@@ -64,10 +63,10 @@ final class NodeSetUp {
   private State state = State.NEW;
   private int requestId;
   private String requestType = "";
-  private Duration timeout = INIT_TIMEOUT;
+  private Duration timeout = MaelstromWorkload.INIT_TIMEOUT;
   private Function<ObjectNode, Optional<String>> check = body -> Optional.empty();
   private Optional<String> unmatchedReply = Optional.empty();
-  private boolean wasPaused;
+  private boolean hasAskedPeers;
 
   NodeSetUp(
       Context<Message> context,
@@ -93,7 +92,7 @@ final class NodeSetUp {
     // Maelstrom checks only the type of this reply.
     request(
         init,
-        INIT_TIMEOUT,
+        MaelstromWorkload.INIT_TIMEOUT,
         body -> Schema.unless(ReplySchema.hasType(body, "init_ok"), "type", "init_ok"));
   }
 
@@ -137,17 +136,18 @@ final class NodeSetUp {
     deadline.cancel();
     if (state == State.AWAITS_INIT) {
       context.report(new Initialized());
-      pass(State.INITIALIZED, StartCoordinator.Stage.INIT);
+      state = State.INITIALIZED;
+      coordinator.initialized(context.self(), advanceSoon());
     } else {
-      pass(State.SET_UP, StartCoordinator.Stage.SET_UP);
+      state = State.SET_UP;
+      advanceSoon().run();
     }
   }
 
-  private void pass(State reached, StartCoordinator.Stage stage) {
-    state = reached;
+  private Runnable advanceSoon() {
     long latency = MaelstromDeployment.MIN_LATENCY.toNanos();
     long delay = latency + context.random().nextLong(latency);
-    coordinator.passed(stage, context.self(), () -> next.restart(delay));
+    return () -> next.restart(delay);
   }
 
   private void advance() {
@@ -158,16 +158,14 @@ final class NodeSetUp {
       request(setUp.get().body(), MaelstromWorkload.TIMEOUT, setUp.get().reply()::problem);
     } else {
       state = State.READY;
+      if (coordinator.ready(context.self())) {
+        context.report(new SetUpPhase.SetUpCompleted());
+      }
       owner.ready();
     }
   }
 
   private void timedOut() {
-    if (wasPaused) {
-      wasPaused = false;
-      deadline.restart(timeout);
-      return;
-    }
     String hint =
         unmatchedReply.isPresent()
             ? "; its reply must have in_reply_to: " + requestId
@@ -178,12 +176,33 @@ final class NodeSetUp {
         unmatchedReply);
   }
 
-  void paused() {
-    wasPaused = true;
-    coordinator.excuse(context.self());
+  /** Notes a message that the process has printed. */
+  void sent(Message message) {
+    hasAskedPeers |= state == State.AWAITS_INIT && isPeer(message.dest());
   }
 
-  boolean isReady() {
+  /**
+   * Returns whether a message must wait until the node is ready. In Maelstrom no node is set up
+   * while the others are under load, so a restarted one gets only replies from them. The exception
+   * is a node that contacts its peers during {@code init}: it may need any of their messages.
+   */
+  boolean withholds(Message message) {
+    if (isReady()) {
+      return false;
+    }
+    return Message.isClient(message.src())
+        || (coordinator.hasRestarted(context.self())
+            && !hasAskedPeers
+            && isPeer(message.src())
+            && !message.parseBody().hasNonNull("in_reply_to"));
+  }
+
+  private boolean isPeer(String name) {
+    return !name.equals(context.self().name())
+        && nodes.stream().anyMatch(node -> node.name().equals(name));
+  }
+
+  private boolean isReady() {
     return state == State.READY;
   }
 

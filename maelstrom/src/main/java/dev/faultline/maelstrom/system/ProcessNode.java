@@ -13,7 +13,6 @@ import dev.faultline.node.Context;
 import dev.faultline.node.ExternalResourceOwner;
 import dev.faultline.node.Node;
 import dev.faultline.node.NodeFailureException;
-import dev.faultline.node.PauseListener;
 import dev.faultline.node.RunScopedState;
 import dev.faultline.node.Termination;
 import dev.faultline.simulation.LogLineFactExtractor;
@@ -36,7 +35,6 @@ final class ProcessNode
     implements Node<Message>,
         ExternalResourceOwner,
         NodeSetUp.Owner,
-        PauseListener,
         ScriptedRecovery.StartingNode {
   /** The state of a process cannot be read. */
   record View() {}
@@ -68,7 +66,7 @@ final class ProcessNode
   private final WakeUpTimer wake;
   private final LogLineFactExtractor log;
 
-  /** The messages that wait for the process to start or, if they are from clients, to be set up. */
+  /** The messages that wait for the process to start, or to be set up. */
   private final List<Message> held = new ArrayList<>();
 
   private final Deque<String> lastLines = new ArrayDeque<>();
@@ -120,7 +118,7 @@ final class ProcessNode
   }
 
   private boolean mustWait(Message message) {
-    return process == null || (Message.isClient(message.src()) && !setUp.isReady());
+    return process == null || setUp.withholds(message);
   }
 
   @Override
@@ -189,6 +187,7 @@ final class ProcessNode
     if (message.dest().equals(NodeDirectory.SET_UP_CLIENT)) {
       setUp.receive(message);
     } else {
+      setUp.sent(message);
       router.send(message);
     }
   }
@@ -227,14 +226,6 @@ final class ProcessNode
   public boolean isStarting() {
     return setUp.isStarting();
   }
-
-  @Override
-  public void paused() {
-    setUp.paused();
-  }
-
-  @Override
-  public void resumed() {}
 
   @Override
   public void terminated(Termination how) {

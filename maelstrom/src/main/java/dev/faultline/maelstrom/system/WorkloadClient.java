@@ -11,6 +11,8 @@ import dev.faultline.maelstrom.workload.MalformedReply;
 import dev.faultline.maelstrom.workload.Step;
 import dev.faultline.node.Context;
 import dev.faultline.node.RunScopedState;
+import dev.faultline.node.Timer;
+import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.trace.LogMark;
 import dev.faultline.values.NodeId;
@@ -24,16 +26,18 @@ import tools.jackson.databind.node.ObjectNode;
 final class WorkloadClient implements Client<Message, Record, Object> {
   record View(NodeId node) {}
 
-  /** An operation; its deadline is a virtual time. */
+  /** An operation, and the nanoseconds that each of its requests may take. */
   private record Invocation(
-      Record operation, long deadline, OperationLabels labels, Consumer<Outcome<Object>> done) {}
+      Record operation, long timeout, OperationLabels labels, Consumer<Outcome<Object>> done) {}
 
-  private record Pending(Invocation invocation, Step.Call call, int requestId) {}
+  /** A request; its deadline is a virtual time. */
+  private record Pending(Invocation invocation, Step.Call call, int requestId, long deadline) {}
 
   private final Context<Message> context;
   private final MessageRouter router;
   private final MaelstromWorkload workload;
   private final NodeId node;
+  private final Timer requestTimeout;
   private ClientSession session;
   private @Nullable Pending pending;
 
@@ -43,6 +47,7 @@ final class WorkloadClient implements Client<Message, Record, Object> {
     this.router = router;
     this.workload = workload;
     this.node = node;
+    this.requestTimeout = context.timer("request timeout", this::timedOut);
     this.session = workload.newSession();
   }
 
@@ -51,7 +56,7 @@ final class WorkloadClient implements Client<Message, Record, Object> {
 
   @Override
   public void invoke(Record operation, Consumer<Outcome<Object>> done) {
-    invoke(operation, workload.defaultTimeout().toNanos(), done);
+    invoke(operation, workload.timedRequests() * workload.defaultTimeout().toNanos(), done);
   }
 
   @Override
@@ -67,29 +72,42 @@ final class WorkloadClient implements Client<Message, Record, Object> {
       session = workload.newSession();
     }
     context.report(new TrafficCollector.Invoked());
-    long deadline = RunScopedState.virtualNanos(context) + timeoutNanos;
-    perform(new Invocation(operation, deadline, labels, done), session.begin(operation));
+    long timeout = timeoutNanos / workload.timedRequests();
+    perform(new Invocation(operation, timeout, labels, done), session.begin(operation));
   }
 
   private void perform(Invocation invocation, Step step) {
     switch (step) {
       case Step.Call call -> {
         int id = router.nextRequestId();
-        pending = new Pending(invocation, call, id);
+        pending =
+            new Pending(
+                invocation, call, id, RunScopedState.virtualNanos(context) + invocation.timeout());
+        // The workload itself times out an operation of one request.
+        if (workload.timedRequests() > 1) {
+          requestTimeout.restart(invocation.timeout());
+        }
         router.send(
             router.create(
                 context.self().name(), node.name(), call.body().deepCopy().put("msg_id", id)));
       }
-      case Step.Answered answered -> perform(invocation, Step.ok(answered.result().apply(node)));
-      case Step.Done(Outcome<Object> outcome) -> {
+      case Step.Done done -> {
         pending = null;
-        if (outcome instanceof Outcome.Ok) {
+        requestTimeout.cancel();
+        Outcome<Object> outcome = done.outcome().apply(node);
+        if (outcome instanceof Outcome.Ok && workload.countsAsOk(invocation.operation())) {
           context.report(new TrafficCollector.Succeeded());
         } else if (outcome instanceof Outcome.Unknown) {
           session = workload.newSession();
         }
         invocation.done().accept(outcome);
       }
+    }
+  }
+
+  private void timedOut() {
+    if (pending != null) {
+      perform(pending.invocation(), Step.unknown());
     }
   }
 
@@ -103,7 +121,7 @@ final class WorkloadClient implements Client<Message, Record, Object> {
     ObjectNode body = message.parseBody();
     if (pending != null
         && ReplySchema.answers(body, pending.requestId())
-        && RunScopedState.virtualNanos(context) < pending.invocation().deadline()) {
+        && RunScopedState.virtualNanos(context) < pending.deadline()) {
       perform(
           pending.invocation(),
           ReplySchema.hasType(body, "error")
@@ -125,7 +143,7 @@ final class WorkloadClient implements Client<Message, Record, Object> {
     if (problem.isEmpty()) {
       return request.call().onReply().apply(body);
     }
-    request.invocation().labels().error("malformed reply");
+    request.invocation().labels().error(FailureReason.ANSWERED + "a malformed reply");
     context.report(
         new MalformedReply(
             workload.kindOf(request.invocation().operation()),
@@ -142,20 +160,16 @@ final class WorkloadClient implements Client<Message, Record, Object> {
     boolean hadNoEffect =
         code.filter(ErrorCode::isDefinite).isPresent()
             || workload.readsOnly(request.invocation().operation());
-    Step next =
-        request
-            .call()
-            .onError()
-            .apply(code)
-            .orElseGet(
-                () -> hadNoEffect ? new Step.Done(new Outcome.Failed<>(name)) : Step.unknown());
-    if (next instanceof Step.Done(Outcome<Object> outcome) && !(outcome instanceof Outcome.Ok)) {
-      request.invocation().labels().error(name);
-      if (code.filter(ErrorCode::isRefusal).isPresent()) {
-        request.invocation().labels().refuse();
-      }
+    OperationLabels labels = request.invocation().labels();
+    if (!hadNoEffect || request.call().errorsAreIndefinite()) {
+      labels.error(FailureReason.ANSWERED + name);
+      return Step.unknown();
     }
-    return next;
+    labels.error(name);
+    if (workload.refuses() && code.filter(ErrorCode::isRefusal).isPresent()) {
+      labels.refuse();
+    }
+    return Step.failed(name);
   }
 
   @Override

@@ -3,10 +3,8 @@ package dev.faultline.maelstrom.workload;
 import dev.faultline.check.Ending;
 import dev.faultline.check.FactObserver;
 import dev.faultline.check.Validation;
-import dev.faultline.check.Verdict;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.Optional;
 
 /** A check that is undecided after a node has failed, because that explains any missing reply. */
 final class CompleteRunCheck implements Validation, FactObserver {
@@ -32,8 +30,6 @@ final class CompleteRunCheck implements Validation, FactObserver {
 
   @Override
   public Judgement judge(Ending ending) {
-    return hasNodeFailed
-        ? new Judgement(Verdict.UNDECIDED, 0, Optional.of("a node failed"), Optional.empty())
-        : check.judge(ending);
+    return hasNodeFailed ? Judgements.undecided(0, "a node failed") : check.judge(ending);
   }
 }

@@ -2,19 +2,22 @@ package dev.faultline.maelstrom.workload;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
-import dev.faultline.check.Verdict;
-import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessage;
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.maelstrom.message.Json;
+import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Requires each text to come back. In a run with faults, a request may also fail or time out. */
-final class EchoCheck implements Validation {
+/**
+ * Requires each text to come back, unless a fault of the client, its node or their link explains
+ * it.
+ */
+record EchoCheck(List<NodeId> nodes) implements Validation {
   @Override
   public String name() {
     return "echo/same-text";
@@ -24,21 +27,18 @@ final class EchoCheck implements Validation {
   public Judgement judge(Ending ending) {
     List<Operation> invoked =
         ending.history().stream().filter(MaelstromWorkload::wasInvoked).toList();
-    Optional<Violation> violation =
-        invoked.stream()
-            .flatMap(operation ->
-                problem(operation, ending)
-                    .map(message -> violation(message, operation, ending))
-                    .stream())
-            .findFirst();
-    return new Judgement(
-        violation.isPresent() ? Verdict.VIOLATION : Verdict.PASS,
-        invoked.size(),
-        violation.map(Violation::message),
-        violation);
+    return invoked.stream()
+        .flatMap(operation ->
+            problem(operation, ending)
+                .map(message ->
+                    Judgements.violation(
+                        name(), invoked.size(), message, List.of(operation), ending))
+                .stream())
+        .findFirst()
+        .orElseGet(() -> Judgements.pass(invoked.size()));
   }
 
-  private static Optional<ViolationMessage> problem(Operation operation, Ending ending) {
+  private Optional<ViolationMessage> problem(Operation operation, Ending ending) {
     JsonNode sent =
         JsonNodeFactory.instance.stringNode(((EchoWorkload.Echo) operation.operation()).text());
     String details = " to " + Json.excerpt(sent);
@@ -51,7 +51,7 @@ final class EchoCheck implements Validation {
     }
     // Without a recovery phase, the run does not wait for the last replies.
     boolean wasCutOff = operation.completed() == ending.duration();
-    if (wasCutOff || !ending.faults().isEmpty()) {
+    if (wasCutOff || ending.faults().stream().anyMatch(fault -> explains(fault, operation))) {
       return Optional.empty();
     }
     return Optional.of(
@@ -64,16 +64,24 @@ final class EchoCheck implements Validation {
                         : "")));
   }
 
-  private Violation violation(ViolationMessage message, Operation operation, Ending ending) {
-    return new Violation(
-            name(),
-            message.text(),
-            ending.end(),
-            Violation.AT_THE_END,
-            List.of(),
-            Optional.empty(),
-            false,
-            List.of(operation))
-        .withMessage(message);
+  private boolean explains(FaultSpan fault, Operation operation) {
+    // After a restart, requests wait until the node has answered init.
+    long until =
+        fault.to() + (fault.takesNodesDown() ? MaelstromWorkload.INIT_TIMEOUT.toNanos() : 0);
+    if (!fault.skipped().isEmpty()
+        || operation.completed() < fault.from()
+        || until < operation.invoked()) {
+      return false;
+    }
+    List<NodeId> affected = fault.affected().nodes();
+    boolean hitsClient = affected.contains(operation.client());
+    boolean hitsNode = affected.contains(MaelstromWorkload.nodeOf(operation.client(), nodes));
+    return switch (fault.effectKind()) {
+      case PARTITION -> hitsClient;
+      case CLOG, NETWORK, DROP, DELAY, DUPLICATE, CORRUPT, RESET ->
+          affected.isEmpty()
+              || (fault.affected().isolated() ? hitsClient || hitsNode : hitsClient && hitsNode);
+      default -> hitsClient || hitsNode;
+    };
   }
 }

@@ -5,6 +5,7 @@ import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.message.ReplySchema;
 import dev.faultline.maelstrom.message.Schema;
 import dev.faultline.values.About;
+import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,21 @@ public final class EchoWorkload implements MaelstromWorkload {
 
   /** The value that came back, as JSON. */
   public record Echoed(String json) {}
+
+  private final List<NodeId> nodes;
+
+  public EchoWorkload() {
+    this(List.of());
+  }
+
+  private EchoWorkload(List<NodeId> nodes) {
+    this.nodes = nodes;
+  }
+
+  @Override
+  public EchoWorkload forNodes(List<NodeId> all) {
+    return new EchoWorkload(all);
+  }
 
   @Override
   public String name() {
@@ -56,6 +72,6 @@ public final class EchoWorkload implements MaelstromWorkload {
 
   @Override
   public List<Validation> checks() {
-    return List.of(new CompleteRunCheck(new EchoCheck()));
+    return List.of(new CompleteRunCheck(new EchoCheck(nodes)));
   }
 }

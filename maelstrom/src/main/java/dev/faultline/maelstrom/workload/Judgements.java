@@ -1,5 +1,6 @@
 package dev.faultline.maelstrom.workload;
 
+import dev.faultline.check.Ending;
 import dev.faultline.check.Validation.Judgement;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
@@ -12,6 +13,10 @@ import java.util.Optional;
 public final class Judgements {
   private Judgements() {}
 
+  public static Judgement pass(long evaluations) {
+    return new Judgement(Verdict.PASS, evaluations, Optional.empty(), Optional.empty());
+  }
+
   public static Judgement pass(long evaluations, String why) {
     return new Judgement(Verdict.PASS, evaluations, Optional.of(why), Optional.empty());
   }
@@ -20,19 +25,33 @@ public final class Judgements {
     return new Judgement(Verdict.UNDECIDED, evaluations, Optional.of(why), Optional.empty());
   }
 
+  /** Reports a violation, at the time when the last of its operations completed. */
+  public static Judgement violation(
+      String check,
+      long evaluations,
+      ViolationMessage message,
+      List<Operation> operations,
+      Ending ending) {
+    return violation(check, evaluations, message, operations, ending, /* readsFinalState= */ false);
+  }
+
   /**
-   * Reports a violation, at the time when the last listed operation completed.
+   * Reports a violation that may need a recovery phase whatever the times of its operations.
    *
-   * @param needsRecovery whether one of them is a final operation
+   * @param readsFinalState whether it follows from final operations, even if it cites none
    */
   public static Judgement violation(
       String check,
       long evaluations,
       ViolationMessage message,
       List<Operation> operations,
-      boolean needsRecovery) {
-    long time = operations.getLast().completed();
-    Violation violation =
+      Ending ending,
+      boolean readsFinalState) {
+    long time = operations.stream().mapToLong(Operation::completed).max().orElseThrow();
+    // A reply at the end of the duration or later arrives only in a run with a recovery phase.
+    boolean needsRecovery = readsFinalState || time >= ending.duration();
+    return violation(
+        evaluations,
         new Violation(
                 check,
                 message.text(),
@@ -42,8 +61,11 @@ public final class Judgements {
                 Optional.empty(),
                 needsRecovery,
                 operations)
-            .withMessage(message);
+            .withMessage(message));
+  }
+
+  static Judgement violation(long evaluations, Violation violation) {
     return new Judgement(
-        Verdict.VIOLATION, evaluations, Optional.of(message.text()), Optional.of(violation));
+        Verdict.VIOLATION, evaluations, Optional.of(violation.message()), Optional.of(violation));
   }
 }

@@ -1,7 +1,6 @@
 package dev.faultline.maelstrom.workload;
 
 import dev.faultline.check.ConsistencyModel;
-import dev.faultline.check.Ending;
 import dev.faultline.check.Model;
 import dev.faultline.check.Validation;
 import dev.faultline.figures.MetricCollector;
@@ -31,6 +30,9 @@ public interface MaelstromWorkload
   /** The time for which Maelstrom's clients wait for a reply. */
   Duration TIMEOUT = Duration.ofSeconds(5);
 
+  /** The time in which a node must answer {@code init}. */
+  Duration INIT_TIMEOUT = Duration.ofSeconds(10);
+
   /** Returns all workloads, by name. */
   static List<MaelstromWorkload> all() {
     return ServiceRegistry.all().stream()
@@ -58,8 +60,8 @@ public interface MaelstromWorkload
     return defaultTimeout();
   }
 
-  /** Returns the workload that a run with this many nodes uses. */
-  default MaelstromWorkload forNodes(int count) {
+  /** Returns the workload that a run with these nodes uses. */
+  default MaelstromWorkload forNodes(List<NodeId> nodes) {
     return this;
   }
 
@@ -70,8 +72,8 @@ public interface MaelstromWorkload
 
   /**
    * Returns a function that creates the operations which a client performs 10 s after the faults
-   * and the load have ended; empty if the run ends at once. In the history, final operations are
-   * those that are {@linkplain Operation#intended intended} after {@link Ending#duration}.
+   * and the load have ended; empty if the run ends at once. {@link #isFinal} recognizes them in the
+   * history.
    *
    * @param history the operations so far, which have all ended
    */
@@ -89,8 +91,8 @@ public interface MaelstromWorkload
     return List.of();
   }
 
-  /** Returns whether a run needs a success among the operations of this kind, if it has any. */
-  default boolean mustSucceed(String kind) {
+  /** Returns whether a success of this operation is an {@code ok} in Maelstrom's history. */
+  default boolean countsAsOk(Record operation) {
     return true;
   }
 
@@ -115,12 +117,6 @@ public interface MaelstromWorkload
     return Optional.empty();
   }
 
-  /** Some errors are {@linkplain dev.faultline.maelstrom.message.ErrorCode#isRefusal refusals}. */
-  @Override
-  default boolean refuses() {
-    return true;
-  }
-
   @Override
   default Duration defaultTimeout() {
     return TIMEOUT;
@@ -134,6 +130,16 @@ public interface MaelstromWorkload
   @Override
   default Rate defaultRate() {
     return new Rate(5);
+  }
+
+  /** Returns a client's node. As in Jepsen, clients are assigned in turn, and never change it. */
+  static NodeId nodeOf(NodeId client, List<NodeId> nodes) {
+    return nodes.get((Integer.parseInt(client.machine().name().substring(1)) - 1) % nodes.size());
+  }
+
+  /** Returns whether an operation is one of the {@link #finalOperations}. */
+  static boolean isFinal(Operation operation, long durationNanos) {
+    return operation.intended() > durationNanos;
   }
 
   /** Returns whether an operation left its client's queue. Maelstrom's histories have no others. */

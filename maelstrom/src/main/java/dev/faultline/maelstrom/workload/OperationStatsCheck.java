@@ -2,7 +2,6 @@ package dev.faultline.maelstrom.workload;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
-import dev.faultline.check.Verdict;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import java.util.List;
@@ -35,15 +34,12 @@ public record OperationStatsCheck(MaelstromWorkload workload) implements Validat
                     Collectors.toList()));
     Optional<String> why =
         byKind.entrySet().stream()
-            .filter(kind -> workload.mustSucceed(kind.getKey()))
             .filter(kind -> kind.getValue().stream().noneMatch(Operation::succeeded))
             .findFirst()
             .map(kind -> describe(kind.getKey(), kind.getValue()));
-    return new Judgement(
-        why.isPresent() ? Verdict.UNDECIDED : Verdict.PASS,
-        byKind.values().stream().mapToLong(List::size).sum(),
-        why,
-        Optional.empty());
+    long evaluations = byKind.values().stream().mapToLong(List::size).sum();
+    return why.map(text -> Judgements.undecided(evaluations, text))
+        .orElseGet(() -> Judgements.pass(evaluations));
   }
 
   private static String describe(String kind, List<Operation> operations) {

@@ -4,7 +4,6 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.FactObserver;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Validation;
-import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.history.Outcome;
@@ -48,13 +47,11 @@ final class ReplyFormatCheck implements Validation, FactObserver {
     ending.history().stream()
         .filter(operation -> operation.outcome() instanceof Outcome.Ok)
         .forEach(operation -> neverSucceeded.remove(workload.kindOf(operation.operation())));
-    Optional<Violation> violation =
-        neverSucceeded.values().stream().findFirst().map(first -> violation(first, ending));
-    return new Judgement(
-        violation.isPresent() ? Verdict.VIOLATION : Verdict.PASS,
-        ending.history().size(),
-        violation.map(Violation::message),
-        violation);
+    int evaluations = ending.history().size();
+    return neverSucceeded.values().stream()
+        .findFirst()
+        .map(first -> Judgements.violation(evaluations, violation(first, ending)))
+        .orElseGet(() -> Judgements.pass(evaluations));
   }
 
   private static Violation violation(Sighting first, Ending ending) {

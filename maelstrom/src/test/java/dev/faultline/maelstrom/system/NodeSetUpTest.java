@@ -9,6 +9,7 @@ import dev.faultline.maelstrom.message.ErrorCode;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.testing.FakeCluster;
 import dev.faultline.maelstrom.testing.FakeNode;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,23 +71,131 @@ class NodeSetUpTest {
         .containsExactly("n0", "n1", "n2", "n3", "n4");
   }
 
-  @Test
-  void operationsWaitUntilAllNodesHaveAnsweredInit() {
-    RunResult result =
-        new FakeCluster(
-                node -> {
-                  echoes(node);
-                  node.on(
-                      "init",
-                      in ->
-                          node.after(
-                              Duration.ofSeconds(node.id().equals("n2") ? 2 : 0),
-                              () -> node.reply(in, Json.body("init_ok"))));
-                })
-            .run(ECHO);
+  /** Returns a cluster whose node n2 answers init after 6 s. */
+  private static FakeCluster slowToStart() {
+    return new FakeCluster(node -> {
+      echoes(node);
+      node.on(
+          "init",
+          in ->
+              node.after(
+                  Duration.ofSeconds(node.id().equals("n2") ? 6 : 0),
+                  () -> node.reply(in, Json.body("init_ok"))));
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        ECHO,
+        "workload: { service: echo, rate: 20/s }",
+        ECHO + "operations: [{ at: 0s, client: c1, echo: { text: a } }]"
+      })
+  void theLoadBeginsWhenAllNodesAreSetUp(String load) {
+    RunResult result = slowToStart().run(load);
 
     assertThat(result.verdict()).isEqualTo(Verdict.PASS);
-    assertThat(result.history().getFirst().completed()).isBetween(2_000_000_000L, 2_010_000_000L);
+    assertThat(result.history())
+        .isNotEmpty()
+        .hasSizeLessThan(120)
+        .allMatch(operation ->
+            operation.intended() > 6_000_000_000L
+                && operation.completed() - operation.intended() < 1_000_000);
+    assertThat(result.measurements().notes()).singleElement().asString().contains("began at 6.0");
+  }
+
+  @Test
+  void aSetUpThatOutlastsTheDurationIsExplained() {
+    RunResult result =
+        slowToStart().run(ECHO + "duration: 5s\nfaults: [{ at: 1s, pause: { target: n0 } }]");
+
+    assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(result.measurements().notes()).singleElement().asString().contains("raise duration");
+    assertThat(result.idleFaults())
+        .singleElement()
+        .asString()
+        .contains("before the nodes are set up");
+  }
+
+  @Test
+  void postponedFaultsAndOperationsReplay() {
+    FakeCluster cluster = slowToStart();
+    Scenario scenario =
+        cluster.load(
+            ECHO
+                + """
+                faults:
+                  - { at: 1s, for: 1s, pause: { target: n0 } }
+                  - { every: 1s, for: 100ms, kill: { target: n1 } }
+                  - { at: 0s, partitionNemesis: { interval: 1s } }
+                """);
+    RunResult result = cluster.run(scenario);
+
+    assertThat(result.faults()).allMatch(fault -> fault.from() > 6_000_000_000L);
+    assertThat(result.faults()).filteredOn(fault -> fault.kind().equals("kill")).hasSize(4);
+    assertThat(cluster.run(scenario.recording(result, "test")).fingerprint())
+        .isEqualTo(result.fingerprint());
+  }
+
+  /** Answers init once the other of two nodes has greeted it back, with no in_reply_to. */
+  private static void greets(FakeNode node) {
+    echoes(node);
+    node.on("hello", in -> node.send(in.src(), Json.body("hi")));
+    node.on(
+        "init",
+        init -> {
+          node.on("hi", in -> node.reply(init, Json.body("init_ok")));
+          node.after(
+              Duration.ofMillis(200), () -> node.send(node.peers().getFirst(), Json.body("hello")));
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "at: 100ms, for: 12s, partition: { isolate: n0 }",
+        "at: 1s, for: 1s, kill: { target: n0 }"
+      })
+  void aNodeMayContactItsPeersBeforeItAnswersInit(String fault) {
+    RunResult result =
+        new FakeCluster(NodeSetUpTest::greets)
+            .run(ECHO + "duration: 15s\nfaults: [{ " + fault + " }]", "system.nodes=2");
+
+    assertThat(result.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(result.history())
+        .filteredOn(operation -> operation.invoked() > 10_000_000_000L)
+        .isNotEmpty()
+        .allMatch(Operation::succeeded);
+  }
+
+  @Test
+  void aRestartedNodeGetsTheMessagesOfPeersAfterTopology() {
+    List<String> steps = new ArrayList<>();
+    new FakeCluster(
+            node -> {
+              node.on("gossip", in -> steps.add("gossip"));
+              node.on("broadcast", in -> {}).on("read", in -> {});
+              node.on(
+                  "topology",
+                  in -> {
+                    steps.add("topology");
+                    node.reply(in, Json.body("topology_ok"));
+                  });
+              if (node.id().equals("n0")) {
+                node.after(Duration.ofSeconds(2), () -> node.send("n1", Json.body("gossip")));
+              } else {
+                node.on(
+                    "init",
+                    in ->
+                        node.after(
+                            Duration.ofSeconds(1), () -> node.reply(in, Json.body("init_ok"))));
+              }
+            })
+        .run(
+            "workload: { service: broadcast }\nfaults: [{ at: 1.4s, for: 100ms, kill: { target: n1 } }]",
+            "system.nodes=2");
+
+    assertThat(steps).containsExactly("topology", "topology", "topology", "gossip");
   }
 
   @Test
@@ -169,7 +278,7 @@ class NodeSetUpTest {
         "pause: { target: n0 }, for: 15s",
         "drop: { count: 1000, from: n0 }, for: 15s"
       })
-  void aFaultDuringTheStartNeitherFailsNorHoldsTheOthers(String fault) {
+  void aFaultThatIsDueDuringTheSetUpFollowsIt(String fault) {
     RunResult result =
         new FakeCluster(
                 node -> {
@@ -189,5 +298,14 @@ class NodeSetUpTest {
         .allMatch(Operation::succeeded);
     assertThat(result.history())
         .anyMatch(operation -> operation.client().name().equals("c1") && operation.succeeded());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "checks: [maelstrom/stats]"})
+  void theProtocolsChecksDoNotHoldAfterANodeHasFailed(String checks) {
+    assertThat(new FakeCluster(node -> node.on("init", in -> {})).run(ECHO + checks).checks())
+        .filteredOn(check -> check.name().startsWith("maelstrom"))
+        .isNotEmpty()
+        .noneMatch(check -> check.verdict() == Verdict.PASS);
   }
 }

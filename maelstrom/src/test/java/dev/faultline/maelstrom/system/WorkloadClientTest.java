@@ -56,9 +56,30 @@ class WorkloadClientTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"22, 0", "11, 1"})
-  void aFailedPreconditionIsNoLossOfAvailability(int code, int lost) {
-    RunResult result = replying("{'type':'error','code':" + code + "}").run(ONE);
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {'type':'error','code':13} | crash
+          {'type':'echo_ok'}         | a malformed reply
+          """)
+  void anIndefiniteReplyIsNoTimeout(String body, String words) {
+    assertThat(replying(body).run(ONE).traffic().serviceLevels().failures(0, Long.MAX_VALUE))
+        .extracting(loss -> loss.reason().inWords())
+        .containsExactly("with an unknown outcome: answered with " + words);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lin-kv, 22, 0", "lin-kv, 11, 1", "echo, 22, 1"})
+  void aFailedPreconditionIsNoLossOfAvailabilityOnlyInLinKv(String workload, int code, int lost) {
+    String cas =
+        "workload: { service: lin-kv }\noperations: [{ at: 1s, client: c1, cas: { key: 0, from: 1, to: 2 } }]";
+    RunResult result =
+        new FakeCluster(node ->
+            List.of("echo", "cas")
+                .forEach(type -> node.answer(type, in -> Json.body("error").put("code", code))))
+            .run(workload.equals("echo") ? ONE : cas);
 
     assertThat(result.measurements().value("okFraction").orElseThrow().amount()).isZero();
     assertThat(result.availability().due() - result.availability().succeeded()).isEqualTo(lost);

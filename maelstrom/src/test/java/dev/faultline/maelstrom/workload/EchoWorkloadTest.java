@@ -8,6 +8,8 @@ import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.testing.FakeCluster;
 import dev.faultline.simulation.RunResult;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -50,5 +52,31 @@ class EchoWorkloadTest {
     assertThat(
             correct.run(ECHO + "\nfaults: [{ at: 1s, crash: { target: n0 }, for: 5s }]").verdict())
         .isEqualTo(Verdict.PASS);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          at: 1s, partition: { isolate: n0 }            | false
+          at: 1s, pause: { target: n1 }                 | false
+          at: 1s, for: 1s, pause: { target: n0 }        | false
+          at: 1s, drop: { from: n0, to: n1, count: 9 }  | false
+          at: 1s, pause: { target: n0 }                 | true
+          at: 1s, clog: { from: n0, to: c1 }            | false
+          at: 1s, drop: { to: n0, count: 9 }            | true
+          at: 1s, drop: { from: c1, to: n0, count: 9 }  | true
+          """)
+  void onlyAFaultOfTheClientOrItsNodeExplainsAMissingReply(String fault, boolean explains) {
+    RunResult result =
+        new FakeCluster(node -> node.on("echo", in -> {}))
+            .run(
+                ECHO
+                    + "\noperations: [{ at: 3s, client: c1, echo: { text: a } }]\nfaults: [{ "
+                    + fault
+                    + " }]");
+
+    assertThat(result.violations()).hasSize(explains ? 0 : 1);
   }
 }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Reads scenario files. */
 public final class ScenarioLoader {
@@ -57,7 +58,13 @@ public final class ScenarioLoader {
   public Scenario load(Path file, List<String> overrides) {
     try {
       Path folder = Objects.requireNonNullElse(file.getParent(), Path.of(""));
-      return read(file.toString(), ScenarioFileReader.read(file), nameOf(file), folder, overrides);
+      return read(
+          file.toString(),
+          ScenarioFileReader.read(file),
+          nameOf(file),
+          folder,
+          overrides,
+          /* runsHere= */ true);
     } catch (InputException e) {
       throw new ScenarioException(e);
     }
@@ -72,7 +79,13 @@ public final class ScenarioLoader {
    * @throws ScenarioException when the text or an override is invalid
    */
   public Scenario parse(String text, String name, List<String> overrides) {
-    return read(name, text, name, Path.of(""), overrides);
+    return read(name, text, name, Path.of(""), overrides, /* runsHere= */ true);
+  }
+
+  /** Like {@link #parse}, but does not require that this machine can run the scenario. */
+  @API(status = API.Status.INTERNAL)
+  public Scenario parseForAnyMachine(String text, String name, Path folder) {
+    return read(name, text, name, folder, List.of(), /* runsHere= */ false);
   }
 
   /**
@@ -93,14 +106,19 @@ public final class ScenarioLoader {
   }
 
   private Scenario read(
-      String source, String text, String name, Path folder, List<String> overrides) {
+      String source,
+      String text,
+      String name,
+      Path folder,
+      List<String> overrides,
+      boolean runsHere) {
     try {
       List<SuspectedTypo> typos = new ArrayList<>();
       Tree tree = protocols.secrets().resolved(overridden(tree(source, text), overrides, typos));
       DataFileCache ofThis = files.fork();
-      Scenario scenario =
-          new ScenarioReader(protocols, folder)
-              .read(new Value(tree, "", Optional.of(ofThis)), name);
+      ScenarioReader reader = new ScenarioReader(protocols, folder);
+      Value root = new Value(tree, "", Optional.of(ofThis));
+      Scenario scenario = runsHere ? reader.read(root, name) : reader.decode(root, name);
       int clients = scenario.workload().map(WorkloadSettings::clients).orElse(0);
       // Remarks are reported only after success, so that an error stays a single line.
       Stream.concat(

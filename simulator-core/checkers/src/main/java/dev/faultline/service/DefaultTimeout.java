@@ -27,6 +27,16 @@ public interface DefaultTimeout {
     return false;
   }
 
+  /**
+   * Returns how many requests an operation sends at most, if the timeout applies to each of them.
+   * The client is then given this multiple of the timeout, and ends a request that exceeds its
+   * share.
+   */
+  @API(status = API.Status.INTERNAL)
+  default int timedRequests() {
+    return 1;
+  }
+
   /** Returns {@link #isLongRunning()} for any service. */
   @API(status = API.Status.INTERNAL)
   static boolean isLongRunning(Service service) {

@@ -49,6 +49,10 @@ public final class FaultInjector {
   private final IneffectiveFaultTracker unusedFaults = new IneffectiveFaultTracker();
   private final LeaderTracker leaders = new LeaderTracker();
   private final FaultTimes times = new FaultTimes();
+
+  /** The faults that have become due since {@link #hold}; null unless faults are held. */
+  private @Nullable List<Runnable> postponed;
+
   private @Nullable GatedRestartScheduler gatedRestarts;
   private ContainerGroupReachability reachability = (groups, from) -> Optional.empty();
 
@@ -223,7 +227,29 @@ public final class FaultInjector {
 
   void at(long time, Runnable begin) {
     if (time < end) {
-      engine.scheduleFault(time, event -> begin.run());
+      engine.scheduleFault(
+          time,
+          event -> {
+            if (postponed == null) {
+              begin.run();
+            } else {
+              postponed.add(begin);
+            }
+          });
+    }
+  }
+
+  /** Postpones the faults that become due until {@link #release}. Each keeps its length. */
+  public void hold() {
+    postponed = new ArrayList<>();
+  }
+
+  /** Begins the postponed faults after the current event, unless the fault phase is over. */
+  public void release() {
+    if (postponed != null && engine.now() < end) {
+      List<Runnable> due = postponed;
+      postponed = null;
+      due.forEach(begin -> at(engine.now(), begin));
     }
   }
 
@@ -570,6 +596,9 @@ public final class FaultInjector {
 
   /** Returns the scenario's faults that had no effect, in scenario order. */
   public List<IdleFault> idle() {
+    if (postponed != null && records.isEmpty()) {
+      return unusedFaults.all("the fault phase ends before the nodes are set up");
+    }
     return unusedFaults.idle(
         records.stream()
             .map(each -> new IneffectiveFaultTracker.Occurrence(each.span.id(), whyIdle(each)))

@@ -60,6 +60,13 @@ final class IneffectiveFaultTracker {
     };
   }
 
+  /** Returns every fault, for a reason that has kept all from beginning. */
+  List<IdleFault> all(String why) {
+    return items.entrySet().stream()
+        .map(item -> new IdleFault(item.getKey(), FaultLabels.label(item.getValue().effect()), why))
+        .toList();
+  }
+
   /** Returns the faults that had no effect, in scenario order. */
   List<IdleFault> idle(List<Occurrence> occurrences) {
     Map<String, String> reasons = new HashMap<>();

@@ -47,7 +47,7 @@ public class RecurringFaultGenerator {
     injector.at(
         time,
         () -> {
-          regularly(rule, every, number + 1, time + period);
+          regularly(rule, every, number + 1, engine.now() + period);
           injector.begin(action(rule, number), period, null);
         });
   }

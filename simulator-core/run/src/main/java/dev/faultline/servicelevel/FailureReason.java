@@ -16,11 +16,20 @@ public record FailureReason(OperationClass type, Optional<String> error) {
   /** Begins the name of an exception that has likewise left an outcome unknown. */
   public static final String THREW = "threw ";
 
+  /** Begins the name of a reply that has likewise left an outcome unknown. */
+  public static final String ANSWERED = "answered with ";
+
   private static final int LONGEST_ERROR = 60;
 
   /** Returns {@code timed out}, {@code failed: HTTP 503} or {@code timed out after HTTP 503}. */
   public String inWords() {
     return error.map(name -> prefix(name) + abbreviated(name)).orElse(type.label());
+  }
+
+  /** Returns whether it is in the class of timeouts although the system has answered. */
+  public boolean isIndefiniteReply() {
+    return type == OperationClass.TIMED_OUT
+        && error.filter(name -> name.startsWith(ANSWERED)).isPresent();
   }
 
   private String prefix(String name) {
@@ -29,7 +38,7 @@ public record FailureReason(OperationClass type, Optional<String> error) {
       return "";
     }
     if (type == OperationClass.TIMED_OUT
-        && (name.equals(CONNECTION_RESET) || name.startsWith(THREW))) {
+        && (name.equals(CONNECTION_RESET) || name.startsWith(THREW) || name.startsWith(ANSWERED))) {
       return "with an unknown outcome: ";
     }
     return type.label() + (type == OperationClass.FAILED ? ": " : " after ");

@@ -237,16 +237,26 @@ final class SimulationAssembler {
   }
 
   private boolean begin() {
+    boolean hasSetUp = deployment.capability(SetUpPhase.class).isPresent();
+    if (hasSetUp) {
+      faults.hold();
+    }
     cluster
         .all()
         .forEach(machine -> {
           machine.start(0);
           onSetUpStep.run();
         });
+    if (!hasSetUp) {
+      beginLoad();
+    }
+    return true;
+  }
+
+  private void beginLoad() {
     if (workload != null) {
       workload.begin();
     }
-    return true;
   }
 
   private void passToCollectors(Fact fact, NodeId node, long time) {
@@ -280,6 +290,10 @@ final class SimulationAssembler {
         observer.on(fact, node, time, event);
       }
       faults.on(fact, node, time);
+      if (fact instanceof SetUpPhase.SetUpCompleted) {
+        faults.release();
+        beginLoad();
+      }
       if (fact instanceof Level level && cluster.get(node).isUp()) {
         gauges.on(level, reporter, node, time);
       }

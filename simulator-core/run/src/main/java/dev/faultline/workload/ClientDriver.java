@@ -39,6 +39,7 @@ final class ClientDriver {
   private final Machine<?> machine;
   private final int index;
   private final Capacity capacity;
+  private final int timedRequests;
   private final LogicalProcessIdAllocator processes;
   private final ProbeSource probes;
   private final Receiver onScheduled = this::scheduled;
@@ -101,7 +102,7 @@ final class ClientDriver {
     private final Scheduled due;
     private final long process = processes.acquire();
     private final long invoked = engine.now();
-    private final long deadline = invoked + timeout;
+    private final long deadline = invoked + timedRequests * timeout;
     private final long incarnation = machine.incarnation();
     private final OperationLabels labels = new OperationLabels();
     private final long id;
@@ -151,6 +152,7 @@ final class ClientDriver {
       Machine<?> machine,
       int index,
       WorkloadSettings settings,
+      int timedRequests,
       OperationSource source,
       ProbeSource probes) {
     this.engine = engine;
@@ -159,6 +161,7 @@ final class ClientDriver {
     this.machine = machine;
     this.index = index;
     this.capacity = settings.open();
+    this.timedRequests = timedRequests;
     this.processes = new LogicalProcessIdAllocator(index, settings.clients());
     this.source = source;
     this.probes = probes;
@@ -459,10 +462,11 @@ final class ClientDriver {
       done.run();
       return;
     }
+    long due = engine.now() + operations.intervalAfter(next.get()).toNanos();
     onOutcome =
         outcome ->
             engine.schedule(
-                engine.now() + operations.pause().toNanos(),
+                Math.max(engine.now(), due),
                 event -> runFinal(operations, begin, Optional.ofNullable(last), done));
     queue.add(new Scheduled(engine.now(), next.get()));
     startSoon();

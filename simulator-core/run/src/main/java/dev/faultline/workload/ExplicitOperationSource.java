@@ -17,7 +17,7 @@ final class ExplicitOperationSource implements OperationSource {
   @Override
   public long next(long lastEnded) {
     PlannedOperation next = operations.peek();
-    return next == null ? NEVER : next.at().toNanos();
+    return next == null ? NEVER : Math.max(lastEnded, next.at().toNanos());
   }
 
   @Override

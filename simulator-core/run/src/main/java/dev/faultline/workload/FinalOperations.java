@@ -15,8 +15,8 @@ public interface FinalOperations {
    */
   Optional<Record> next(Optional<Operation> previous, Duration elapsed);
 
-  /** Returns the time between the end of an operation and the call of {@link #next}. */
-  default Duration pause() {
+  /** Returns the least time from the start of an operation to the next call of {@link #next}. */
+  default Duration intervalAfter(Record operation) {
     return Duration.ZERO;
   }
 

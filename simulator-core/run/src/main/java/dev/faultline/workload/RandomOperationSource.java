@@ -67,8 +67,11 @@ final class RandomOperationSource implements OperationSource {
 
   @Override
   public long next(long lastEnded) {
-    long bits = choices.bits(Decision.OPERATION_TIME, client.key(), ++timed, 0);
-    time = pacer.applyAsLong(schedule.after(isClosedLoop ? lastEnded : time, bits));
+    // An open loop that begins after a set-up leaves out the earlier arrivals.
+    do {
+      long bits = choices.bits(Decision.OPERATION_TIME, client.key(), ++timed, 0);
+      time = pacer.applyAsLong(schedule.after(isClosedLoop ? lastEnded : time, bits));
+    } while (time < lastEnded);
     return time;
   }
 

@@ -6,6 +6,7 @@ import dev.faultline.node.Machine;
 import dev.faultline.random.Choices;
 import dev.faultline.service.CustomOperation;
 import dev.faultline.service.CustomService;
+import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
 import dev.faultline.trace.Recorder;
 import dev.faultline.values.NodeId;
@@ -116,6 +117,7 @@ public final class Workload {
     this.ledger = ledger;
     Map<NodeId, List<PlannedOperation>> listed = byClient(operations.orElse(List.of()), machines);
     LongUnaryOperator pacer = pacer(0);
+    int timedRequests = service instanceof DefaultTimeout timed ? timed.timedRequests() : 1;
     for (int i = 0; i < machines.size(); i++) {
       NodeId client = machines.get(i).id();
       OperationSource source =
@@ -123,7 +125,16 @@ public final class Workload {
               ? new ExplicitOperationSource(listed.getOrDefault(client, List.of()))
               : new RandomOperationSource(client, i, settings, mix, choices, 0, pacer);
       drivers.add(
-          new ClientDriver(engine, recorder, ledger, machines.get(i), i, settings, source, probes));
+          new ClientDriver(
+              engine,
+              recorder,
+              ledger,
+              machines.get(i),
+              i,
+              settings,
+              timedRequests,
+              source,
+              probes));
       driverOf.put(client, drivers.getLast());
     }
   }

@@ -31,19 +31,14 @@ abstract class CounterWorkload implements MaelstromWorkload, DescribedService {
             Json.body("add").put("delta", update.delta()),
             ReplySchema.of("add_ok"),
             reply -> Step.okFrom(Acknowledged::new))
-        .handling(code -> Optional.of(Step.unknown()));
+        .withIndefiniteErrors();
   }
 
   private static Step read() {
-    Schema count =
-        (path, value) ->
-            Schema.INTEGER
-                .problem(path, value)
-                .or(() ->
-                    Schema.unless(value.canConvertToLong(), path, "a signed integer of 64 bits"));
+
     return Step.call(
         Json.body("read"),
-        ReplySchema.of("read_ok").with("value", count),
+        ReplySchema.of("read_ok").with("value", Schema.LONG),
         reply -> Step.okFrom(node -> new Count(node, reply.get("value").longValue())));
   }
 

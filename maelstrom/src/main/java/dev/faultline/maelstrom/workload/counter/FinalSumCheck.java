@@ -7,6 +7,7 @@ import dev.faultline.consistency.SubsetSums;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.maelstrom.workload.Judgements;
+import dev.faultline.maelstrom.workload.MaelstromWorkload;
 import dev.faultline.maelstrom.workload.counter.CounterOperation.Update;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
@@ -59,7 +60,7 @@ record FinalSumCheck(String name) implements Validation {
   public Judgement judge(Ending ending) {
     List<FinalRead> reads =
         ending.history().stream()
-            .filter(operation -> operation.intended() > ending.duration())
+            .filter(operation -> MaelstromWorkload.isFinal(operation, ending.duration()))
             .flatMap(operation ->
                 operation.outcome() instanceof Outcome.Ok<?>(Count count)
                     ? Stream.of(new FinalRead(operation, count))
@@ -97,7 +98,7 @@ record FinalSumCheck(String name) implements Validation {
         reads.size(),
         message,
         Stream.concat(cited, Stream.of(first.operation())).toList(),
-        true);
+        ending);
   }
 
   private static ViolationMessage message(Count read, Adds adds) {

@@ -48,9 +48,8 @@ final class NoDuplicatesCheck implements Validation {
                 others == 0
                     ? ""
                     : "; " + NumberFormats.countWithVerb(others, "more id") + " duplicated");
-    // The run waits for its last replies only in the recovery phase.
-    boolean needsRecovery = operations.getLast().completed() >= ending.duration();
-    return Judgements.violation(name(), ids.acknowledged(), message, operations, needsRecovery);
+
+    return Judgements.violation(name(), ids.acknowledged(), message, operations, ending);
   }
 
   private static String origin(Reply reply) {

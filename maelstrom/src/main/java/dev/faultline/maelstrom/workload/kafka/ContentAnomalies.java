@@ -95,10 +95,19 @@ final class ContentAnomalies {
         .filter(send -> !log.firstPolls().containsKey(ObservedLog.message(send)));
   }
 
-  /** Jepsen's {@code lost-write} if a poll passed the offset, and otherwise its {@code unseen}. */
-  static Stream<KafkaAnomaly> lostWrites(ObservedLog log, Operation lastPoll) {
+  /**
+   * Jepsen's {@code lost-write} if a poll passed the offset, and otherwise its {@code unseen}.
+   *
+   * @param isCatchingUp whether further polls might reach the offsets that none has passed
+   */
+  static Stream<KafkaAnomaly> lostWrites(
+      ObservedLog log, Operation lastPoll, boolean isCatchingUp) {
     return unpolledSends(log)
         .map(send -> log.placementOf(ObservedLog.message(send)).orElseThrow())
+        .filter(sent ->
+            !isCatchingUp
+                || log.reads().stream()
+                    .anyMatch(read -> sent.offset() <= read.batch().highestOffset()))
         .map(sent -> lostWrite(log, sent, lastPoll));
   }
 

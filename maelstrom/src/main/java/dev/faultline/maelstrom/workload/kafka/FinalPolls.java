@@ -2,6 +2,7 @@ package dev.faultline.maelstrom.workload.kafka;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Crash;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Poll;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Rewind;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Send;
@@ -37,13 +38,19 @@ final class FinalPolls implements FinalOperations {
     if (remaining.isEmpty() || elapsed.compareTo(TIME_LIMIT) >= 0) {
       return Optional.empty();
     }
-    // An unknown outcome restarts the client, which then has no keys.
-    boolean hasKeys = outcome.isPresent() && !(outcome.get() instanceof Outcome.Unknown);
+    // Jepsen restarts each client first, which counts in the figures per operation.
+    if (previous.isEmpty()) {
+      return Optional.of(new Crash());
+    }
+    // An unknown outcome restarts the client too, which then has no keys.
+    boolean hasKeys =
+        !(previous.get().operation() instanceof Crash
+            || previous.get().outcome() instanceof Outcome.Unknown);
     return Optional.of(hasKeys ? new Poll() : new Rewind(remaining.keys()));
   }
 
   @Override
-  public Duration pause() {
-    return INTERVAL;
+  public Duration intervalAfter(Record operation) {
+    return operation instanceof Poll ? INTERVAL : Duration.ZERO;
   }
 }

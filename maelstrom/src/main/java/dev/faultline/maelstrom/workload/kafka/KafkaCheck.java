@@ -2,15 +2,18 @@ package dev.faultline.maelstrom.workload.kafka;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
-import dev.faultline.check.Verdict;
-import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import dev.faultline.maelstrom.workload.Judgements;
 import dev.faultline.maelstrom.workload.MaelstromWorkload;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Poll;
+import dev.faultline.maelstrom.workload.kafka.KafkaResult.Polled;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,15 +80,23 @@ final class KafkaCheck implements Validation {
         index.logs.stream().mapToLong(log -> log.sends().size() + log.reads().size()).sum();
     Optional<String> obstacle = obstacle(ending);
     if (obstacle.isPresent()) {
-      return new Judgement(Verdict.UNDECIDED, evaluations, obstacle, Optional.empty());
+      return Judgements.undecided(evaluations, obstacle.get());
     }
-    Optional<Violation> violation =
-        anomalies(ending).findFirst().map(anomaly -> violation(anomaly, ending));
-    return new Judgement(
-        violation.isPresent() ? Verdict.VIOLATION : Verdict.PASS,
-        evaluations,
-        violation.map(Violation::message),
-        violation);
+    Optional<KafkaAnomaly> anomaly = anomalies(ending).findFirst();
+    if (anomaly.isPresent()) {
+      return Judgements.violation(
+          name(),
+          evaluations,
+          anomaly.get().message(),
+          anomaly.get().operations(),
+          ending,
+          rule == Rule.NO_LOST_WRITES);
+    }
+    return rule == Rule.NO_LOST_WRITES && hasUnpolledSends()
+        ? Judgements.undecided(
+            evaluations,
+            "the final polls were still advancing at their time limit, so an unpolled message may still appear")
+        : Judgements.pass(evaluations);
   }
 
   /** Returns why the rule cannot be checked. */
@@ -117,7 +128,8 @@ final class KafkaCheck implements Validation {
               : Stream.empty();
       case NO_LOST_WRITES ->
           lastFinalSuccess(ending).stream()
-              .flatMap(poll -> inEachLog(log -> ContentAnomalies.lostWrites(log, poll)));
+              .flatMap(poll ->
+                  inEachLog(log -> ContentAnomalies.lostWrites(log, poll, isCatchingUp(ending))));
     };
   }
 
@@ -132,25 +144,25 @@ final class KafkaCheck implements Validation {
   /** Returns the polls after the recovery, the last one first. */
   private Stream<Operation> finalPolls(Ending ending) {
     return index.history.reversed().stream()
-        .filter(each -> each.operation() instanceof Poll && each.intended() > ending.duration());
+        .filter(each ->
+            each.operation() instanceof Poll && MaelstromWorkload.isFinal(each, ending.duration()));
   }
 
   private Optional<Operation> lastFinalSuccess(Ending ending) {
     return finalPolls(ending).filter(Operation::succeeded).findFirst();
   }
 
-  private Violation violation(KafkaAnomaly anomaly, Ending ending) {
-    long time = anomaly.operations().stream().mapToLong(Operation::completed).max().orElseThrow();
-    boolean needsRecovery = rule == Rule.NO_LOST_WRITES || time > ending.duration();
-    return new Violation(
-            name(),
-            anomaly.message().text(),
-            time,
-            Violation.AT_THE_END,
-            List.of(),
-            Optional.empty(),
-            needsRecovery,
-            anomaly.operations())
-        .withMessage(anomaly.message());
+  /** Returns whether the last final poll of some client moved its position. */
+  private boolean isCatchingUp(Ending ending) {
+    return finalPolls(ending)
+        .collect(
+            Collectors.toMap(
+                Operation::client, poll -> poll, (last, earlier) -> last, TreeMap::new))
+        .values()
+        .stream()
+        .anyMatch(poll ->
+            poll.outcome() instanceof Outcome.Ok<?>(Polled polled)
+                && polled.batches().stream()
+                    .anyMatch(batch -> batch.from() <= batch.highestOffset()));
   }
 }

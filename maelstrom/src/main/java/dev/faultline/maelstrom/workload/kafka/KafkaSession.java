@@ -26,9 +26,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class KafkaSession implements ClientSession {
   private static final Schema OFFSET =
       (path, value) ->
-          Schema.INTEGER
+          Schema.LONG
               .problem(path, value)
-              .or(() -> Schema.unless(isOffset(value), path, "an integer of at most 63 bits"));
+              .or(() -> Schema.unless(isOffset(value), path, "from 0 to 2^63 - 2"));
 
   private static final ReplySchema SEND_OK = ReplySchema.of("send_ok").with("offset", OFFSET);
   private static final ReplySchema POLL_OK =
@@ -43,7 +43,7 @@ final class KafkaSession implements ClientSession {
 
   /** The position after an offset must fit a long too. */
   private static boolean isOffset(JsonNode value) {
-    return value.canConvertToLong() && value.longValue() < Long.MAX_VALUE;
+    return value.longValue() >= 0 && value.longValue() < Long.MAX_VALUE;
   }
 
   @Override
@@ -95,7 +95,7 @@ final class KafkaSession implements ClientSession {
       return advance(msgs, batches);
     }
     ObjectNode offsets = Json.object();
-    batches.forEach(batch -> offsets.put(batch.key(), Math.max(0, batch.highestOffset())));
+    batches.forEach(batch -> offsets.put(batch.key(), batch.highestOffset()));
     return Step.call(
         Json.body("commit_offsets").set("offsets", offsets),
         COMMIT_OK,

@@ -103,6 +103,18 @@ public final class KafkaWorkload
         settings.mix().equals(defaultMix()));
   }
 
+  /** A poll is followed by its commit. */
+  @Override
+  public int timedRequests() {
+    return 2;
+  }
+
+  /** Jepsen restarts a client by giving its operation an unknown outcome. */
+  @Override
+  public boolean countsAsOk(Record operation) {
+    return !(operation instanceof Crash);
+  }
+
   @Override
   public ClientSession newSession() {
     return new KafkaSession();

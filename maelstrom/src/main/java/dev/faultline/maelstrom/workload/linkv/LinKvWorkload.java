@@ -13,6 +13,7 @@ import dev.faultline.maelstrom.workload.linkv.LinKvOperation.Cas;
 import dev.faultline.maelstrom.workload.linkv.LinKvOperation.Read;
 import dev.faultline.maelstrom.workload.linkv.LinKvOperation.Write;
 import dev.faultline.service.KvResult;
+import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import dev.faultline.workload.OperationGenerator;
 import dev.faultline.workload.WorkloadSettings;
@@ -54,8 +55,8 @@ public final class LinKvWorkload implements MaelstromWorkload, OperationGenerato
   }
 
   @Override
-  public LinKvWorkload forNodes(int count) {
-    return new LinKvWorkload(count);
+  public LinKvWorkload forNodes(List<NodeId> all) {
+    return new LinKvWorkload(all.size());
   }
 
   @Override
@@ -91,6 +92,12 @@ public final class LinKvWorkload implements MaelstromWorkload, OperationGenerato
   @Override
   public Duration timeoutFor(Duration latency) {
     return Collections.max(List.of(defaultTimeout(), latency.multipliedBy(10)));
+  }
+
+  /** A missing key, or a {@code cas} from another value, is no loss of availability. */
+  @Override
+  public boolean refuses() {
+    return true;
   }
 
   /** Returns the smallest concurrency that Maelstrom accepts. */

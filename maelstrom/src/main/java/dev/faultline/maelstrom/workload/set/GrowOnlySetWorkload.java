@@ -6,7 +6,6 @@ import dev.faultline.maelstrom.workload.Acknowledged;
 import dev.faultline.maelstrom.workload.ClientSession;
 import dev.faultline.maelstrom.workload.Step;
 import dev.faultline.maelstrom.workload.set.SetOperation.Add;
-import java.util.Optional;
 
 /** The workload {@code g-set}. */
 public final class GrowOnlySetWorkload extends SetWorkload {
@@ -36,6 +35,6 @@ public final class GrowOnlySetWorkload extends SetWorkload {
             Json.body("add").put("element", add.element()),
             ReplySchema.of("add_ok"),
             reply -> Step.okFrom(Acknowledged::new))
-        .handling(code -> Optional.of(Step.unknown()));
+        .withIndefiniteErrors();
   }
 }

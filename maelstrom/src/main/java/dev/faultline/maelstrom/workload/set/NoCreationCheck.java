@@ -37,13 +37,13 @@ record NoCreationCheck(String name, String noun) implements Validation {
       }
       Optional<String> created = firstOutside(sent, read.elements());
       if (created.isPresent()) {
-        boolean needsRecovery = read.operation().completed() >= ending.duration();
+
         return Judgements.violation(
             name,
             reads.size(),
             message(read.elements(), created.get()),
             List.of(read.operation()),
-            needsRecovery);
+            ending);
       }
     }
     return reads.isEmpty()

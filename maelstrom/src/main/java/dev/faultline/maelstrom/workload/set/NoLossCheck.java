@@ -27,7 +27,7 @@ record NoLossCheck(String name, String noun) implements Validation {
     int evaluations = analysis.elements().size();
     List<ElementHistory> missing = analysis.missing();
     if (!missing.isEmpty()) {
-      return violation(analysis, missing);
+      return violation(analysis, missing, ending);
     }
     int unsettled = analysis.in(State.LOST).size();
     if (unsettled > 0) {
@@ -43,7 +43,7 @@ record NoLossCheck(String name, String noun) implements Validation {
         : Judgements.pass(evaluations, NumberFormats.countWithVerb(stable, noun) + " stable");
   }
 
-  private Judgement violation(SetAnalysis analysis, List<ElementHistory> missing) {
+  private Judgement violation(SetAnalysis analysis, List<ElementHistory> missing, Ending ending) {
     ElementHistory element = missing.getFirst();
     List<CompletedRead> lacking =
         analysis.finalReads().stream().filter(element::isMissingFrom).toList();
@@ -65,7 +65,7 @@ record NoLossCheck(String name, String noun) implements Validation {
                 NumberFormats.moment(known.completed()))
             .withDetails(extent(lacking.size(), analysis.finalReads().size(), missing.size() - 1));
     List<Operation> operations = Stream.of(insertion, known, read.operation()).distinct().toList();
-    return Judgements.violation(name, analysis.elements().size(), message, operations, true);
+    return Judgements.violation(name, analysis.elements().size(), message, operations, ending);
   }
 
   private static String confirmation(Operation known) {

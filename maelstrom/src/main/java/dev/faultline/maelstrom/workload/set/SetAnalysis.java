@@ -43,7 +43,9 @@ record SetAnalysis(
     return new SetAnalysis(
         elements,
         reads,
-        reads.stream().filter(read -> read.operation().intended() > durationNanos).toList());
+        reads.stream()
+            .filter(read -> MaelstromWorkload.isFinal(read.operation(), durationNanos))
+            .toList());
   }
 
   List<ElementHistory> in(State state) {

@@ -18,6 +18,7 @@ import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Send;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,11 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -352,5 +356,71 @@ class KafkaWorkloadTest {
     RunResult result = run(LogNode::new, THREE_SENDS_AND_POLLS.replace("msg: 13", "msg: 11"));
 
     assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
+  }
+
+  /**
+   * Sends messages to a node that returns one per poll, and delays each reply to a poll or commit.
+   */
+  private static RunResult withSlowPolls(int messages, Duration delay) {
+    String sends =
+        IntStream.rangeClosed(1, messages)
+            .mapToObj(n -> "{ at: " + n + "00ms, client: c1, send: { key: 1, msg: " + n + " } }")
+            .collect(Collectors.joining(", ", "operations: [", "]"));
+    return new FakeCluster(
+            node -> {
+              node.answer("send", in -> Json.body("send_ok").set("offset", in.get("msg")));
+              node.on(
+                  "poll",
+                  in -> {
+                    long next = Math.max(1, in.get("offsets").get("1").longValue());
+                    JsonNode msgs = Json.parse("{\"1\":[[" + next + "," + next + "]]}");
+                    node.after(delay, () -> node.reply(in, Json.body("poll_ok").set("msgs", msgs)));
+                  });
+              node.on(
+                  "commit_offsets",
+                  in -> node.after(delay, () -> node.reply(in, Json.body("commit_offsets_ok"))));
+            })
+        .run("workload: { service: kafka }\n" + sends, "system.nodes=1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"16, 250, PASS", "30, 250, UNDECIDED", "1, 2600, PASS", "1, 5100, VIOLATION"})
+  void slowFinalPollsFollowEachOtherWithATimeoutForEachRequest(
+      int messages, int millis, Verdict verdict) {
+    assertThat(withSlowPolls(messages, Duration.ofMillis(millis)).verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void aRequestWithoutAReplyEndsAfterOneTimeout() {
+    Operation poll = withSlowPolls(1, Duration.ofSeconds(6)).history().getLast();
+
+    assertThat(poll.completed() - poll.invoked()).isEqualTo(5_000_000_000L);
+  }
+
+  @Test
+  void theCrashBeforeTheFinalPollsIsNoSuccessAsInMaelstrom() {
+    RunResult result = withSlowPolls(1, Duration.ZERO);
+
+    assertThat(result.measurements().value("okFraction").orElseThrow().amount())
+        .as("a send, a rewind and a poll, but not the crash")
+        .isEqualTo(0.75);
+  }
+
+  @Test
+  void aNegativeOffsetIsMalformed() {
+    RunResult result =
+        run(
+            () ->
+                new LogNode() {
+                  @Override
+                  long nextOffset() {
+                    return super.nextOffset() - 10;
+                  }
+                },
+            THREE_SENDS_AND_POLLS);
+
+    assertThat(result.violations())
+        .extracting(Violation::message)
+        .anyMatch(message -> message.contains("offset must be from 0"));
   }
 }

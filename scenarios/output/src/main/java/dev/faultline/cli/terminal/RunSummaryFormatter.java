@@ -160,7 +160,10 @@ public final class RunSummaryFormatter {
       rows.row("operations", "none");
       return;
     }
-    List<String> items = new ArrayList<>(OperationCountPrinter.classes(counts));
+    List<String> items =
+        new ArrayList<>(
+            OperationCountPrinter.classes(
+                counts, result.traffic().serviceLevels().failures(0, Long.MAX_VALUE)));
     items.addAll(ThroughputFormatter.of(result));
     rows.items("operations", items);
     if (counts.hasBusinessOutcomes()) {

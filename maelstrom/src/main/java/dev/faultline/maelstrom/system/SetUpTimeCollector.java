@@ -1,0 +1,54 @@
+package dev.faultline.maelstrom.system;
+
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.simulation.SetUpPhase.SetUpCompleted;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
+import java.util.List;
+
+/** Says when the set-up has taken a notable part of the duration, which in Maelstrom follows it. */
+final class SetUpTimeCollector implements MetricCollector {
+  private static final double NOTABLE_SHARE = 0.05;
+
+  private final long durationNanos;
+  private long completed = Long.MAX_VALUE;
+
+  SetUpTimeCollector(long durationNanos) {
+    this.durationNanos = durationNanos;
+  }
+
+  @Override
+  public List<Metric> metrics() {
+    return List.of();
+  }
+
+  @Override
+  public List<Class<? extends Fact>> observes() {
+    return List.of(SetUpCompleted.class);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, long time) {
+    if (fact instanceof SetUpCompleted) {
+      completed = time;
+    }
+  }
+
+  @Override
+  public Measurements measure(long end) {
+    boolean hasFailed = completed == Long.MAX_VALUE && end != durationNanos;
+    if (hasFailed || completed < NOTABLE_SHARE * (double) durationNanos) {
+      return Measurements.NONE;
+    }
+    String note =
+        completed < durationNanos
+            ? "The load and the faults began at "
+                + NumberFormats.moment(completed)
+                + ", when all nodes were set up."
+            : "The set-up of the nodes outlasted the duration, so there was no load and no fault; raise duration or --time-limit.";
+    return new Measurements(List.of(), List.of(), List.of(note));
+  }
+}
