@@ -73,6 +73,7 @@ class ArchitectureTest {
                   ROOT + ".standin..",
                   ROOT + ".family.kafka.guest",
                   ROOT + ".maelstrom.linux",
+                  ROOT + ".maelstrom.syscall",
                   ROOT + ".maelstrom.supervisor"));
 
   @Test

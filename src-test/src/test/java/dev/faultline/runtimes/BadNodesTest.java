@@ -95,9 +95,9 @@ class BadNodesTest {
   @Test
   void reportsASocket() throws IOException {
     Path python = Toolchains.interpreter("python3", "python3");
-    Path node = executable("#!" + python + "\nimport socket\nunused = socket.socket()\ninput()\n");
+    Path node = executable("#!" + python + "\nimport socket\nsocket.socket().listen()\ninput()\n");
 
-    assertFinding(test(node), "unsupported", "called socket");
+    assertFinding(test(node), "unsupported", "called listen on a socket");
   }
 
   private Path executable(String text) throws IOException {
