@@ -27,6 +27,8 @@ final class NodeEnvironment {
           // The files would be discarded with the incarnation.
           "PYTHONDONTWRITEBYTECODE", "1",
           "LD_PRELOAD", RandomDeviceLibrary.PATH,
+          // AddressSanitizer otherwise exits if another library is preloaded.
+          "ASAN_OPTIONS", "verify_asan_link_order=0",
           // Hides RDRAND and RDSEED.
           "OPENSSL_ia32cap", "~0x4000000000000000:~0x40000");
 

@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ForkJoinPool;
 
 /**
  * Assigns one processor to a run's thread and all its nodes. They take turns, and a switch between
@@ -12,6 +13,12 @@ import java.util.Map;
  */
 final class ProcessorPool {
   static final ProcessorPool SHARED = new ProcessorPool();
+
+  static {
+    // A pinned thread counts one processor. If it were the first to use the JVM's common pool, as
+    // CompletableFuture does, that pool would have one thread for good.
+    ForkJoinPool.commonPool();
+  }
 
   private final Map<Thread, Lease> leases = new HashMap<>();
 

@@ -6,7 +6,9 @@ import dev.faultline.maelstrom.linux.TraceeMemory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Lists folders: sorted, and with the node's own changes. */
 final class DirectoryCalls {
@@ -25,6 +27,9 @@ final class DirectoryCalls {
   private final PrivateFiles files;
   private final PathResolver paths;
 
+  /** Each folder as it was when its listing began, so that a change repeats or skips no entry. */
+  private final Map<Path, List<String>> listings = new HashMap<>();
+
   DirectoryCalls(PrivateFiles files, PathResolver paths) {
     this.files = files;
     this.paths = paths;
@@ -33,17 +38,33 @@ final class DirectoryCalls {
   /** The offset of the descriptor is the index of the next entry. */
   SyscallResult getdents(Call call) {
     Path folder = paths.nameBehind(call, "fd/" + call.intArg(0));
+    ByteBuffer entries = TraceeMemory.allocate(Math.clamp(call.intArg(2), 0, MAX_BYTES));
+    call.process()
+        .descriptors()
+        .inspect(
+            call.intArg(0),
+            file -> {
+              int first = (int) file.offset();
+              return file.seek(fill(entries, listing(folder, first), first));
+            });
+    call.memory().write(call.arg(1), entries.flip());
+    return SyscallResult.value(entries.limit());
+  }
+
+  private List<String> listing(Path folder, int offset) {
+    if (offset == 0) {
+      listings.remove(folder);
+    }
+    return listings.computeIfAbsent(folder, this::list);
+  }
+
+  private List<String> list(Path folder) {
     List<String> names = new ArrayList<>(List.of(".", ".."));
     if (!folder.equals(Path.of("/proc"))) {
       names.addAll(files.list(folder));
       names.remove(OUTPUT_FOLDER);
     }
-    ByteBuffer entries = TraceeMemory.allocate(Math.clamp(call.intArg(2), 0, MAX_BYTES));
-    call.process()
-        .descriptors()
-        .inspect(call.intArg(0), file -> file.seek(fill(entries, names, (int) file.offset())));
-    call.memory().write(call.arg(1), entries.flip());
-    return SyscallResult.value(entries.limit());
+    return names;
   }
 
   /** Returns the index of the first name that has not fitted. */

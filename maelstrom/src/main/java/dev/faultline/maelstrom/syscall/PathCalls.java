@@ -18,6 +18,7 @@ final class PathCalls {
   private static final int O_CREAT = 0x40;
   private static final int O_EXCL = 0x80;
   private static final int O_TRUNC = 0x200;
+  private static final int AT_REMOVEDIR = 0x200;
   static final int CREAT_FLAGS = O_WRONLY | O_CREAT | O_TRUNC;
 
   private final PrivateFiles files;
@@ -60,8 +61,12 @@ final class PathCalls {
         call, syscall, path, paths.forWriting(call, paths.name(call, path), keepsContent));
   }
 
+  /** Removing a file as if it were a folder fails, and so must leave its content. */
   SyscallResult remove(Call call, Syscall syscall, PathArgument path) {
-    return execute(call, syscall, path, files.forRemoval(paths.name(call, path), false));
+    boolean expectsFolder =
+        syscall == Syscall.RMDIR
+            || (syscall == Syscall.UNLINKAT && (call.intArg(2) & AT_REMOVEDIR) != 0);
+    return execute(call, syscall, path, files.forRemoval(paths.name(call, path), expectsFolder));
   }
 
   /** Handles {@code rename} and {@code link} in all their forms. */

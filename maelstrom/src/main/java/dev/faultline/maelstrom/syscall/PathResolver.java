@@ -21,7 +21,7 @@ final class PathResolver {
 
   private static final Pattern DEVICES = Pattern.compile("/dev/(null|zero|full|u?random)");
   private static final Pattern OWN_PROCESS =
-      Pattern.compile("/proc/self(/(exe|cwd|maps|cmdline|fd))?|/dev/fd");
+      Pattern.compile("/proc/self(/(exe|cwd|maps|cmdline|environ|fd))?|/dev/fd");
   private static final Pattern DESCRIPTOR = Pattern.compile("/(?:dev|proc/self)/fd/(\\d+)");
   private static final List<String> STREAMS = List.of("/dev/stdin", "/dev/stdout", "/dev/stderr");
 

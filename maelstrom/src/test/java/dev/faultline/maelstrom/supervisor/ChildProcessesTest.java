@@ -117,4 +117,35 @@ class ChildProcessesTest {
 
     assertThat(sleepers.get()).isZero();
   }
+
+  @Test
+  void aThreadIsNotSentTheSignalWithWhichGoPreempts() {
+    ProcessRun program =
+        python(
+            """
+            for number in signal.SIGURG, signal.SIGUSR1:
+                signal.signal(number, lambda number, _: print(signal.Signals(number).name))
+                signal.pthread_kill(threading.get_ident(), number)
+            """);
+
+    assertThat(program.run().printed()).containsExactly("SIGUSR1");
+  }
+
+  @Test
+  void aSignalHandlerSeesTheSimulatedIdOfTheSender() {
+    ProcessRun program =
+        python(
+            """
+            import ctypes
+            @ctypes.CFUNCTYPE(None, ctypes.c_int, ctypes.POINTER(ctypes.c_int), ctypes.c_void_p)
+            def handler(number, info, context): print(info[4] == os.getpid())
+            action = (ctypes.c_long * 19)(ctypes.cast(handler, ctypes.c_void_p).value)
+            action[17] = 4  # SA_SIGINFO
+            libc = ctypes.CDLL(None)
+            libc.sigaction(signal.SIGUSR1, action, None)
+            libc.kill(os.getpid(), signal.SIGUSR1)
+            """);
+
+    assertThat(program.run().printed()).containsExactly("True");
+  }
 }

@@ -75,4 +75,11 @@ class NodeEndTest {
 
     assertThat(program.run().printed()).containsExactly("97", "b'ping'");
   }
+
+  @Test
+  void aLimitAppliesToEachSecondAnew() {
+    ProcessRun program = python("for _ in range(2): os.write(2, b'\\n' * 60_000); time.sleep(1)");
+
+    assertThat(program.run().end()).isEqualTo(ProcessRun.exited(0));
+  }
 }

@@ -1,15 +1,22 @@
 package dev.faultline.maelstrom.supervisor;
 
 import static dev.faultline.maelstrom.supervisor.ProcessRun.python;
+import static dev.faultline.maelstrom.supervisor.ProcessRun.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.maelstrom.process.NodeProcess;
 import dev.faultline.maelstrom.process.ProcessOutput;
+import dev.faultline.maelstrom.process.ProcessRequest;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +61,7 @@ class NodeFilesTest {
   @Test
   void noCallChangesARealFile() throws IOException {
     Path file = Files.writeString(folder.resolve("file"), "real");
+    Path read = Files.writeString(folder.resolve("read"), "real");
     Files.createSymbolicLink(folder.resolve("link"), file);
     Map<String, Object> before = Files.readAttributes(file, "unix:mode,lastModifiedTime,nlink");
     ProcessRun program =
@@ -61,6 +69,7 @@ class NodeFilesTest {
                 """
                 for change in [
                     lambda: os.write(os.open("/dev/fd/%d" % os.open("file", 0), os.O_WRONLY), b"x"),
+                    lambda: os.open("read", os.O_RDONLY | os.O_TRUNC),
                     lambda: os.rmdir("."),
                     lambda: os.symlink(os.path.abspath("file"), "other"),
                     lambda: os.link("file", "other"),
@@ -82,10 +91,11 @@ class NodeFilesTest {
             .in(folder);
 
     assertThat(String.join(" ", program.run().printed()))
-        .isEqualTo("0 30 1 0 2 17 17 0 0 0 0 0 0 2 0");
+        .isEqualTo("0 0 30 1 0 2 17 17 0 0 0 0 0 0 2 0");
     assertThat(file).hasContent("real");
+    assertThat(read).hasContent("real");
     assertThat(Files.readAttributes(file, "unix:mode,lastModifiedTime,nlink")).isEqualTo(before);
-    assertThat(folder.toFile().list()).containsExactlyInAnyOrder("file", "link");
+    assertThat(folder.toFile().list()).containsExactlyInAnyOrder("file", "link", "read");
   }
 
   @Test
@@ -148,5 +158,56 @@ class NodeFilesTest {
             new ProcessOutput.Stdout("1000000"),
             new ProcessOutput.Stderr("unfinished"),
             ProcessRun.exited(0));
+  }
+
+  @Test
+  void aListingHasEachEntryOnceWhileTheFolderChanges() {
+    ProcessRun program =
+        python(
+                """
+                for i in range(200): open("%0200d" % i, "w").close()
+                for entry in os.scandir("."): os.remove(entry)
+                for name in "yz": open(name, "w").close()
+                for entry in os.scandir("."): open("copy of " + entry.name, "x").close()
+                print(os.listdir("."))
+                """)
+            .in(folder);
+
+    assertThat(program.run().printed()).containsExactly("['copy of y', 'copy of z', 'y', 'z']");
+  }
+
+  @Test
+  void aFailedRemovalLeavesAFileAsItWas() throws IOException {
+    Files.writeString(folder.resolve("a"), "real");
+    Files.writeString(folder.resolve("b"), "real");
+    ProcessRun program =
+        python(
+                """
+                for name, base in ("a", None), ("b", os.open(".", 0)):
+                    try: os.rmdir(name, dir_fd=base)
+                    except NotADirectoryError: print(open(name).read())
+                """)
+            .in(folder);
+
+    assertThat(program.run().printed()).containsExactly("real", "real");
+  }
+
+  @Test
+  void closingAProcessDeletesItsFiles() {
+    Path real = folder.resolve("log");
+    Supplier<Long> copies =
+        () ->
+            Stream.of(new File(System.getProperty("java.io.tmpdir")).listFiles())
+                .filter(root -> root.getName().startsWith("faultline-node-"))
+                .filter(root -> new File(root, real.toString()).exists())
+                .count();
+
+    try (NodeProcess process =
+        new PtraceLauncher().launch(shell("echo > '" + real + "'; read line").spec())) {
+      process.handle(new ProcessRequest(0, 1, 1, Optional.empty()));
+      assertThat(copies.get()).isOne();
+    }
+
+    assertThat(copies.get()).isZero();
   }
 }

@@ -29,6 +29,16 @@ class ProcessorPoolTest {
   }
 
   @Test
+  void closingAProcessReleasesItsThread() {
+    Affinity affinity = new Affinity();
+    BitSet before = affinity.allowed();
+
+    ProcessRun.shell("exit").run();
+
+    assertThat(affinity.allowed()).isEqualTo(before);
+  }
+
+  @Test
   void concurrentRunsUseAllProcessors() {
     BitSet all = new Affinity().allowed();
     BitSet used = new BitSet();

@@ -97,4 +97,26 @@ class SeededScheduleTest {
     assertThat(variables).contains("TZ=Asia/Tokyo", "MODE=a b", "LANG=C.UTF-8");
     assertThat(variables).noneMatch(entry -> entry.matches("(PWD|SHLVL|_)=.*"));
   }
+
+  @Test
+  void aProgramInheritsOnlyItsStandardStreams() {
+    ProcessRun program = python("print([n for n in range(99) if os.path.exists(f'/dev/fd/{n}')])");
+
+    assertThat(program.run().printed()).containsExactly("[0, 1, 2]");
+  }
+
+  @Test
+  void addressSanitizerFindsItsOptionsWhereItReadsThem() {
+    ProcessRun program = python("print(open('/proc/self/environ').read().replace('\\0', '\\n'))");
+
+    assertThat(program.run().printed()).contains("ASAN_OPTIONS=verify_asan_link_order=0");
+  }
+
+  @Test
+  void preemptionBeginsWithTheFirstMessage() {
+    ProcessRun program =
+        python("for _ in range(20): os.write(2, b'log\\n')\nos.write(1, b'up\\n')");
+
+    assertThat(program.preemption(1).run().timeOf("up")).isZero();
+  }
 }

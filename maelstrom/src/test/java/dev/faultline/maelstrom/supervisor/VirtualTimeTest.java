@@ -150,4 +150,61 @@ class VirtualTimeTest {
 
     assertThat(result.timeOf("done")).isBetween(ofMillis(100), ofMillis(155));
   }
+
+  @Test
+  void aThreadThatHasBlockedNoLongerCountsAsPolling() {
+    ProcessRun.Result result =
+        python(
+                """
+                while time.time() % 10 < 0.1: os.sched_yield()
+                time.sleep(1 - time.time() % 1)
+                for _ in range(1000): time.time()
+                print("done")
+                """)
+            .run();
+
+    assertThat(result.timeOf("done")).isBetween(ofMillis(999), ofMillis(1001));
+  }
+
+  @Test
+  void aLineThatWaitsForItsTimeLeavesThoughTheProgramIsBlocked() {
+    ProcessRun.Result result = python("time.sleep(1)\ntime.sleep(1e-5)\nprint('a')\ninput()").run();
+
+    assertThat(result.timeOf("a")).isBetween(ofMillis(1000), ofMillis(1001));
+  }
+
+  @Test
+  void aTimerThatIsCancelledOrSetAgainDoesNotFire() {
+    ProcessRun program =
+        python(
+            """
+            import ctypes
+            libc = ctypes.CDLL(None)
+            signal.setitimer(signal.ITIMER_REAL, 1)
+            signal.setitimer(signal.ITIMER_REAL, 0)
+            fd = libc.timerfd_create(1, 0)
+            for seconds in 1, 100:
+                libc.timerfd_settime(fd, 0, (ctypes.c_long * 4)(0, 0, seconds, 0), None)
+                time.sleep(2)
+                print(len(select.select([fd], [], [], 0)[0]))
+            """);
+
+    assertThat(program.run().printed()).containsExactly("1", "0");
+  }
+
+  @Test
+  void callsThatMustNotWaitReturnAtOnce() {
+    ProcessRun program =
+        python(
+            """
+            import ctypes
+            os.set_blocking(0, False)
+            try: os.read(0, 1)
+            except BlockingIOError: print("empty")
+            unused_entry = (ctypes.c_int * 2)(-1, select.POLLIN)
+            print(ctypes.CDLL(None).poll(unused_entry, 1, 0))
+            """);
+
+    assertThat(program.run().printed()).containsExactly("empty", "0");
+  }
 }
