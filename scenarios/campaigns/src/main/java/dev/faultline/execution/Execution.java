@@ -259,6 +259,7 @@ public final class Execution {
           break;
         }
         if (abandon.getAsBoolean()) {
+          simulation.abandon();
           return Optional.empty();
         }
         checkpoints.add(new Checkpoint(step * i, simulation.events(), simulation.fingerprint()));
@@ -270,6 +271,9 @@ public final class Execution {
       if (baseline != null) {
         baseline.handOverTo(simulation);
       }
+    } catch (RuntimeException | Error thrown) {
+      simulation.abandon();
+      throw thrown;
     }
     RunResult unfiltered = simulation.run();
     RunResult result =

@@ -33,6 +33,8 @@ final class ParallelBaseline implements AutoCloseable {
   static boolean isUseful(Scenario scenario) {
     return !scenario.faults().isEmpty()
         && scenario.workload().isPresent()
+        // Nothing would end the processes of a baseline that turns out not to be needed.
+        && !scenario.system().hasExternalProcesses()
         && ParallelTasks.hasCapacity();
   }
 
