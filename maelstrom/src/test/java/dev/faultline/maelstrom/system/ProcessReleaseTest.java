@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.execution.Execution;
+import dev.faultline.execution.FirstDifference;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.Progress;
 import dev.faultline.maelstrom.message.Json;
@@ -48,5 +49,13 @@ class ProcessReleaseTest {
         .isInstanceOf(CancellationException.class);
 
     assertThat(cluster.launched()).isNotEmpty().allMatch(FakeNode::isClosed);
+  }
+
+  @Test
+  void theSearchForAFirstDifferenceClosesTheProcessesOfBothRuns() {
+    FirstDifference.between(
+        execution.scenario(), execution.scenario(), /* keepGoing= */ false, cluster.protocols());
+
+    assertThat(cluster.launched()).hasSize(6).allMatch(FakeNode::isClosed);
   }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,8 @@ final class WorkerPool {
   /** The ids of the threads that wait for the JDK to be patched or a worker to start. */
   private final Set<Long> starting = ConcurrentHashMap.newKeySet();
 
-  private final FallbackHangTimeout fallback = new FallbackHangTimeout();
+  private final AtomicReference<FallbackHangTimeout> fallback =
+      new AtomicReference<>(FallbackHangTimeout.INITIAL);
 
   private @Nullable PatchedJdk jdk;
 
@@ -131,14 +133,14 @@ final class WorkerPool {
   }
 
   Duration fallbackTimeout() {
-    return fallback.get();
+    return fallback.get().duration();
   }
 
   /**
    * Returns whether a thread is waiting for a worker, and if so applies the timeout to its request.
    */
   boolean takeOver(long threadId, Duration hangTimeout) {
-    fallback.observe(hangTimeout);
+    fallback.updateAndGet(before -> before.after(hangTimeout));
     return starting.contains(threadId)
         || workers.stream().anyMatch(worker -> worker.setHangTimeout(threadId, hangTimeout));
   }

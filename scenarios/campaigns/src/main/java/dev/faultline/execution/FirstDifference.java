@@ -26,6 +26,15 @@ public record FirstDifference(long event, long time, String first, String second
       Scenario first, Scenario second, boolean keepGoing, Protocols protocols) {
     Stepper one = new Stepper(first, keepGoing, protocols);
     Stepper other = new Stepper(second, keepGoing, protocols);
+    try {
+      return search(one, other);
+    } finally {
+      one.simulation.abandon();
+      other.simulation.abandon();
+    }
+  }
+
+  private static Optional<FirstDifference> search(Stepper one, Stepper other) {
     boolean going = true;
     while (going) {
       if (!one.steps.equals(other.steps)

@@ -7,21 +7,26 @@ import java.time.Duration;
  * any watched run.
  */
 public final class FallbackHangTimeout {
+  /** Applies until a run has been watched. */
+  public static final FallbackHangTimeout INITIAL = new FallbackHangTimeout(0);
+
   private static final Duration DEFAULT = Duration.ofSeconds(30);
 
-  /** Watchdogs report again and again, so a lost update does no harm. */
-  private volatile long longestNanos;
+  private final long longestNanos;
 
-  /** Notes the timeout of a watched run. */
-  public void observe(Duration timeout) {
-    // A run in a debugger has no timeout, which must not apply to the later runs of this JVM.
-    if (timeout.toNanos() < Long.MAX_VALUE && timeout.toNanos() > longestNanos) {
-      longestNanos = timeout.toNanos();
-    }
+  private FallbackHangTimeout(long longestNanos) {
+    this.longestNanos = longestNanos;
   }
 
-  public Duration get() {
-    long longest = longestNanos;
-    return longest == 0 ? DEFAULT : Duration.ofNanos(longest);
+  /** Returns what applies after a run has been watched with a timeout. */
+  public FallbackHangTimeout after(Duration timeout) {
+    // A run in a debugger has no timeout, which must not apply to the later runs of this JVM.
+    return timeout.toNanos() < Long.MAX_VALUE && timeout.toNanos() > longestNanos
+        ? new FallbackHangTimeout(timeout.toNanos())
+        : this;
+  }
+
+  public Duration duration() {
+    return longestNanos == 0 ? DEFAULT : Duration.ofNanos(longestNanos);
   }
 }
