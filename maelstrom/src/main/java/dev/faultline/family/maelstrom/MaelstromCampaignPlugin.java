@@ -2,10 +2,12 @@ package dev.faultline.family.maelstrom;
 
 import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
+import dev.faultline.fault.PartitionNemesis;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.system.MaelstromDeployment;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Possible;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
 
 /** Campaigns for Maelstrom nodes. */
 public final class MaelstromCampaignPlugin implements ScenarioGeneratorPlugin {
+  static final DefaultLimits LIMITS = new DefaultLimits(300, Duration.ofMinutes(1));
 
   @Override
   public boolean appliesTo(Scenario scenario, Protocols protocols) {
@@ -55,9 +58,22 @@ public final class MaelstromCampaignPlugin implements ScenarioGeneratorPlugin {
     return new MaelstromScenarioGenerator(protocols, beyondBudget, pinned, random).scenario(seed);
   }
 
+  
+
+  /** The drawn partitions have the same shapes, and need much shorter runs. */
+  @Override
+  public boolean reschedules(Fault stated) {
+    return !stated.effect().kind().equals(PartitionNemesis.KEY);
+  }
+
   @Override
   public Optional<DefaultLimits> defaultLimits() {
-    return Optional.of(new DefaultLimits(300, Duration.ofMinutes(1)));
+    return Optional.of(LIMITS);
+  }
+
+  @Override
+  public Optional<String> whyUnrelated(Scenario base, Scenario stored) {
+    return new StoredFailureComparison(base, stored).difference();
   }
 
   @Override
@@ -94,7 +110,10 @@ public final class MaelstromCampaignPlugin implements ScenarioGeneratorPlugin {
     judged.ifPresent(checks -> plan.put("judged", checks));
     if (MaelstromScenarioGenerator.hasGates(pinned)) {
       plan.put(
-          "gates", "judged in half of the seeds, which have the scenario's own latency and load");
+          "gates",
+          "judged in one seed in "
+              + MaelstromScenarioGenerator.seedsPerGatedSeed(pinned)
+              + ", which has the scenario's own latency and load");
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.faultline.family.maelstrom;
 
 import dev.faultline.scenario.ScenarioOptionsPlugin.Option;
+import dev.faultline.values.Durations;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,7 +10,10 @@ enum MaelstromOption {
   BIN(
       "--bin",
       "COMMAND",
-      "the node: a program, a script, or a command such as \"python3 node.py\""),
+      "the node: a program, a script, or a command such as \"python3 node.py\"; fuzz then runs "
+          + MaelstromCampaignPlugin.LIMITS.seeds()
+          + " seeds, for at most "
+          + Durations.words(MaelstromCampaignPlugin.LIMITS.time())),
   ARG("--arg", "WORD", "an argument for the node, as are all words that are no options"),
   WORKLOAD(
       "-w --workload",

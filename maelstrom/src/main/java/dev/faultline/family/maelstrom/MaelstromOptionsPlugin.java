@@ -3,10 +3,14 @@ package dev.faultline.family.maelstrom;
 import dev.faultline.scenario.ScenarioOptionsPlugin;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Lets the options of {@code maelstrom test} take the place of a scenario. */
 public final class MaelstromOptionsPlugin implements ScenarioOptionsPlugin {
+  /** Web pages turn hyphens into dashes. */
+  private static final Pattern MISTYPED_OPTION = Pattern.compile("-?[\\p{Pd}&&[^-]]\\p{Pd}*(.+)");
 
   @Override
   public String heading() {
@@ -21,6 +25,37 @@ public final class MaelstromOptionsPlugin implements ScenarioOptionsPlugin {
   @Override
   public Option trailingArguments() {
     return MaelstromOption.ARG.option();
+  }
+
+  @Override
+  public List<String> notesOnWords(List<String> words) {
+    for (String word : words) {
+      if (word.endsWith(".yaml") || word.endsWith(".yml")) {
+        throw new IllegalArgumentException(
+            word
+                + " would be an argument of the node, because --bin takes the place of a scenario; to run a scenario with another node, use --set system.config.command=…, and to pass a file to the node, --arg");
+      }
+    }
+    if (words.isEmpty()) {
+      return List.of();
+    }
+    String advice =
+        words.stream()
+            .map(MISTYPED_OPTION::matcher)
+            .filter(Matcher::matches)
+            .findFirst()
+            .map(word ->
+                "'"
+                    + word.group()
+                    + "' has a typographic dash; did you mean --"
+                    + word.group(1)
+                    + "?")
+            .orElse("if that is meant, put -- before it");
+    return List.of(
+        "'"
+            + String.join(" ", words)
+            + "' is no option, so the node gets it as arguments; "
+            + advice);
   }
 
   @Override

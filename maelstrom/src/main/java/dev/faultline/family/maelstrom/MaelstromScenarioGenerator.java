@@ -64,6 +64,11 @@ record MaelstromScenarioGenerator(
     return pinned.includes(Kept.CHECKS) && !pinned.base().thresholds().isEmpty();
   }
 
+  /** A gate on an average needs a run of the full length, which costs as much as several others. */
+  static int seedsPerGatedSeed(PinnedScenarioSections pinned) {
+    return pinned.base().thresholds().stream().allMatch(Gates::holdsForEachOperation) ? 2 : 10;
+  }
+
   static boolean drawsPreemption(PinnedScenarioSections pinned) {
     return !pinned.includes(Kept.SYSTEM)
         && !pinned.base().system().stated().orElse(List.of()).contains("preemption");
@@ -80,7 +85,8 @@ record MaelstromScenarioGenerator(
           draft.expect = new Expectation.Pass();
           draft.recovery = beyondBudget ? Healing.NONE : draft.recovery;
           draft.checks = BaseScenarioSeedSelector.checks(pinned.base());
-          if (hasGates(pinned) && random.at("judgesGates").chance(0.5)) {
+          if (hasGates(pinned)
+              && random.at("judgesGates").chance(1.0 / seedsPerGatedSeed(pinned))) {
             fillForGates(draft);
           } else {
             fill(draft);
@@ -171,7 +177,7 @@ record MaelstromScenarioGenerator(
   }
 
   private Optional<MaelstromWorkload> service() {
-    return pinned.base().workload().map(protocols::serviceOf).map(MaelstromWorkload.class::cast);
+    return protocols.service(pinned.base()).map(MaelstromWorkload.class::cast);
   }
 
   private void drawDuration(ScenarioDraft draft, Optional<Rate> rate) {

@@ -15,7 +15,6 @@ import dev.faultline.scenario.ScenarioLanguagePlugin;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.form.ExtraNodeNames;
 import dev.faultline.scenario.form.Value;
-import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.WorkloadSettings;
@@ -66,8 +65,7 @@ public final class MaelstromScenarioValidator implements ScenarioLanguagePlugin 
 
   private static boolean ignoresDistribution(WorkloadSettings load) {
     return load.keys().distribution() != WorkloadSettings.Popularity.UNIFORM
-        && ServiceRegistry.named(load.service()) instanceof MaelstromWorkload workload
-        && workload.optionNames().contains("maxWritesPerKey");
+        && MaelstromWorkload.named(load.service()).optionNames().contains("maxWritesPerKey");
   }
 
   private static Optional<String> refusal(Effect effect) {

@@ -2,9 +2,9 @@ package dev.faultline.family.maelstrom;
 
 import dev.faultline.campaign.shrink.ShrinkRestrictionsPlugin;
 import dev.faultline.campaign.swarm.ExplicitFuzzSettings;
-import dev.faultline.fault.CustomFaultEffect;
+import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.PartitionNemesis;
+import dev.faultline.fault.FaultAction;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.system.MaelstromDeployment;
 import dev.faultline.random.Distribution;
@@ -38,18 +38,19 @@ public final class MaelstromShrinkRestrictions implements ShrinkRestrictionsPlug
   @Override
   public Predicate<Scenario> permitted(Scenario failing, Protocols protocols) {
     List<FaultKind> kinds = kinds(failing);
+    
     return candidate ->
-        candidate.recovery() == failing.recovery() && kinds.containsAll(kinds(candidate));
+        candidate.recovery() == failing.recovery()
+            
+            && kinds.containsAll(kinds(candidate));
   }
 
-  private static List<FaultKind> kinds(Scenario scenario) {
+
+  static List<FaultKind> kinds(Scenario scenario) {
     return scenario.faults().stream()
         .map(Fault::effect)
         .map(effect -> effect instanceof Effect.RollingRestart rolling ? rolling.each() : effect)
-        .map(effect ->
-            CustomFaultEffect.unwrap(effect) instanceof PartitionNemesis
-                ? FaultKind.PARTITION
-                : FaultKind.of(effect))
+        .map(FaultKind::causedBy)
         .toList();
   }
 

@@ -61,13 +61,14 @@ final class OptionTranslator {
   private final List<Line> lines = new ArrayList<>();
   private final List<Line> fuzz = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
+  private final List<String> campaignNotes = new ArrayList<>();
 
   OptionTranslator(OptionValues values) {
     this.values = values;
     List<MaelstromWorkload> all = MaelstromWorkload.all();
     String name =
         values.word(WORKLOAD, all.stream().map(Service::name).sorted().toList()).orElse("lin-kv");
-    this.workload = all.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+    this.workload = MaelstromWorkload.named(name);
     this.nodes = values.count(NODE_COUNT).or(this::listedNodes).orElse(DEFAULT_NODES);
   }
 
@@ -95,7 +96,7 @@ final class OptionTranslator {
     boolean hasGate = checks(hasLoad);
     campaign(faults, hasGate);
     logs();
-    return new Translation(name, lines, notes);
+    return new Translation(name, lines, notes, campaignNotes);
   }
 
   private void system(NodeCommand command) {
@@ -214,6 +215,11 @@ final class OptionTranslator {
         notes.add(NEMESIS_INTERVAL + " has no effect without faults in " + NEMESIS);
       }
       return List.of();
+    }
+    if (values.hasAny(NEMESIS_INTERVAL)) {
+      campaignNotes.add(
+          NEMESIS_INTERVAL
+              + " holds in the seeds that run the test as written; the others draw their own intervals");
     }
     add(NEMESIS, "faults:");
     kinds.forEach(kind -> add(NEMESIS_INTERVAL, "  - " + fault(kind, interval)));

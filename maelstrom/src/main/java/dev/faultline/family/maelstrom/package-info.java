@@ -1,4 +1,4 @@
-/** The plugins that validate, generate, shrink and explain scenarios of Maelstrom nodes. */
+/** The plugins that write, validate, generate and shrink scenarios of Maelstrom nodes. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.family.maelstrom;

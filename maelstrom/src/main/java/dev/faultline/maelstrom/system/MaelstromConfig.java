@@ -34,7 +34,9 @@ public record MaelstromConfig(
             "The working directory, in which relative paths of the command begin; by default the folder of the scenario.")
         @RelativeToScenario
         Path directory,
-    @About("Environment variables, by name; nodes inherit none.") @Alias("env")
+    @About(
+            "Environment variables, by name. They add to the few that a node gets anyway, such as PATH, and override them.")
+        @Alias("env")
         SortedMap<String, String> environment,
     @About("The number of processors that a node sees.") int processors,
     @About(
@@ -114,7 +116,8 @@ public record MaelstromConfig(
     return false;
   }
 
-  private Optional<Path> file(String word) {
+  /** Returns the file that a word of the command names, if there is one. */
+  public Optional<Path> file(String word) {
     return path(word).filter(Files::isRegularFile);
   }
 

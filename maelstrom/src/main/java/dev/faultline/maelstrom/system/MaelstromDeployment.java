@@ -14,7 +14,6 @@ import dev.faultline.node.RunScopedState;
 import dev.faultline.random.Distribution;
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceConfigurer;
-import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.ConsistencyGuarantees;
 import dev.faultline.simulation.DefaultLatencies;
@@ -97,12 +96,12 @@ public record MaelstromDeployment(
   }
 
   private MaelstromWorkload workload(String name) {
-    return configure(ServiceRegistry.named(name));
+    return MaelstromWorkload.named(name).with(config.options()).forNodes(nodes);
   }
 
   @Override
   public MaelstromWorkload configure(Service service) {
-    return ((MaelstromWorkload) service).with(config.options()).forNodes(nodes);
+    return workload(service.name());
   }
 
   @Override

@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The protocol {@code maelstrom}. */
-@BuiltInProtocol(MaelstromProtocol.NAME)
+@BuiltInProtocol(value = MaelstromProtocol.NAME, isReplaceable = true)
 public final class MaelstromProtocol implements Protocol<MaelstromConfig> {
-  public static final String NAME = "maelstrom";
+  public static final String NAME = MaelstromWorkload.PROTOCOL;
 
   private static final String DEFAULT_WORKLOAD = "lin-kv";
 

@@ -27,6 +27,8 @@ import java.util.stream.Stream;
  */
 public interface MaelstromWorkload
     extends ProtocolSpecificService, DefaultTimeout, DefaultLoad, MetricCollector.Provider {
+  String PROTOCOL = "maelstrom";
+
   /** The time for which Maelstrom's clients wait for a reply. */
   Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -35,10 +37,17 @@ public interface MaelstromWorkload
 
   /** Returns all workloads, by name. */
   static List<MaelstromWorkload> all() {
-    return ServiceRegistry.all().stream()
-        .filter(MaelstromWorkload.class::isInstance)
-        .map(MaelstromWorkload.class::cast)
-        .toList();
+    return ServiceRegistry.ownedBy(PROTOCOL).stream().map(MaelstromWorkload.class::cast).toList();
+  }
+
+  /** Returns the workload of this name, even if a user's service has it too. */
+  static MaelstromWorkload named(String name) {
+    return all().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  @Override
+  default String protocol() {
+    return PROTOCOL;
   }
 
   ClientSession newSession();

@@ -10,19 +10,23 @@ import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.campaign.swarm.CampaignPlanDescriber;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.PartitionNemesis;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.testing.FakeCluster;
 import dev.faultline.maelstrom.testing.FakeNode;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Share;
 import dev.faultline.workload.Pacing;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -123,7 +127,7 @@ class MaelstromCampaignTest {
         draws(GOSSIPS, options, 30).stream().filter(each -> !each.thresholds().isEmpty()).toList();
 
     assertThat(gated)
-        .hasSizeBetween(8, 22)
+        .hasSizeBetween(isShortened ? 8 : 1, isShortened ? 22 : 7)
         .allSatisfy(scenario -> {
           assertThat(scenario.network()).isEqualTo(base.network());
           assertThat(scenario.system()).isEqualTo(base.system());
@@ -201,5 +205,45 @@ class MaelstromCampaignTest {
 
     assertThat(shrink(refusing, failing).scenario().operations().size())
         .isEqualTo(isOne ? 1 : original.operations().size());
+  }
+
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--nemesis partition | --nemesis partition --time-limit 5 | ''",
+        "--nemesis partition | --rate 5 --nemesis partition,kill | ''",
+        "--nemesis partition | --nemesis none | the fault partition",
+        "--bin 3b/node | --bin 3c/node | another program: 3b/node",
+        "--node-count 5 | --node-count 1 | another number of nodes",
+        "--concurrency 4n | --concurrency 2n | more clients",
+        "--latency 50 | --latency 0 | more latency",
+        "--availability total | --rate 5 | stricter checks",
+        "-w broadcast --topology line | -w broadcast | other settings",
+        "-w txn-rw-register | -w txn-rw-register --consistency-models read-committed | stricter checks",
+        "-w txn-rw-register --consistency-models read-committed | -w txn-rw-register | ''"
+      })
+  void aStoredFailureCountsOnlyWithinTheClaimOfTheOptions(String before, String now, String why) {
+    Optional<String> difference =
+        new MaelstromCampaignPlugin()
+            .whyUnrelated(
+                MaelstromCommands.load(GOSSIPS, now), MaelstromCommands.load(GOSSIPS, before));
+    assertThat(difference.orElse("")).isEqualTo(why);
+  }
+
+  @Test
+  void aStallIsReportedAsNeverDrawn() {
+    Scenario base = GOSSIPS.load("workload: { service: broadcast }\nfuzz: { faults: [stall] }");
+    assertThat(new Swarm(GOSSIPS.protocols()).neverDrawn(base))
+        .singleElement()
+        .asString()
+        .startsWith("no stall is drawn");
+  }
+
+  @Test
+  void theNemesisCountsAsAPartition() {
+    assertThat(FaultKind.causedBy(new PartitionNemesis(Duration.ofSeconds(1)).asEffect()))
+        .isEqualTo(FaultKind.PARTITION);
   }
 }

@@ -147,4 +147,28 @@ class OptionTranslatorTest {
     assertThat(((MaelstromConfig) load("-w echo --arg " + word).system().config()).command())
         .containsExactly("fake", word);
   }
+
+  @Test
+  void aWordThatIsNoOptionGetsANote() {
+    MaelstromOptionsPlugin plugin = new MaelstromOptionsPlugin();
+    assertThat(plugin.notesOnWords(List.of())).isEmpty();
+    assertThat(plugin.notesOnWords(List.of("raft/calm")))
+        .singleElement()
+        .asString()
+        .contains("'raft/calm' is no option");
+    assertThat(plugin.notesOnWords(List.of("–-nemesis", "partition")))
+        .singleElement()
+        .asString()
+        .endsWith("did you mean --nemesis?");
+  }
+
+  @Test
+  void aCampaignSaysWhereTheIntervalOfTheNemesisHolds() {
+    assertThat(MaelstromCommands.translate("--nemesis partition").campaignNotes()).isEmpty();
+    assertThat(
+            MaelstromCommands.translate("--nemesis partition --nemesis-interval 3").campaignNotes())
+        .singleElement()
+        .asString()
+        .startsWith("--nemesis-interval holds");
+  }
 }

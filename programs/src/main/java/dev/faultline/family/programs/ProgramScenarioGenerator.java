@@ -192,7 +192,10 @@ record ProgramScenarioGenerator(
     WorkloadSettings drawn =
         new WorkloadGenerator(fuzz, FAULTS)
             .draw(
-                protocols.serviceOf(written), pinned.base(), draft.duration, random.at("workload"));
+                protocols.serviceOf(draft.system, written),
+                pinned.base(),
+                draft.duration,
+                random.at("workload"));
     WorkloadSettings mixed = ExplicitFuzzSettings.of(fuzz, Kept.WORKLOAD).copy(drawn, light);
     return pinned.clients() || !pinned.base().network().links().isEmpty()
         ? mixed.withClients(written.clients())

@@ -132,4 +132,24 @@ class MaelstromCommandsTest {
       assertThat(watch.next()).contains("my node.py changed", "VIOLATION → PASS");
     }
   }
+
+  @Test
+  void aCampaignSaysOnlyWhatIsTrueOfItsOptions() {
+    shell.run(command("fuzz", "--seeds=1", "--no-canary", "--no-shrink"));
+    Answer other =
+        shell.run(
+            command(
+                "fuzz",
+                "--seeds=2",
+                "--no-canary",
+                "--strategy=coverage",
+                "--set=system.config.preemption=0%",
+                "--arg=--unique"));
+
+    assertThat(other.code()).as("%s", other).isZero();
+    assertThat(other.out())
+        .contains("skipped 1 of 1, found with another program")
+        .doesNotContain("by the code");
+    assertThat(other.err()).isEmpty();
+  }
 }

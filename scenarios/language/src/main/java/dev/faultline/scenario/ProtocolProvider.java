@@ -1,11 +1,14 @@
 package dev.faultline.scenario;
 
+import dev.faultline.service.Service;
+import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.ClassPathAwareProtocol;
 import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.Protocol;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
@@ -72,6 +75,20 @@ final class ProtocolProvider {
 
   Class<?> type() {
     return type;
+  }
+
+  /** Returns whether the other protocol, which has the same name, takes this one's place. */
+  boolean yieldsTo(ProtocolProvider other) {
+    return builtIn().filter(BuiltInProtocol::isReplaceable).isPresent()
+        && other.builtIn().isEmpty();
+  }
+
+  List<Service> ownServices() {
+    return builtIn().isPresent() ? ServiceRegistry.ownedBy(name) : List.of();
+  }
+
+  private Optional<BuiltInProtocol> builtIn() {
+    return Optional.ofNullable(type.getAnnotation(BuiltInProtocol.class));
   }
 
   /** Returns the class loader that provides the protocol's services. */

@@ -60,7 +60,9 @@ public final class Protocols {
             .filter(loader -> loader != ServiceRegistry.class.getClassLoader())
             .distinct()
             .flatMap(loader -> ServiceRegistry.visibleTo(loader).stream());
-    return byName(Stream.concat(ServiceRegistry.all().stream(), provided).toList());
+    return byName(
+        ServiceRegistry.withoutShadowed(
+            Stream.concat(ServiceRegistry.all().stream(), provided).toList()));
   }
 
   /** Indexes services by name; several class loaders may provide the same one. */
@@ -87,8 +89,10 @@ public final class Protocols {
   private static Protocols providedBy(List<ProtocolProvider> providers) {
     SortedMap<String, ProtocolProvider> byName = new TreeMap<>();
     for (ProtocolProvider provider : providers) {
-      ProtocolProvider other = byName.put(provider.name(), provider);
-      if (other != null) {
+      ProtocolProvider other = byName.get(provider.name());
+      if (other == null || other.yieldsTo(provider)) {
+        byName.put(provider.name(), provider);
+      } else if (!provider.yieldsTo(other)) {
         throw duplicateName("protocols", provider.name(), other.type(), provider.type());
       }
     }
@@ -192,13 +196,27 @@ public final class Protocols {
   }
 
   /**
+   * Returns the service that has this name for a protocol.
+   *
+   * @throws IllegalArgumentException when there is none
+   */
+  @API(status = API.Status.INTERNAL)
+  public Service service(String protocol, String name) {
+    return Stream.ofNullable(byName.get(protocol))
+        .flatMap(provider -> provider.ownServices().stream())
+        .filter(service -> service.name().equals(name))
+        .findFirst()
+        .orElseGet(() -> service(name));
+  }
+
+  /**
    * Returns the services that a protocol offers to clients, the default one first.
    *
    * @throws ScenarioException when it offers one that does not exist
    */
   List<Service> offeredBy(Protocol<?> protocol) {
     try {
-      return protocol.services().stream().map(this::service).toList();
+      return protocol.services().stream().map(name -> service(protocol.name(), name)).toList();
     } catch (IllegalArgumentException unknown) {
       throw new ScenarioException(
           protocol.name() + " offers an unknown service: " + unknown.getMessage());
@@ -207,13 +225,14 @@ public final class Protocols {
 
   /** Returns the service that a scenario's clients use; empty if it has no clients. */
   public Optional<Service> service(Scenario scenario) {
-    return scenario.workload().map(this::serviceOf);
+    return scenario.workload().map(workload -> serviceOf(scenario.system(), workload));
   }
 
   /** Returns the service of a workload, with the operations that its mix defines, if any. */
   @API(status = API.Status.INTERNAL)
-  public Service serviceOf(WorkloadSettings workload) {
-    return CustomService.withMix(service(workload.service()), workload.mix().keySet());
+  public Service serviceOf(SystemSection system, WorkloadSettings workload) {
+    return CustomService.withMix(
+        service(system.protocol(), workload.service()), workload.mix().keySet());
   }
 
   /** Returns all protocols, sorted by name. */

@@ -109,7 +109,7 @@ record ScenarioGrammar(
         new GeographyCodecs(folder, roster.with(familyNames(deployment)), domains.apply(roster));
     Codecs codecs = geography.codecs();
     SystemCodec systems = new SystemCodec(protocols, codecs);
-    Optional<Service> service = workload.map(protocols::serviceOf);
+    Optional<Service> service = workload.map(load -> protocols.serviceOf(system, load));
     List<Service> offered = protocols.offeredBy(protocol);
     Optional<Service> drawn = service.or(() -> offered.stream().findFirst());
     Codec<FuzzSection> fuzz =

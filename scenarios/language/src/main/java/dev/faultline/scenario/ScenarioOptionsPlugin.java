@@ -20,6 +20,13 @@ public interface ScenarioOptionsPlugin {
   Option trailingArguments();
 
   /**
+   * Returns notes on those other arguments that no {@code --} precedes, which may be mistakes.
+   *
+   * @throws IllegalArgumentException for one that is meant for the command
+   */
+  List<String> notesOnWords(List<String> words);
+
+  /**
    * Translates the options into a scenario.
    *
    * @param given the values of each option that was used; none for a flag
@@ -43,8 +50,10 @@ public interface ScenarioOptionsPlugin {
    * The text of a scenario.
    *
    * @param notes tell the user of options that do not have their usual effect
+   * @param campaignNotes do so only in a campaign
    */
-  record Translation(String name, List<Line> lines, List<String> notes) {
+  record Translation(
+      String name, List<Line> lines, List<String> notes, List<String> campaignNotes) {
     public String text() {
       return lines.stream().map(line -> line.text() + "\n").collect(Collectors.joining());
     }

@@ -89,6 +89,7 @@ public record SystemSection(
   /** Returns a copy with the given numbers of first-tier members and spares. */
   public SystemSection resized(int count, int standingBy) {
     String letter = Roster.letter(nodes.getFirst());
+    // The names carry Protocol.firstServerNumber, because a section has no access to its protocol.
     int first = nodes.getFirst().name().equals(letter + 0) ? 0 : 1;
     List<NodeId> servers = Roster.numbered(letter, first, count + standingBy);
     List<NodeId> members =

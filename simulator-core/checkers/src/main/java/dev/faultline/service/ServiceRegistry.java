@@ -7,7 +7,8 @@ import java.util.ServiceLoader;
 import org.apiguardian.api.API;
 
 public class ServiceRegistry {
-  private static final List<Service> ALL = visibleTo(ServiceRegistry.class.getClassLoader());
+  private static final List<Service> DECLARED = declared(ServiceRegistry.class.getClassLoader());
+  private static final List<Service> ALL = withoutShadowed(DECLARED);
 
   ServiceRegistry() {}
 
@@ -22,6 +23,34 @@ public class ServiceRegistry {
    * @throws java.util.ServiceConfigurationError if a declared service cannot be instantiated
    */
   public static List<Service> visibleTo(ClassLoader loader) {
+    return withoutShadowed(declared(loader));
+  }
+
+  /** Returns the {@linkplain ProtocolSpecificService own services} of a built-in protocol. */
+  @API(status = API.Status.INTERNAL)
+  public static List<Service> ownedBy(String protocol) {
+    return DECLARED.stream()
+        .filter(service ->
+            service instanceof ProtocolSpecificService own && own.protocol().equals(protocol))
+        .toList();
+  }
+
+  /** Leaves out each {@link ProtocolSpecificService} whose name a general service has too. */
+  @API(status = API.Status.INTERNAL)
+  public static List<Service> withoutShadowed(List<Service> services) {
+    return services.stream()
+        .filter(service ->
+            !(service instanceof ProtocolSpecificService) || !hasGeneral(services, service.name()))
+        .toList();
+  }
+
+  private static boolean hasGeneral(List<Service> services, String name) {
+    return services.stream()
+        .anyMatch(service ->
+            !(service instanceof ProtocolSpecificService) && service.name().equals(name));
+  }
+
+  private static List<Service> declared(ClassLoader loader) {
     List<Service> services =
         new ArrayList<>(
             List.of(new KvService(), new RegisterService(), new SingleDecreeConsensusService()));
@@ -54,7 +83,7 @@ public class ServiceRegistry {
   /** Like {@link #named(String, Class)}, for the class loader itself. */
   @API(status = API.Status.INTERNAL)
   public static Service named(String name, ClassLoader loader) {
-    boolean known = ALL.stream().anyMatch(service -> service.name().equals(name));
+    boolean known = loader == ServiceRegistry.class.getClassLoader() || hasGeneral(ALL, name);
     return named(name, known ? ALL : visibleTo(loader));
   }
 

@@ -84,6 +84,10 @@ public record RecordExtensions(List<Record> values) {
     return new RecordExtensions(Stream.concat(others, Stream.of(value)).toList());
   }
 
+  public RecordExtensions without(Class<? extends Record> type) {
+    return new RecordExtensions(values.stream().filter(value -> !type.isInstance(value)).toList());
+  }
+
   /** Returns the value of this class, if there is one. */
   public <T extends Record> Optional<T> get(Class<T> type) {
     return all(type).stream().findFirst();

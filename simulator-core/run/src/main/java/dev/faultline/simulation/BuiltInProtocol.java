@@ -14,4 +14,7 @@ import java.lang.annotation.Target;
 public @interface BuiltInProtocol {
   /** The result of {@link Protocol#name}. */
   String value();
+
+  /** Whether a user's protocol may have the name, as it could in earlier releases. */
+  boolean isReplaceable() default false;
 }

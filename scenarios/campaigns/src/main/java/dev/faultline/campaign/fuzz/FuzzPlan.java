@@ -5,6 +5,7 @@ import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.swarm.CampaignPlanDescriber;
+import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Share;
@@ -77,7 +78,11 @@ public record FuzzPlan(
   }
 
   private String effectOfStrategy() {
-    if (!scenario.system().hasExternalProcesses()) {
+    boolean seesCode =
+        ScenarioGeneratorPlugin.of(scenario, protocols)
+            .filter(ScenarioGeneratorPlugin::learns)
+            .isPresent();
+    if (!scenario.system().hasExternalProcesses() || (strategy.learns() && !seesCode)) {
       return "may change the scenario of any drawn seed";
     }
     return strategy.learns()

@@ -5,7 +5,6 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.values.RecordExtensions;
 import dev.faultline.workload.Pacing;
 import dev.faultline.workload.PlannedOperation;
 import java.util.Comparator;
@@ -49,9 +48,8 @@ record ScenarioCleanupPass(Scenario origin, ScenarioWriter writer) implements Sh
   }
 
   private static Scenario withoutPacing(Scenario scenario) {
-    List<Record> others =
-        scenario.extensions().values().stream().filter(each -> !(each instanceof Pacing)).toList();
-    return scenario.edited(draft -> draft.extensions = new RecordExtensions(others));
+
+    return scenario.edited(draft -> draft.extensions = draft.extensions.without(Pacing.class));
   }
 
   private static Scenario inOrder(Scenario scenario) {

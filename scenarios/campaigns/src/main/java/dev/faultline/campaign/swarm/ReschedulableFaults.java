@@ -35,7 +35,9 @@ record ReschedulableFaults(List<Fault> faults, boolean isBeyondBudget) {
     List<Fault> faults =
         pinned.base().faults().stream()
             .filter(fault ->
-                kinds.isEmpty() || kinds.get().contains(FaultKind.of(fault.effect()).word()))
+                kinds.isEmpty() || kinds.get().contains(FaultKind.causedBy(fault.effect()).word()))
+            .filter(
+                fault -> pinned.generator().map(family -> family.reschedules(fault)).orElse(true))
             .toList();
     if (faults.isEmpty() || pinned.includes(Kept.FAULTS)) {
       return new ReschedulableFaults(List.of(), false);

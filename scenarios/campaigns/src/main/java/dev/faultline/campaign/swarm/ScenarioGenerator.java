@@ -36,6 +36,7 @@ import dev.faultline.simulation.RequiredSimulatorFeatures;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
+import dev.faultline.workload.Pacing;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -120,6 +121,9 @@ public final class ScenarioGenerator {
         draft.workload = service.map(each -> workload(each, draft));
       }
       draft.operations = List.of();
+      if (draft.workload.filter(WorkloadSettings::isClosedLoop).isEmpty()) {
+        draft.extensions = draft.extensions.without(Pacing.class);
+      }
     }
     Deployment<?> deployment = protocols.deploy(draft.system);
     TimingAssumptionLimiter limiter = new TimingAssumptionLimiter(Budgets.of(deployment));

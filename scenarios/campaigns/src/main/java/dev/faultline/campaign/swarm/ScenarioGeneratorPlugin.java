@@ -2,6 +2,7 @@ package dev.faultline.campaign.swarm;
 
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.PluginLoader;
@@ -45,6 +46,11 @@ public interface ScenarioGeneratorPlugin {
     return Duration.ZERO;
   }
 
+  /** Returns whether some drawn seeds get this stated fault, at another time. */
+  default boolean reschedules(Fault stated) {
+    return true;
+  }
+
   /** Returns whether only some nodes may be down at once, so that faults must not coincide. */
   default boolean limitsDowntime(Scenario base) {
     return false;
@@ -72,6 +78,13 @@ public interface ScenarioGeneratorPlugin {
   }
 
   default Optional<DefaultLimits> defaultLimits() {
+    return Optional.empty();
+  }
+
+  /**
+   * Says how a stored failure exceeds what a campaign of the base asks of the system, if it does.
+   */
+  default Optional<String> whyUnrelated(Scenario base, Scenario stored) {
     return Optional.empty();
   }
 

@@ -122,7 +122,7 @@ public class FaultToleranceTester {
   private String clients() {
     return protocols.guarded(protocol).services().stream()
         .findFirst()
-        .map(service -> protocols.service(service).usesUpKeys() ? MANY_KEYS : "")
+        .map(service -> protocols.service(protocol, service).usesUpKeys() ? MANY_KEYS : "")
         .map(keys ->
             "workload: { clients: 4, rate: 50/s, open: unlimited, timeout: 1s" + keys + " }")
         .orElse("");

@@ -1,12 +1,11 @@
 package dev.faultline.scenario.budget;
 
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.PartitionNemesis;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.fault.FaultDescriptor;
+import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.fault.Norm;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.TimingAssumption;
@@ -90,8 +89,7 @@ final class TimingAssumptionCheck {
   }
 
   private static boolean cutsLinks(Effect effect) {
-    return effect instanceof Effect.Partition
-        || CustomFaultEffect.unwrap(effect) instanceof PartitionNemesis;
+    return FaultKind.causedBy(effect) == FaultKind.PARTITION;
   }
 
   private Optional<BrokenAssumption> clockJump() {

@@ -1,6 +1,8 @@
 package dev.faultline.scenario.fault;
 
+import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.PartitionNemesis;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.LazyCodec;
@@ -62,11 +64,19 @@ public enum FaultKind {
   }
 
   /**
-   * Returns the kind of an effect. An {@link dev.faultline.fault.CustomFaultEffect} without a
-   * constant here counts as the network fault that represents it.
+   * Returns the kind of an effect. An {@link CustomFaultEffect} without a constant here counts as
+   * the network fault that represents it.
    */
   public static FaultKind of(Effect effect) {
     return BY_WORD.getOrDefault(effect.kind(), NETWORK);
+  }
+
+  /**
+   * Returns the kind of the faults that an effect causes, under which {@code fuzz.faults} lists it.
+   * Unlike that of {@link #of}, its descriptor may not accept the effect.
+   */
+  public static FaultKind causedBy(Effect effect) {
+    return CustomFaultEffect.unwrap(effect) instanceof PartitionNemesis ? PARTITION : of(effect);
   }
 
   /** Returns the YAML key of this kind. */

@@ -1,8 +1,6 @@
 package dev.faultline.scenario.fault;
 
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect.Noise;
-import dev.faultline.fault.PartitionNemesis;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.form.Codec;
@@ -77,7 +75,7 @@ record NetworkFaultDescriptor() implements DelayingFaultDescriptor<Noise> {
     boolean loses =
         Stream.of(noise.loss(), noise.corrupt())
             .anyMatch(share -> share.filter(given -> !given.isNone()).isPresent());
-    boolean partitions = CustomFaultEffect.unwrap(noise) instanceof PartitionNemesis;
+    boolean partitions = FaultKind.causedBy(noise) == FaultKind.PARTITION;
     return loses || partitions || noise.burst().isPresent()
         ? Norm.NEVER
         : noise.latency().map(Distribution::longest).orElse(Duration.ZERO);

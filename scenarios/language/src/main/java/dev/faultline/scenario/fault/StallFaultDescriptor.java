@@ -41,7 +41,16 @@ record StallFaultDescriptor() implements FaultDescriptor<Effect> {
   }
 
   @Override
+  public boolean isPossible(Deployment<?> system, boolean upgradable) {
+    return system
+        .capability(ExternalProcessConfig.class)
+        .filter(ExternalProcessConfig::usesWorkerJvms)
+        .isPresent();
+  }
+
+  @Override
   public String whyNever(String protocol) {
-    return protocol + " has no threads, which this fault needs; to hold a whole node, use 'pause'";
+    return protocol
+        + " has no Java threads, which this fault needs; to hold a whole node, use 'pause'";
   }
 }

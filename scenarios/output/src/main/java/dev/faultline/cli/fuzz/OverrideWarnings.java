@@ -40,8 +40,9 @@ public final class OverrideWarnings {
             .map(
                 key -> start + " is varied for some seeds; fuzz.config." + key + " sets it for all")
             .or(() -> variedSize(override, with, drawn).map(why -> start + why));
-    if (other.filter(with::equals).isPresent()) {
-      // Equal scenarios draw alike, whether or not the campaign replaces this value.
+    // Stating a default may keep a generator from drawing the setting, although scenarios are
+    // equal.
+    if (other.filter(it -> it.equals(with) && drawsAlike(it, with, drawn, swarm)).isPresent()) {
       return varied.or(() ->
           Optional.of(
               start

@@ -1,16 +1,21 @@
 package dev.faultline.cli.fuzz;
 
+import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
 import dev.faultline.cli.record.AtomicDirectoryWriter;
 import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -57,6 +62,37 @@ public class RegressionCorpus {
       throws IOException {
     ScenarioLoader loader = new ScenarioLoader(protocols);
     return scenarios().stream().map(file -> loadable(file, loader, warnings)).toList();
+  }
+
+  /**
+   * Returns the files except those that {@linkplain ScenarioGeneratorPlugin#whyUnrelated ask more
+   * of the system} than a campaign of the base.
+   *
+   * @param notes receives a sentence for each reason to leave files out
+   */
+  public static List<Path> relatedTo(
+      Scenario base, List<Path> files, Protocols protocols, Consumer<String> notes) {
+    List<Path> related = new ArrayList<>();
+    Map<String, Integer> counts = new TreeMap<>();
+    for (Path file : files) {
+      whyUnrelated(base, file, protocols)
+          .ifPresentOrElse(why -> counts.merge(why, 1, Integer::sum), () -> related.add(file));
+    }
+    counts.forEach((why, count) ->
+        notes.accept(
+            "regression corpus: skipped " + count + " of " + files.size() + ", found with " + why));
+    return related;
+  }
+
+  private static Optional<String> whyUnrelated(Scenario base, Path file, Protocols protocols) {
+    try {
+      Scenario stored = new ScenarioLoader(protocols).load(file, List.of());
+      return ScenarioGeneratorPlugin.of(base, protocols)
+          .flatMap(family -> family.whyUnrelated(base, stored));
+    } catch (ScenarioException invalid) {
+      // The campaign reports it.
+      return Optional.empty();
+    }
   }
 
   private Path loadable(Path file, ScenarioLoader loader, Consumer<String> warnings) {

@@ -104,12 +104,22 @@ public final class FamilyOptions implements IModelTransformer {
                 + (arguments.isEmpty() ? "" : "; to change a scenario, use --set"));
       }
       try {
-        return Optional.of(new TranslatedScenario(family.translate(given), words(given)));
+        List<String> notes = family.notesOnWords(beforeDoubleDash(command, arguments));
+        return Optional.of(new TranslatedScenario(family.translate(given), words(given), notes));
       } catch (IllegalArgumentException e) {
         throw new ParameterException(command.commandLine(), e.getMessage(), e);
       }
     }
     return Optional.empty();
+  }
+
+  private static List<String> beforeDoubleDash(CommandSpec command, List<String> arguments) {
+    List<String> all =
+        command.root().commandLine().getParseResult() == null
+            ? List.of()
+            : command.root().commandLine().getParseResult().expandedArgs();
+    int after = all.contains("--") ? all.size() - all.indexOf("--") - 1 : 0;
+    return arguments.subList(0, Math.max(0, arguments.size() - after));
   }
 
   /** Returns the error for a command with neither a scenario nor options in its place. */

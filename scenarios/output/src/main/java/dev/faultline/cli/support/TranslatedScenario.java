@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The scenario that {@link FamilyOptions} describe. It is a temporary file while the command runs,
@@ -20,14 +22,17 @@ import java.util.function.Consumer;
  * options, because the next command may replace the copy in the results.
  */
 public final class TranslatedScenario implements AutoCloseable {
+  private static final Pattern LEADING_KEY = Pattern.compile("^[a-z][\\w.\\[\\]]*: ");
+
   private final Translation translation;
   private final List<String> arguments;
   private final Path file;
   private List<String> unsentNotes;
 
-  TranslatedScenario(Translation translation, List<String> arguments) throws IOException {
+  TranslatedScenario(Translation translation, List<String> arguments, List<String> notes)
+      throws IOException {
     this.translation = translation;
-    this.unsentNotes = translation.notes();
+    this.unsentNotes = Stream.concat(notes.stream(), translation.notes().stream()).toList();
     this.arguments = List.copyOf(arguments);
     this.file = Files.createTempFile("faultline-", ".yaml");
     file.toFile().deleteOnExit();
@@ -39,11 +44,15 @@ public final class TranslatedScenario implements AutoCloseable {
     return arguments;
   }
 
+  public List<String> campaignNotes() {
+    return translation.campaignNotes();
+  }
+
   public Path file() {
     return file;
   }
 
-  /** Loads the file and, once, passes on the notes. An error names the option, not the file. */
+  /** Loads the file and, once, passes on the notes. An error names the option, not a key. */
   public Scenario load(ScenarioLoader loader, List<String> overrides, Consumer<String> notes) {
     try {
       Scenario loaded = loader.load(file, overrides);
@@ -61,7 +70,7 @@ public final class TranslatedScenario implements AutoCloseable {
           "faultline: "
               + translation.lines().get(line).cause().name()
               + ": "
-              + inFile.get().problem());
+              + LEADING_KEY.matcher(inFile.get().problem()).replaceFirst(""));
     }
   }
 

@@ -23,6 +23,7 @@ import dev.faultline.cli.fuzz.CampaignFolders;
 import dev.faultline.cli.fuzz.CampaignJson;
 import dev.faultline.cli.fuzz.CampaignSummary;
 import dev.faultline.cli.fuzz.OverrideWarnings;
+import dev.faultline.cli.fuzz.RegressionCorpus;
 import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.shard.RemoteExecutionCluster;
 import dev.faultline.cli.shard.ShardManifest;
@@ -279,6 +280,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     Map<String, Scenario> scenarios = new LinkedHashMap<>();
     if (translated.isPresent()) {
       Scenario scenario = translated.get().load(loader, options.overrides, environment::remark);
+      translated.get().campaignNotes().forEach(environment::remark);
       Swarm swarm = new Swarm(protocols).untargeted();
       warnOfIgnoredOverrides(scenario.name(), translated.get().file(), scenario, loader, swarm);
       return Map.of(scenario.name(), scenario);
@@ -333,12 +335,18 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       CampaignFolder folder = folders.of(scenario.name());
       folder.buryEarlierFindings();
       List<Path> corpus = folder.regressionCorpus().loadableScenarios(protocols, environment::warn);
+      List<String> notes = new ArrayList<>();
+      if (translated.isPresent()) {
+        // Commands with different options share a folder.
+        corpus = RegressionCorpus.relatedTo(scenario, corpus, protocols, notes::add);
+      }
       FuzzPlan plan = plan(scenario, protocols, budget, corpus, shrinking);
       List<String> arguments =
           translated.map(TranslatedScenario::arguments).orElse(List.of(entry.getKey()));
       Function<Seeds, String> rerun =
           seeds -> options.rerunCommand(environment.command(), arguments, seeds);
       FuzzReporter reporter = new FuzzReporter(environment, options, plan, folder, rerun);
+      notes.forEach(reporter::note);
       if (translated.isPresent()) {
         reporter.describe("scenario", translated.get().writeTo(options.out).toString());
       }

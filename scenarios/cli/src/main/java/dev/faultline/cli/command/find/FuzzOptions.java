@@ -49,7 +49,7 @@ final class FuzzOptions {
       paramLabel = "N|A..B",
       description =
           "the number of seeds per scenario, or an inclusive range (default: 1000;"
-              + " 100 for programs; 300 within a minute for Maelstrom nodes; unlimited with --time)")
+              + " 100 for programs; see --bin for its own; unlimited with --time)")
   private @Nullable String seeds;
 
   @Option(names = "--test-count", paramLabel = "N", description = "the same as --seeds N")
