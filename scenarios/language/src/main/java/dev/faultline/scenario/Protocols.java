@@ -202,7 +202,7 @@ public final class Protocols {
    */
   @API(status = API.Status.INTERNAL)
   public Service service(String protocol, String name) {
-    return Stream.ofNullable(byName.get(protocol))
+    return Optional.ofNullable(byName.get(protocol)).stream()
         .flatMap(provider -> provider.ownServices().stream())
         .filter(service -> service.name().equals(name))
         .findFirst()
