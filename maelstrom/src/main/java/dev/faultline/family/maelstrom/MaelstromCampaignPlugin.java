@@ -58,8 +58,6 @@ public final class MaelstromCampaignPlugin implements ScenarioGeneratorPlugin {
     return new MaelstromScenarioGenerator(protocols, beyondBudget, pinned, random).scenario(seed);
   }
 
-  
-
   /** The drawn partitions have the same shapes, and need much shorter runs. */
   @Override
   public boolean reschedules(Fault stated) {

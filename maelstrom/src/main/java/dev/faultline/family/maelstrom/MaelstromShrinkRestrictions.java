@@ -2,9 +2,7 @@ package dev.faultline.family.maelstrom;
 
 import dev.faultline.campaign.shrink.ShrinkRestrictionsPlugin;
 import dev.faultline.campaign.swarm.ExplicitFuzzSettings;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.FaultAction;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.system.MaelstromDeployment;
 import dev.faultline.random.Distribution;
@@ -38,13 +36,10 @@ public final class MaelstromShrinkRestrictions implements ShrinkRestrictionsPlug
   @Override
   public Predicate<Scenario> permitted(Scenario failing, Protocols protocols) {
     List<FaultKind> kinds = kinds(failing);
-    
-    return candidate ->
-        candidate.recovery() == failing.recovery()
-            
-            && kinds.containsAll(kinds(candidate));
-  }
 
+    return candidate ->
+        candidate.recovery() == failing.recovery() && kinds.containsAll(kinds(candidate));
+  }
 
   static List<FaultKind> kinds(Scenario scenario) {
     return scenario.faults().stream()

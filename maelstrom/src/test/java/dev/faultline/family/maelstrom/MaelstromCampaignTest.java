@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -206,7 +205,6 @@ class MaelstromCampaignTest {
     assertThat(shrink(refusing, failing).scenario().operations().size())
         .isEqualTo(isOne ? 1 : original.operations().size());
   }
-
 
   @ParameterizedTest
   @CsvSource(
