@@ -22,6 +22,7 @@ public final class Errno {
   public static final int ENOSYS = 38;
   public static final int EOPNOTSUPP = 95;
   public static final int EAFNOSUPPORT = 97;
+  public static final int ENOTCONN = 107;
   public static final int ETIMEDOUT = 110;
 
   private Errno() {}

@@ -91,7 +91,7 @@ final class DescriptorCalls {
         call,
         file ->
             transfer(file, event, call.intArg(flagsArgument))
-                .map(unused -> SyscallResult.value(call.execute(syscall, arguments))));
+                .map(unused -> NetworkGuard.exchange(call, syscall, arguments)));
   }
 
   /** Handles a call that closes or replaces a range of descriptors. */

@@ -32,6 +32,15 @@ final class NetworkGuard {
     return SyscallResult.value(call.execute(Syscall.SOCKET, AF_UNIX, SOCK_STREAM | flags, 0));
   }
 
+  /** Sends or receives. Only a substitute is not connected, and its program awaits datagrams. */
+  static SyscallResult exchange(Call call, Syscall syscall, long[] arguments) {
+    long result = call.execute(syscall, arguments);
+    if (result == -Errno.ENOTCONN || result == -Errno.EINVAL) {
+      throw refusal(syscall);
+    }
+    return SyscallResult.value(result);
+  }
+
   /** Allows a message only to the other end of a socket pair. */
   static void requireNoAddress(long address, Syscall syscall) {
     if (address != 0) {

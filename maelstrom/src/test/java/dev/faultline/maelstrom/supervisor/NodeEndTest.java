@@ -23,6 +23,7 @@ class NodeEndTest {
           import ctypes; ctypes.string_at(8)                      | EXIT        | was killed by SIGSEGV
           import _socket; _socket.socket().listen()               | UNSUPPORTED | called listen on a socket
           import _socket; _socket.socket().sendto(b"", ("", 0))   | UNSUPPORTED | called sendto on a socket
+          import _socket; _socket.socket(2, 2).recv(1)            | UNSUPPORTED | called recvfrom on a socket
           os.mkfifo("pipe")                                       | UNSUPPORTED | called mknod
           import ctypes; ctypes.CDLL(None).syscall(500)           | UNSUPPORTED | made system call 500
           while True: os.write(2, b"\\\\n" * 1000)                | LIMIT       | more than 100,000 lines
