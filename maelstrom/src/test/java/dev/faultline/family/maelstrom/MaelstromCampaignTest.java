@@ -181,7 +181,7 @@ class MaelstromCampaignTest {
     assertThat(((MaelstromConfig) small.system().config()).preemption()).isEqualTo(Share.NONE);
     assertThat(small.workload().orElseThrow().clients()).isEqualTo(small.system().nodes().size());
     assertThat(small.extensions().values()).isEmpty();
-    assertThat(minimal.runs()).isLessThan(150);
+    assertThat(minimal.runs()).isLessThan(60);
     assertThat(new SeedRunner(GOSSIPS.protocols()).run(small).outcome())
         .isEqualTo(SeedOutcome.PASSED);
   }
@@ -243,5 +243,13 @@ class MaelstromCampaignTest {
   void theNemesisCountsAsAPartition() {
     assertThat(FaultKind.causedBy(new PartitionNemesis(Duration.ofSeconds(1)).asEffect()))
         .isEqualTo(FaultKind.PARTITION);
+  }
+
+  @Test
+  void aLongRunIsShrunkToAShortOne() {
+    Scenario failing = MaelstromCommands.load(FORWARDS_ONCE, "-w broadcast --nemesis partition");
+
+    assertThat(shrink(FORWARDS_ONCE, failing).scenario().duration())
+        .isLessThan(Duration.ofSeconds(3));
   }
 }

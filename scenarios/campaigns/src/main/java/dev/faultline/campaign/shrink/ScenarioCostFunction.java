@@ -79,7 +79,7 @@ record ScenarioCostFunction(Scenario defaults) {
         + settings(scenario);
   }
 
-  private static long ofEntries(Scenario scenario) {
+  static long ofEntries(Scenario scenario) {
     return ScenarioEditor.actions(scenario).stream().mapToLong(ScenarioCostFunction::of).sum()
         + OPERATION * scenario.operations().size()
         + CLIENT * scenario.workload().map(WorkloadSettings::clients).orElse(0)

@@ -88,18 +88,28 @@ final class ShrinkPipeline {
     if (!family.shrinksTimes()) {
       return inOrder(settings, removals());
     }
+
     // Once latency is constant, removing an operation changes the rest of the run less.
     return inOrder(
+        new FirstFailingCandidatePass(RunCropper::withoutEnd),
         settings,
+        new FirstFailingCandidatePass(RunCropper::withoutBeginning),
         removals(),
-        greedy(TimestampRoundingPass::shorter),
-        greedy(TimestampRoundingPass::sooner),
+        new FirstFailingCandidatePass(RunCropper::withoutGap),
         settings,
         ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE),
         FixedPointPass.of(
             greedy(scenario -> OperationSimplifier.withSimplerOperation(scenario, protocols)),
             ChunkRemovalPass.ofFaultsAndOperations(Integer.MAX_VALUE)),
-        greedy(TimestampRoundingPass::rounder));
+        greedy(ShrinkPipeline::withFewerDigits));
+  }
+
+  /** Leaves out the candidates that could gain only by the events of their run. */
+  private static List<Scenario> withFewerDigits(Scenario scenario) {
+    long points = ScenarioCostFunction.ofEntries(scenario);
+    return TimestampRoundingPass.rounder(scenario).stream()
+        .filter(candidate -> ScenarioCostFunction.ofEntries(candidate) < points)
+        .toList();
   }
 
   /** Returns only the passes that gain most from each run. */
