@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Generates the scenario of one seed: a short run with a few hundred operations at most. A node's
+ * Generates the scenario of one seed: a short run, mostly with a few hundred operations. A node's
  * timeouts are unknown, so lengths of runs and faults are spread over orders of magnitude.
  */
 record MaelstromScenarioGenerator(
@@ -167,7 +167,11 @@ record MaelstromScenarioGenerator(
 
   /** Few operations leave a lost update unrepaired by later ones; many make races likely. */
   private Rate drawRate(Duration duration) {
-    double operations = random.at("operations").logUniform(needsAgreement() ? 80 : 20, 300);
+    // Some bugs need a full batch or buffer, or a counter that wraps.
+    double operations =
+        random.at("isHeavy").chance(1.0 / 12)
+            ? random.at("operations").logUniform(300, 1_500)
+            : random.at("operations").logUniform(needsAgreement() ? 80 : 20, 300);
     return new Rate(ValueRangeSampler.rounded(operations * 1e9 / duration.toNanos()));
   }
 

@@ -47,7 +47,6 @@ import tools.jackson.databind.node.StringNode;
 
 /**
  * Writes the scenario that Maelstrom's options describe. A single run of it is Maelstrom's test.
- * Its section {@code fuzz} holds a campaign to what the user has stated.
  */
 final class OptionTranslator {
   private static final int DEFAULT_NODES = 5;
@@ -59,7 +58,7 @@ final class OptionTranslator {
   private final MaelstromWorkload workload;
   private final int nodes;
   private final List<Line> lines = new ArrayList<>();
-  private final List<Line> fuzz = new ArrayList<>();
+  private final FuzzSectionBuilder fuzz;
   private final List<String> notes = new ArrayList<>();
   private final List<String> campaignNotes = new ArrayList<>();
 
@@ -69,6 +68,7 @@ final class OptionTranslator {
     String name =
         values.word(WORKLOAD, all.stream().map(Service::name).sorted().toList()).orElse("lin-kv");
     this.workload = MaelstromWorkload.named(name);
+    this.fuzz = new FuzzSectionBuilder(values, workload);
     this.nodes = values.count(NODE_COUNT).or(this::listedNodes).orElse(DEFAULT_NODES);
   }
 
@@ -94,7 +94,7 @@ final class OptionTranslator {
     boolean hasLoad = load();
     List<String> faults = faults();
     boolean hasGate = checks(hasLoad);
-    campaign(faults, hasGate);
+    lines.addAll(fuzz.build(faults, hasGate));
     logs();
     return new Translation(name, lines, notes, campaignNotes);
   }
@@ -185,11 +185,11 @@ final class OptionTranslator {
     }
     if (keys.isPresent() && isUsed(KEY_COUNT, workload.optionNames().contains("maxWritesPerKey"))) {
       add(KEY_COUNT, "  keys: { count: " + keys.get() + " }");
-      fix(KEY_COUNT, "keys: " + keys.get());
+      fuzz.fix(KEY_COUNT, "keys: " + keys.get());
     }
     add(RATE, "pacing: { rate: " + rate + " }");
-    clients.ifPresent(count -> fix(CONCURRENCY, "clients: " + count));
-    stated.ifPresent(any -> fix(RATE, "rate: " + rate));
+    clients.ifPresent(count -> fuzz.fix(CONCURRENCY, "clients: " + count));
+    stated.ifPresent(any -> fuzz.fix(RATE, "rate: " + rate));
     return true;
   }
 
@@ -279,33 +279,6 @@ final class OptionTranslator {
     }
   }
 
-  /** Limits a campaign to what the user claims that the node can do. */
-  private void campaign(List<String> faults, boolean hasGate) {
-    if (!values.hasAny(NODE_COUNT, NODES, CONCURRENCY)) {
-      fix(NODE_COUNT, "nodes: { oneOf: [2, 3, 3, 3, 5, 5] }");
-    }
-    // A command that comes from Maelstrom, where it injects no partition, must not get one here.
-    boolean statesFaults =
-        values.hasAny(
-            NEMESIS, NODE_COUNT, NODES, TIME_LIMIT, RATE, CONCURRENCY, LATENCY, AVAILABILITY);
-    List<String> kinds = new ArrayList<>(statesFaults ? faults : List.of("partition"));
-    List<String> kept = new ArrayList<>();
-    if (values.hasAny(LATENCY)) {
-      kept.add("network");
-    } else {
-      kinds.addAll(List.of("delay", "clog"));
-    }
-    fix(NEMESIS, "faults: " + list(kinds));
-    if (hasGate) {
-      kept.add("checks");
-    }
-    if (!kept.isEmpty()) {
-      fix(LATENCY, "keep: " + list(kept));
-    }
-    add(BIN, "fuzz:");
-    lines.addAll(fuzz);
-  }
-
   private void logs() {
     if (values.hasAny(LOG_STDERR)) {
       notes.add(
@@ -329,11 +302,6 @@ final class OptionTranslator {
 
   private void add(MaelstromOption cause, String line) {
     lines.add(new Line(line, cause.option()));
-  }
-
-  /** Adds an entry to the section {@code fuzz}. */
-  private void fix(MaelstromOption cause, String entry) {
-    fuzz.add(new Line("  " + entry, cause.option()));
   }
 
   private static String list(List<String> items) {

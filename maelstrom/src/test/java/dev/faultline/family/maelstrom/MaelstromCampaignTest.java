@@ -22,6 +22,7 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Share;
 import dev.faultline.workload.Pacing;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -251,5 +252,28 @@ class MaelstromCampaignTest {
 
     assertThat(shrink(FORWARDS_ONCE, failing).scenario().duration())
         .isLessThan(Duration.ofSeconds(3));
+  }
+
+  /** Shrinking moves faults to 0 s, where they must not blame a node for its set-up. */
+  @Test
+  void aPartitionAtTheStartSparesTheMessagesOfTheSetUp() {
+    List<String> greeted = new ArrayList<>();
+    FakeCluster greeting =
+        new FakeCluster(node -> {
+          broadcast(node, true);
+          node.on("hello", in -> greeted.add(node.id()));
+          node.answer(
+              "topology",
+              in -> {
+                node.peers().forEach(peer -> node.send(peer, Json.body("hello")));
+                return Json.body("topology_ok");
+              });
+        });
+
+    greeting.run(
+        "workload: { service: broadcast }\nfaults: [{ at: 0s, partition: { isolate: n0 } }]",
+        "system.nodes=2");
+
+    assertThat(greeted).containsExactlyInAnyOrder("n0", "n1");
   }
 }

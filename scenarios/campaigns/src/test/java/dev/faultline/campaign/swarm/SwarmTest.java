@@ -438,4 +438,12 @@ class SwarmTest {
       return probe.deploy(config, nodes, flaw);
     }
   }
+
+  @Test
+  void aDrawnOpenLoopHasNoPacing() throws IOException {
+    assertThat(untargeted(FIVE + "workload: { clients: 3 }\npacing: { rate: 2/s }\n"))
+        .filteredOn(drawn -> !drawn.workload().orElseThrow().isClosedLoop())
+        .isNotEmpty()
+        .allSatisfy(drawn -> assertThat(drawn.extensions().values()).isEmpty());
+  }
 }
