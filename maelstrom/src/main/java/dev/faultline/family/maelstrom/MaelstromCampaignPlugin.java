@@ -2,7 +2,7 @@ package dev.faultline.family.maelstrom;
 
 import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
-import dev.faultline.fault.PartitionNemesis;
+import dev.faultline.fault.Effect;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.system.MaelstromDeployment;
 import dev.faultline.random.Distribution;
@@ -58,10 +58,11 @@ public final class MaelstromCampaignPlugin implements ScenarioGeneratorPlugin {
     return new MaelstromScenarioGenerator(protocols, beyondBudget, pinned, random).scenario(seed);
   }
 
-  /** The drawn partitions have the same shapes, and need much shorter runs. */
+  /** Leaves out the nemesis: drawn partitions have its shapes, and need much shorter runs. */
   @Override
   public boolean reschedules(Fault stated) {
-    return !stated.effect().kind().equals(PartitionNemesis.KEY);
+    return FaultKind.causedBy(stated.effect()) != FaultKind.PARTITION
+        || stated.effect() instanceof Effect.Partition;
   }
 
   @Override
