@@ -22,9 +22,10 @@ public final class Kernel implements AutoCloseable {
 
   /**
    * How long after the time of its event a line can have been printed. A later one waits for an
-   * event of its own, so that no message arrives before the time that it was stamped with.
+   * event of its own, so that no message arrives before the time that it was stamped with. It is
+   * below the least latency, and above the sleep after which Go hands a message to its handler.
    */
-  private static final long MAX_OUTPUT_LEAD_NANOS = 20_000;
+  private static final long MAX_OUTPUT_LEAD_NANOS = 85_000;
 
   private final LaunchSpec spec;
   private final Tracer tracer;

@@ -50,7 +50,7 @@ public record MaelstromDeployment(
         ServiceConfigurer,
         SetUpPhase {
   /**
-   * What stands for Maelstrom's latency of zero. A process's clock may run 20 µs ahead of its
+   * What stands for Maelstrom's latency of zero. A process's clock may run 85 µs ahead of its
    * event, and no message may arrive before it was sent.
    */
   public static final Duration MIN_LATENCY = Duration.ofNanos(100_000);

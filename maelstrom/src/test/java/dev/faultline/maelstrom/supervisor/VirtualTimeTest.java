@@ -106,7 +106,7 @@ class VirtualTimeTest {
     assertThat(result.printed()).hasSize(300).isSorted();
     for (String stamp : result.printed()) {
       Duration printedAt = Duration.ofSeconds(-ProcessRun.EPOCH_SECONDS, Long.parseLong(stamp));
-      assertThat(result.timeOf(stamp)).isGreaterThan(printedAt.minusNanos(21_000));
+      assertThat(result.timeOf(stamp)).isGreaterThan(printedAt.minusNanos(86_000));
     }
   }
 
