@@ -17,9 +17,8 @@ export function paintArrows(pen: Pen, frame: Frame, arrows: Arrow[], bars: Bar[]
   for (const arrow of sorted) {
     const from = frame.laneOf[arrow.from.node];
     const to = frame.laneOf[arrow.to.node];
-    if (!from || !to || from === to) continue;
+    if (!from || !to || !isDrawn(frame, arrow)) continue;
     const [begins, ends] = [frame.scale.at(arrow.from.time), frame.scale.at(arrow.to.time)];
-    if (ends - begins < NARROW) continue;
     const { node, time } = arrow.to;
     const onBar = bars.some((bar) => bar.node === node && bar.from <= time && time <= bar.to);
     const steep =
@@ -27,6 +26,11 @@ export function paintArrows(pen: Pen, frame: Frame, arrows: Arrow[], bars: Bar[]
     const short = (onBar ? TIP_GAP_AT_BAR : TIP_GAP) / steep;
     paintArrow(pen, pen.xy([begins, from.across]), pen.xy([ends, to.across]), arrow.role, short);
   }
+}
+
+export function isDrawn({ laneOf, scale }: Frame, { from, to }: Arrow): boolean {
+  const [one, other] = [laneOf[from.node], laneOf[to.node]];
+  return !!one && !!other && one !== other && scale.at(to.time) - scale.at(from.time) >= NARROW;
 }
 
 function paintArrow(

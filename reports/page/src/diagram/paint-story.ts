@@ -1,6 +1,7 @@
 import type { RunData } from '../data.ts';
 import { downtimesOf } from './downtime.ts';
 import { Occupancy } from './occupancy.ts';
+import { paintArrowLabels } from './paint-arrow-labels.ts';
 import { paintArrows } from './paint-arrows.ts';
 import { paintBars } from './paint-bars.ts';
 import { contradictionOf, paintContradiction } from './paint-contradiction.ts';
@@ -31,5 +32,7 @@ export function paintStory(pen: Pen, data: RunData, layout: StoryLayout, moment:
   paintMarks(pen, marks);
   paintDowntimes(pen, downtimes, space);
   paintGaps(pen, frame, data, space);
+  // Marks say more than the types of messages, and need the room.
+  if (marks.length === 0) paintArrowLabels(pen, frame, scene.arrows, space);
   paintContradiction(pen, contradiction);
 }

@@ -20,6 +20,8 @@ export interface Arrow {
   event: number;
   from: { node: number; time: number };
   to: { node: number; time: number };
+  /** The type of the message. */
+  label: string;
   /** Whether the message led to the violation, is only context, or was lost. */
   role: 'cause' | 'context' | 'lost';
 }
@@ -56,7 +58,8 @@ export function sceneOf(run: Run): Scene {
     const to = { node: run.steps.node[row], time: timeOf(row) };
     // A story of operations includes every reply of a quorum, though only the last is a cause.
     const role = chain.has(row) || run.data.opening === 'operations' ? 'cause' : 'context';
-    return [{ event: run.steps.event[row], from, to, role }];
+    const label = run.data.names[run.steps.type[row]];
+    return [{ event: run.steps.event[row], from, to, label, role }];
   });
   const all = [...arrows, ...lostOf(run, known, timeOf)].filter(
     ({ from, to }) => shown.has(from.node) && shown.has(to.node) && from.node !== to.node,
@@ -197,6 +200,7 @@ function lostOf(run: Run, rows: Set<number>, timeOf: (row: number) => number): A
       event: lost.event[place],
       from: { node: lost.from[place], time: timeOf(sent) },
       to: { node: lost.to[place], time: lost.time[place] },
+      label: run.data.names[lost.type[place]],
       role: 'lost',
     });
   }

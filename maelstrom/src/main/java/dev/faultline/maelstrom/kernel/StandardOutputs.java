@@ -90,6 +90,11 @@ public final class StandardOutputs {
         : stderr.pipe.is(file) ? Optional.of(stderr) : Optional.empty();
   }
 
+  /** Returns what follows the last line break on standard output. */
+  public String unterminatedOutput() {
+    return stdout.line.toString(StandardCharsets.UTF_8);
+  }
+
   boolean hasSentMessage() {
     return hasSentMessage;
   }

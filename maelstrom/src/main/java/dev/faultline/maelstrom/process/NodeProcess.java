@@ -8,6 +8,11 @@ public interface NodeProcess extends AutoCloseable {
    */
   ProcessResponse handle(ProcessRequest request);
 
+  /** Returns what the program has written to standard output after its last line break. */
+  default String unterminatedOutput() {
+    return "";
+  }
+
   /** Kills the program, and deletes its files. It is idempotent. */
   @Override
   void close();

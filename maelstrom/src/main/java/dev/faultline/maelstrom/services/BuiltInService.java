@@ -15,6 +15,11 @@ public interface BuiltInService {
    */
   Optional<ObjectNode> handle(String sender, JsonNode request, RandomGenerator random);
 
+  /** Tells if the last request was applied to an old value of its key. */
+  default Optional<StaleAnswer> lastStaleAnswer() {
+    return Optional.empty();
+  }
+
   /** Creates the service with one of the {@link #NAMES}. */
   static BuiltInService create(String name) {
     return switch (name) {

@@ -1,5 +1,7 @@
 package dev.faultline.maelstrom.services;
 
+import dev.faultline.maelstrom.message.Json;
+import dev.faultline.maelstrom.message.ReplySchema;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,12 @@ final class SequentialStore implements BuiltInService {
   private final Map<String, Long> seen = new HashMap<>();
 
   private long newest;
+  private Optional<StaleAnswer> lastStaleAnswer = Optional.empty();
+
+  @Override
+  public Optional<StaleAnswer> lastStaleAnswer() {
+    return lastStaleAnswer;
+  }
 
   @Override
   public Optional<ObjectNode> handle(String sender, JsonNode body, RandomGenerator random) {
@@ -41,6 +49,12 @@ final class SequentialStore implements BuiltInService {
       version = ++newest;
       result.value().ifPresent(value -> write(request.key(), value));
     }
+    Optional<JsonNode> used = valueAt(request.key(), version);
+    boolean isRead = ReplySchema.hasType(request.body(), "read");
+    lastStaleAnswer =
+        valueAt(request.key(), newest)
+            .filter(value -> !used.equals(Optional.of(value)))
+            .map(value -> new StaleAnswer(isRead, Json.excerpt(value)));
     seen.put(sender, version);
     return result.reply();
   }

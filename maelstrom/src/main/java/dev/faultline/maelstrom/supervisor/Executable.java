@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the file that a command runs, and says why it cannot be run. */
@@ -17,6 +18,7 @@ final class Executable {
   private static final String ELF_MAGIC = "\177ELF";
   private static final int ELF_MACHINE_OFFSET = 18;
   private static final char ELF_X86_64 = 62;
+  private static final Pattern SOURCE_FILE = Pattern.compile(".*\\.(go|rs|c|cc|cpp|zig)");
 
   private Executable() {}
 
@@ -30,6 +32,13 @@ final class Executable {
     Path file = find(name, directory, searchPath);
     if (Files.isDirectory(file)) {
       throw new IllegalArgumentException(name + " is a folder; expected an executable file");
+    } else if (SOURCE_FILE.matcher(name).matches()
+        && Files.isRegularFile(file)
+        && !Files.isExecutable(file)) {
+      throw new IllegalArgumentException(
+          name
+              + " is source code; build it, and name the binary"
+              + (name.endsWith(".go") ? ": go build -o node ." : ""));
     } else if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
       throw new IllegalArgumentException(
           name + " is not executable; run chmod +x on it, or put its interpreter before it");

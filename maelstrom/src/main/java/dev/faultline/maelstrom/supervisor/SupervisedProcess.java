@@ -84,6 +84,11 @@ final class SupervisedProcess implements NodeProcess {
     }
   }
 
+  @Override
+  public String unterminatedOutput() {
+    return onTracer(() -> supervisor.kernel().outputs().unterminatedOutput()).join();
+  }
+
   private ProcessResponse await(Future<ProcessResponse> response)
       throws ExecutionException, InterruptedException {
     HangTimer timer = new HangTimer();

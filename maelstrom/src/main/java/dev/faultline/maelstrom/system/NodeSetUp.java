@@ -40,6 +40,9 @@ final class NodeSetUp {
     /** Called once, when the node may receive operations. */
     void ready();
 
+    /** Returns what the process has printed after its last line break. */
+    String unterminatedOutput();
+
     NodeFailureException failure(NodeFailure kind, String reason, Optional<String> line);
   }
 
@@ -166,14 +169,18 @@ final class NodeSetUp {
   }
 
   private void timedOut() {
+    Optional<String> unterminated =
+        Optional.of(owner.unterminatedOutput()).filter(text -> !text.isEmpty());
     String hint =
         unmatchedReply.isPresent()
             ? "; its reply must have in_reply_to: " + requestId
-            : "; it must print a line for each message, and flush stdout";
+            : unterminated.isPresent()
+                ? "; its output lacks the newline that must end each message"
+                : "; it must end each message with a newline, and flush stdout";
     throw owner.failure(
         NodeFailure.INIT,
         "did not answer " + requestType + " within " + Durations.format(timeout) + hint,
-        unmatchedReply);
+        unmatchedReply.or(() -> unterminated));
   }
 
   /** Notes a message that the process has printed. */

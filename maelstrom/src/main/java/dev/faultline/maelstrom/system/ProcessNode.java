@@ -223,6 +223,11 @@ final class ProcessNode
   }
 
   @Override
+  public String unterminatedOutput() {
+    return process == null ? "" : process.unterminatedOutput();
+  }
+
+  @Override
   public boolean isStarting() {
     return setUp.isStarting();
   }

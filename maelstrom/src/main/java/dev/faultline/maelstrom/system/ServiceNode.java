@@ -40,6 +40,7 @@ final class ServiceNode implements Node<Message> {
                   + message.src()));
       return;
     }
+    service.lastStaleAnswer().ifPresent(context::report);
     reply.get().set("in_reply_to", request.get("msg_id"));
     router.send(router.create(context.self().name(), message.src(), reply.get()));
   }

@@ -30,7 +30,7 @@ final class TrafficCollector implements MetricCollector {
 
   private static final String NO_OPERATIONS = "no operation was invoked";
   private static final Metric OK_FRACTION =
-      new Metric("okFraction", "operations that succeeded", MetricUnit.SHARE);
+      new Metric("okFraction", "share of successful operations", MetricUnit.SHARE);
   private static final Metric MALFORMED =
       new Metric("malformedReplies", "malformed replies", MetricUnit.COUNT);
   private static final Metric SENT = new Metric("sendCount", "messages sent", MetricUnit.COUNT);

@@ -9,4 +9,10 @@ public record MalformedReply(
   public String inWords() {
     return "received a malformed reply to " + request + " from " + sender + ": " + problem;
   }
+
+  /** Leaves out the problem and the body, which a violation and a trace show beside it. */
+  @Override
+  public String toString() {
+    return "a malformed reply from " + sender;
+  }
 }

@@ -38,6 +38,14 @@ class PtraceLauncherTest {
   }
 
   @Test
+  void asksForSourceCodeToBeBuilt() throws IOException {
+    write("main.go", "rw-r--r--", "package main\n");
+
+    assertThatThrownBy(() -> check("main.go"))
+        .hasMessageStartingWith("main.go is source code; build it");
+  }
+
+  @Test
   void refusesWhatIsNoFile() {
     assertThatThrownBy(() -> check("./missing"))
         .hasMessage("there is no file " + folder + "/missing");

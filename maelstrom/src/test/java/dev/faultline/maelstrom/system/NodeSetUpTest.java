@@ -251,7 +251,17 @@ class NodeSetUpTest {
   @Test
   void aSilentNodeIsReportedEvenInAShortRun() {
     assertThat(violation(node -> node.on("init", in -> {})).message())
-        .startsWith("n0 did not answer init within 10s");
+        .startsWith("n0 did not answer init within 10s")
+        .endsWith("with a newline, and flush stdout");
+  }
+
+  @Test
+  void aReplyWithoutANewlineIsShown() {
+    Violation violation =
+        violation(node -> node.on("init", in -> node.printWithoutNewline("{init_ok}")));
+
+    assertThat(violation.message()).contains("lacks the newline");
+    assertThat(violation.stack().orElseThrow()).contains("{init_ok}");
   }
 
   @Test

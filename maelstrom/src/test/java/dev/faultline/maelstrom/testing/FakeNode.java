@@ -51,6 +51,7 @@ public final class FakeNode implements NodeProcess {
   private SplittableRandom random = new SplittableRandom(0);
   private String id = "";
   private List<String> nodeIds = List.of();
+  private String unterminated = "";
   private int counter;
   private boolean hasStarted;
   private boolean isClosed;
@@ -101,6 +102,15 @@ public final class FakeNode implements NodeProcess {
 
   public void print(String line) {
     outputs.add(new ProcessOutput.Stdout(line));
+  }
+
+  public void printWithoutNewline(String text) {
+    unterminated += text;
+  }
+
+  @Override
+  public String unterminatedOutput() {
+    return unterminated;
   }
 
   public void log(String line) {

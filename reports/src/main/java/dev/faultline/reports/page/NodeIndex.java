@@ -19,6 +19,8 @@ final class NodeIndex {
     Account account = run.account();
     Set<NodeId> clients = account.clients();
     Set<NodeId> all = new HashSet<>(clients);
+    // A node with a tier serves others, even if the system does not count it as a server.
+    clients.removeAll(run.tiers().keySet());
     all.addAll(account.servers());
     account.recording().starts().forEach(start -> all.add(start.node()));
     List<NodeId> ordered =

@@ -3,6 +3,7 @@ package dev.faultline.reports.story;
 import dev.faultline.network.Envelope;
 import dev.faultline.network.NamedMessage;
 import dev.faultline.trace.Fact;
+import dev.faultline.trace.TraceEntry.Lost;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Formats messages, facts and state for sentences: {@code Prepare(view 0, op 1, Put(k1, a))}. It
  * omits random identifiers, and writes the first request of client c1 as {@code c1#1}.
  */
-final class ContentFormatter {
+public final class ContentFormatter {
   /** Nested records are abbreviated until the text is at most this long. */
   private static final int MAX_LENGTH = 140;
 
@@ -42,7 +43,7 @@ final class ContentFormatter {
   private final Map<NodeId, List<Record>> sessions = new HashMap<>();
 
   /** Creates a formatter that shows a relevant element where it abbreviates a collection. */
-  ContentFormatter(Predicate<Object> isRelevant) {
+  public ContentFormatter(Predicate<Object> isRelevant) {
     this.isRelevant = isRelevant;
   }
 
@@ -78,8 +79,19 @@ final class ContentFormatter {
     return RecordShape.of(record.getClass()).read(record, index);
   }
 
+  /** Says why a message was lost, to follow its description. */
+  public static String loss(Lost lost) {
+    return switch (lost.why()) {
+      case "down" -> " (lost: down)";
+      case "cut" -> " (lost: cut off)";
+      case "corrupt" -> " (lost: damaged)";
+      case "refused" -> " (refused)";
+      default -> " (lost)";
+    };
+  }
+
   /** Formats a message; one that is no record is shown only by its type. */
-  String message(String type, @Nullable Object content) {
+  public String message(String type, @Nullable Object content) {
     return content != null && Envelope.open(content) instanceof Record record ? of(record) : type;
   }
 

@@ -5,7 +5,6 @@ import dev.faultline.recording.Happening.Step;
 import dev.faultline.reports.story.CausalGraph.Change;
 import dev.faultline.reports.story.CausalGraph.Handler;
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.TraceEntry.Lost;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -266,13 +265,9 @@ record HandlerDescriber(
     if (graph().delivery(sending).isPresent()) {
       return "";
     }
-    return switch (graph().loss(sending).map(Lost::why).orElse("")) {
-      case "" -> graph().isOverdue(sending) ? " (not yet delivered)" : "";
-      case "down" -> " (lost: down)";
-      case "cut" -> " (lost: cut off)";
-      case "corrupt" -> " (lost: damaged)";
-      case "refused" -> " (refused)";
-      default -> " (lost)";
-    };
+    return graph()
+        .loss(sending)
+        .map(ContentFormatter::loss)
+        .orElseGet(() -> graph().isOverdue(sending) ? " (not yet delivered)" : "");
   }
 }

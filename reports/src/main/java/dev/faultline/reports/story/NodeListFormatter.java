@@ -5,13 +5,13 @@ import java.util.Collection;
 import java.util.List;
 
 /** Formats a list of node names for a sentence. */
-final class NodeListFormatter {
+public final class NodeListFormatter {
   private static final int MAX_NAMES = 8;
 
   private NodeListFormatter() {}
 
   /** Returns {@code "n1, n2 and n3"}, without duplicates; a long list ends "and 993 others". */
-  static String joined(Collection<NodeId> nodes) {
+  public static String joined(Collection<NodeId> nodes) {
     List<String> names = nodes.stream().distinct().map(NodeId::name).toList();
     if (names.size() < 2) {
       return String.join("", names);

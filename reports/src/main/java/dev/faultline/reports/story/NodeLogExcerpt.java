@@ -1,7 +1,9 @@
 package dev.faultline.reports.story;
 
+import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.NodeLog;
 import dev.faultline.recording.NodeLog.Line;
+import dev.faultline.simulation.PluginLoader;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +14,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The lines of one node's log that are relevant to an explanation. */
 public record NodeLogExcerpt(NodeId node, List<Entry> entries) {
@@ -19,6 +23,8 @@ public record NodeLogExcerpt(NodeId node, List<Entry> entries) {
   private static final int LAST_LINES = 5;
   private static final int LAST_WARNINGS = 3;
   private static final int LAST_MARKS = 3;
+  private static final int MAX_NEAR_LINES = 10;
+  private static final long NEAR_NANOS = 1_000_000;
   private static final Pattern WARNING =
       Pattern.compile("\\b(WARN|WARNING|ERROR|SEVERE|FATAL)\\b|(Exception|Error)(:|$)");
   private static final Pattern FRAME_OR_BLANK = Pattern.compile("\\s*|\\s+(at |\\.\\.\\. \\d).*");
@@ -29,6 +35,50 @@ public record NodeLogExcerpt(NodeId node, List<Entry> entries) {
 
   /** Returns the excerpts of the nodes in an explanation, servers first. */
   public static List<NodeLogExcerpt> of(Account account, Story story) {
+    return PluginLoader.providers(RunExplainerPlugin.class).stream()
+        .flatMap(family -> family.logs(account, story).stream())
+        .findFirst()
+        .orElseGet(() -> lastLines(account, story));
+  }
+
+  /** Returns the lines that each node logged close to its events in the diagram. */
+  public static List<NodeLogExcerpt> aroundEvents(Account account, Story story) {
+    List<Step> drawn =
+        story.picture().events().stream()
+            .flatMap(event -> account.recording().step(event).stream())
+            .toList();
+    return account.recording().logs().stream()
+        .map(log ->
+            around(log, drawn.stream().filter(step -> step.node().equals(log.node())).toList()))
+        .filter(excerpt -> !excerpt.entries().isEmpty())
+        .limit(MAX_NODES)
+        .toList();
+  }
+
+  /** Selects the lines nearest to some events. A line may be printed shortly after its cause. */
+  private static NodeLogExcerpt around(NodeLog log, List<Step> events) {
+    List<Line> lines = log.lines();
+    long[] distances =
+        lines.stream()
+            .mapToLong(line ->
+                events.stream()
+                    .filter(step -> step.event() <= line.event())
+                    .mapToLong(step -> line.time() - step.time())
+                    .min()
+                    .orElse(Long.MAX_VALUE))
+            .toArray();
+    return excerpt(
+        log.node(),
+        lines,
+        IntStream.range(0, lines.size())
+            .filter(index -> distances[index] <= NEAR_NANOS)
+            .boxed()
+            .sorted(Comparator.comparingLong(index -> distances[index]))
+            .limit(MAX_NEAR_LINES)
+            .collect(Collectors.toCollection(TreeSet::new)));
+  }
+
+  private static List<NodeLogExcerpt> lastLines(Account account, Story story) {
     List<NodeId> drawn = story.picture().nodes();
     // In an outage, the server that does nothing may be the one to look at.
     boolean allServers = drawn.isEmpty() || story.opening() == Story.Opening.OUTAGE;
@@ -50,13 +100,17 @@ public record NodeLogExcerpt(NodeId node, List<Entry> entries) {
     chosen.addAll(last(lines, LAST_LINES, distinctMessages()));
     Predicate<Line> isWarning = line -> WARNING.matcher(line.text()).find();
     chosen.addAll(last(lines, LAST_WARNINGS, isWarning.and(distinctMessages())));
+    return excerpt(log.node(), lines, chosen);
+  }
+
+  private static NodeLogExcerpt excerpt(NodeId node, List<Line> lines, SortedSet<Integer> chosen) {
     List<Entry> entries = new ArrayList<>();
     int next = chosen.isEmpty() ? 0 : chosen.first();
     for (int index : chosen) {
       entries.add(new Entry(index - next, lines.get(index)));
       next = index + 1;
     }
-    return new NodeLogExcerpt(log.node(), entries);
+    return new NodeLogExcerpt(node, entries);
   }
 
   /** Returns the virtual time of an explanation's last step; the run may have continued. */

@@ -14,6 +14,11 @@ public interface RunExplainerPlugin {
     return Optional.empty();
   }
 
+  /** Returns the lines of logs to show with an explanation, or empty for the last of each log. */
+  default Optional<List<NodeLogExcerpt>> logs(Account account, Story story) {
+    return Optional.empty();
+  }
+
   /** Returns a clause for the headline of a run without a violation, on what did not complete. */
   default Optional<String> incomplete(RunResult result) {
     return Optional.empty();

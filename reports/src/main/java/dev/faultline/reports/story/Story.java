@@ -109,7 +109,7 @@ public record Story(
     }
 
     /** Returns a diagram with only events and faults. */
-    static Picture of(SortedSet<Long> events, List<NodeId> nodes, List<FaultSpan> faults) {
+    public static Picture of(SortedSet<Long> events, List<NodeId> nodes, List<FaultSpan> faults) {
       return new Picture(events, nodes, "", List.of(), List.of(), "", List.of(), List.of(), faults);
     }
 

@@ -3,6 +3,8 @@ package dev.faultline.execution;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
 import dev.faultline.figures.MetricCollector;
+import dev.faultline.scenario.AvailableChecks;
+import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -69,6 +71,7 @@ public final class ScenarioWarnings {
             settings.stream(),
             consistency.stream(),
             UnreportedMetricWarnings.of(scenario, run.deployment(), protocols).stream(),
+            emptyRulesWarning(scenario, run, protocols).stream(),
             historyWarning(scenario, run).stream(),
             restarts.stream(),
             network.stream(),
@@ -80,6 +83,28 @@ public final class ScenarioWarnings {
             faults.stream())
         .flatMap(all -> all)
         .toList();
+  }
+
+  /** Warns of a protocol's name in {@code checks} that seems to select checks of the service. */
+  private static Optional<String> emptyRulesWarning(
+      Scenario scenario, PreparedRun run, Protocols protocols) {
+    String protocol = scenario.system().protocol();
+    if (scenario.isStored() || !scenario.checks().contains(new Check.Rules(protocol))) {
+      return Optional.empty();
+    }
+    AvailableChecks available =
+        AvailableChecks.of(protocol, run.deployment(), protocols.service(scenario));
+    List<String> alike =
+        available.ofService().stream().filter(name -> name.startsWith(protocol + "/")).toList();
+    boolean namesOne = alike.stream().map(Check.Rule::new).anyMatch(scenario.checks()::contains);
+    return alike.isEmpty() || namesOne || !available.rules().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "checks: '"
+                + protocol
+                + "' selects no check; list "
+                + String.join(" and ", alike)
+                + " by name, or leave out 'checks' to get all");
   }
 
   /** Returns warnings about overrides of the load that a stored scenario replays unchanged. */

@@ -25,7 +25,7 @@ public class TraceStepFormatter {
           case TraceEntry.Handled handled -> handled(handled);
           case TraceEntry.Reported reported -> reported.node() + " reports " + reported.fact();
           case TraceEntry.Sent sent ->
-              link(sent.from(), sent.to()) + " is sent " + contents(sent.type(), sent.content());
+              sent.from() + " sends " + contents(sent.type(), sent.content()) + " to " + sent.to();
           case TraceEntry.Lost lost ->
               link(lost.from(), lost.to()) + " loses " + lost.type() + " (" + lost.why() + ")";
         };

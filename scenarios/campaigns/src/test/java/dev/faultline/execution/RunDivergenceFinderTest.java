@@ -54,7 +54,7 @@ class RunDivergenceFinderTest {
     assertThat(comparison.difference(9))
         .contains(
             new Verification.Finding.Different(
-                2, 5_000, "timer 'tick' of n1 fires", "n1 -> n2 is sent a", "n1 -> n2 is sent b"));
+                2, 5_000, "timer 'tick' of n1 fires", "n1 sends a to n2", "n1 sends b to n2"));
   }
 
   @Test

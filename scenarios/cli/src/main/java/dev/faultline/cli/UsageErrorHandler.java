@@ -1,5 +1,6 @@
 package dev.faultline.cli;
 
+import dev.faultline.cli.support.FamilyOptions;
 import dev.faultline.scenario.form.WordListFormatter;
 import dev.faultline.scenario.tree.SpellingSuggester;
 import java.util.Arrays;
@@ -44,6 +45,11 @@ final class UsageErrorHandler {
   }
 
   private static String unknown(String word, CommandLine command) {
+    if (takesScenario(command) && FamilyOptions.describesScenario(word.split("=", 2)[0])) {
+      return "'"
+          + word
+          + "' is an option of test, run and fuzz; this command takes the scenario file that test writes, and names in its row 'scenario'";
+    }
     if (word.startsWith("-")) {
       List<String> names =
           command.getCommandSpec().options().stream()
@@ -57,6 +63,11 @@ final class UsageErrorHandler {
     return names.isEmpty()
         ? "'" + word + "' is an unexpected extra argument"
         : "there is no command '" + word + "'" + SpellingSuggester.hint(word, names);
+  }
+
+  private static boolean takesScenario(CommandLine command) {
+    return command.getCommandSpec().positionalParameters().stream()
+        .anyMatch(parameter -> parameter.paramLabel().contains("SCENARIO"));
   }
 
   private static String notAmong(ArgSpec argument, String word) {

@@ -85,6 +85,7 @@ class UsageTest {
         mistake("", "expected a command ('./faultline --help' explains)"),
         mistake("rum x", "there is no command 'rum'; did you mean 'run'? ('./faultline --help'"),
         mistake("run x --sed 3", "there is no option '--sed'; did you mean '--seed'? ('./faultl"),
+        mistake("explain --bin node", "'--bin' is an option of test, run and fuzz; this command"),
         mistake("run x --zzzzzzz", "there is no option '--zzzzzzz' ('./faultline run --help' expl"),
         mistake(
             "run",

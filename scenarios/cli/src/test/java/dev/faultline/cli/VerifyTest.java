@@ -55,8 +55,8 @@ class VerifyTest {
                 + "\n");
     assertThat(answer.out())
         .startsWith("PASS  identifying")
-        .containsPattern("here +n1 -> c1 is sent Reply\\[number=1, .*, stamp=[0-9]+\\]\n")
-        .containsPattern("there +n1 -> c1 is sent Reply\\[number=1, .*, stamp=[0-9]+\\]\n");
+        .containsPattern("here +n1 sends Reply\\[number=1, .*, stamp=[0-9]+\\] to c1\n")
+        .containsPattern("there +n1 sends Reply\\[number=1, .*, stamp=[0-9]+\\] to c1\n");
   }
 
   @Test

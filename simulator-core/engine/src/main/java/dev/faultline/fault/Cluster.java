@@ -30,6 +30,7 @@ public final class Cluster {
   private List<NodeId> members = new ArrayList<>();
   private long membersSince = Long.MIN_VALUE;
   private int reportedCore;
+  private boolean hasServices;
 
   /** The servers that lost their disk and have not been added back by an admin command. */
   private final Set<NodeId> wipedServers = new TreeSet<>();
@@ -167,6 +168,16 @@ public final class Cluster {
   public void add(Machine<?> machine) {
     machines.put(machine.id(), machine);
     byName.put(machine.id(), machine);
+  }
+
+  /** Adds a machine that servers call, and that is neither a server nor a client. */
+  public void addService(Machine<?> machine) {
+    add(machine);
+    hasServices = true;
+  }
+
+  boolean hasServices() {
+    return hasServices;
   }
 
   public void addClient(Machine<?> machine) {

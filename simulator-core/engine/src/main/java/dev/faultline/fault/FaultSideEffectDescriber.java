@@ -22,6 +22,9 @@ final class FaultSideEffectDescriber {
 
   /** Returns what to append to the reason why a partition met no message; usually empty. */
   static String advice(Cut cut, List<NodeId> nodes, Cluster cluster) {
+    if (cluster.hasServices()) {
+      return "; partitions between servers never cut off clients or services";
+    }
     if (!(cut instanceof Cut.Isolate || cut instanceof Cut.Split) || cluster.clients().isEmpty()) {
       return "";
     }

@@ -450,7 +450,7 @@ final class SimulationAssembler {
             .orElse(List.of())) {
       Machine<M> machine = connect(world, id, system::node, Optional.empty());
       machine.awaitFirstMessage();
-      cluster.add(machine);
+      cluster.addService(machine);
     }
   }
 

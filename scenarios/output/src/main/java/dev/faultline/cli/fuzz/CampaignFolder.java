@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The output folder of a campaign, locked while the campaign runs. */
@@ -96,6 +97,19 @@ public final class CampaignFolder implements AutoCloseable {
   @Deprecated
   public Graveyard graveyard() {
     return new Graveyard(folder.resolve(GRAVEYARD));
+  }
+
+  /** Returns the place in the regression corpus of a failure's folder or file, if it is there. */
+  public static Optional<Path> inRegressionCorpus(Path former) {
+    return Stream.of(former, former.getParent())
+        .filter(failure -> failure != null && failure.getFileName() != null)
+        .flatMap(failure ->
+            RegressionCorpus.newest(
+                failure.resolveSibling(GRAVEYARD).resolve(failure.getFileName()))
+                .map(moved -> moved.resolve(failure.relativize(former)))
+                .stream())
+        .filter(Files::exists)
+        .findFirst();
   }
 
   /** Moves the findings of the previous campaign into the regression corpus. */

@@ -140,6 +140,16 @@ public class RegressionCorpus {
     updateCommands(failure, target);
   }
 
+  /** Returns the last of the folders that {@link #add} has numbered after this one. */
+  static Optional<Path> newest(Path first) {
+    return Stream.concat(
+            Stream.of(first),
+            Stream.iterate(2, number -> number + 1)
+                .map(number -> first.resolveSibling(first.getFileName() + "-" + number)))
+        .takeWhile(Files::isDirectory)
+        .reduce((earlier, later) -> later);
+  }
+
   /** Points the commands in a failure's files to the folder to which it was moved. */
   private static void updateCommands(Path from, Path to) throws IOException {
     for (String name : List.of(CampaignFolder.TEXT, CampaignFolder.MINIMAL)) {

@@ -15,6 +15,8 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.OnDemandNodes;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
@@ -46,7 +48,7 @@ public class ReportPageDataAssembler {
         ExplanationBuilder.of(account),
         ChartThresholds.of(scenario.thresholds()),
         run.names(),
-        tiers(recorded.prepared().deployment().groups()),
+        tiers(recorded.prepared().deployment()),
         run.uncheckedProblems(),
         () -> RunSummaryFormatter.forPage(run));
   }
@@ -58,12 +60,20 @@ public class ReportPageDataAssembler {
     return of(new RunRecording(run, recording, prepared, protocols), version, replay);
   }
 
-  /** Maps each server to the first group that contains it; empty if there is only one group. */
-  private static Map<NodeId, String> tiers(Map<String, List<NodeId>> groups) {
+  /**
+   * Maps each server to the first group that contains it, if there are several, and labels the
+   * nodes that start on demand.
+   */
+  private static Map<NodeId, String> tiers(Deployment<?> system) {
+    Map<String, List<NodeId>> groups = system.groups();
     Map<NodeId, String> tiers = new HashMap<>();
     if (groups.size() > 1) {
       groups.forEach((name, servers) -> servers.forEach(server -> tiers.putIfAbsent(server, name)));
     }
+    system
+        .capability(OnDemandNodes.class)
+        .ifPresent(
+            services -> services.onDemandNodes().forEach(node -> tiers.put(node, "service")));
     return tiers;
   }
 

@@ -47,6 +47,13 @@ public final class FamilyOptions implements IModelTransformer {
     }
   }
 
+  /** Returns whether a word names an option of a family. */
+  public static boolean describesScenario(String word) {
+    return PluginLoader.providers(ScenarioOptionsPlugin.class).stream()
+        .flatMap(family -> family.options().stream())
+        .anyMatch(option -> option.names().contains(word));
+  }
+
   /** Returns whether an option says what is executed, which only the user may do, and no file. */
   public static boolean isProgramOption(String name) {
     return programOptions().stream().anyMatch(option -> option.name().equals(name));

@@ -135,6 +135,13 @@ public final class ScenarioFinder {
     if (file != null) {
       return file;
     }
+    Optional<Path> moved = CampaignFolder.inRegressionCorpus(path(argument));
+    if (moved.isPresent()) {
+      throw new ScenarioException(
+          argument
+              + ": there is no such file; the next campaign moves each failure to its regression corpus, so try "
+              + moved.get());
+    }
     throw new ScenarioException(
         argument
             + ": there is no such file and no such library scenario"

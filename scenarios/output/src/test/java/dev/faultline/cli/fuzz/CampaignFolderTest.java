@@ -3,11 +3,13 @@ package dev.faultline.cli.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.cli.support.ScenarioFinder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +57,14 @@ class CampaignFolderTest {
       assertThat(graveyard.resolve("group/found.yaml")).hasContent("first");
       assertThat(graveyard.resolve("group-2/found.yaml")).hasContent("second");
       assertThat(folder.of("group")).doesNotExist();
+      assertThatThrownBy(() ->
+              new ScenarioFinder(Optional.empty())
+                  .find(folder.of("group").resolve("found.yaml").toString()))
+          .hasMessageEndingWith("try " + graveyard.resolve("group-2/found.yaml"));
+      assertThat(CampaignFolder.inRegressionCorpus(folder.of("other")))
+          .contains(graveyard.resolve("other"));
+      assertThat(CampaignFolder.inRegressionCorpus(folder.of("other").resolve("minimal.yaml")))
+          .isEmpty();
     }
   }
 
