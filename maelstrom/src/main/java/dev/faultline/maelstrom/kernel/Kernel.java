@@ -1,13 +1,17 @@
 package dev.faultline.maelstrom.kernel;
 
 import dev.faultline.maelstrom.linux.Libc;
+import dev.faultline.maelstrom.linux.Signals;
 import dev.faultline.maelstrom.linux.StandardPipes;
+import dev.faultline.maelstrom.linux.Syscall;
 import dev.faultline.maelstrom.linux.Tracee;
 import dev.faultline.maelstrom.linux.Tracer;
+import dev.faultline.maelstrom.process.EndCause;
 import dev.faultline.maelstrom.process.LaunchSpec;
 import dev.faultline.maelstrom.process.ProcessOutput;
 import dev.faultline.maelstrom.process.ProcessRequest;
 import dev.faultline.maelstrom.process.ProcessResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -27,6 +31,9 @@ public final class Kernel implements AutoCloseable {
    */
   private static final long MAX_OUTPUT_LEAD_NANOS = 85_000;
 
+  /** For how long a program may spin while it leaves its input unread. */
+  private static final Duration MAX_SPIN_WITH_INPUT = Duration.ofSeconds(3);
+
   private final LaunchSpec spec;
   private final Tracer tracer;
 
@@ -39,6 +46,7 @@ public final class Kernel implements AutoCloseable {
   private final Scheduler scheduler;
   private long activity;
   private long progress;
+  private long inputDeadline = VirtualClock.NEVER;
   private volatile int runningThreadId;
   private volatile boolean isAborted;
 
@@ -96,6 +104,9 @@ public final class Kernel implements AutoCloseable {
     long limit = clock.now() + MAX_EVENT_NANOS;
     while (clock.now() < limit) {
       long nextTimer = fireTimers();
+      if (inputDeadline != VirtualClock.NEVER && !input.hasUnread()) {
+        inputDeadline = VirtualClock.NEVER;
+      }
       if (input.flush()) {
         noteProgress();
       }
@@ -120,6 +131,21 @@ public final class Kernel implements AutoCloseable {
       }
     }
     return next;
+  }
+
+  /** Ends a program whose spinning keeps it from reading its input. */
+  void requireInputIsRead() {
+    inputDeadline =
+        input.hasUnread()
+            ? Math.min(inputDeadline, clock.after(MAX_SPIN_WITH_INPUT.toNanos()))
+            : VirtualClock.NEVER;
+    if (inputDeadline <= clock.now()) {
+      throw new NodeEndedException(
+          EndCause.HANG,
+          "never blocked: it spun in an endless loop, and did not read its input for "
+              + MAX_SPIN_WITH_INPUT.toSeconds()
+              + " s");
+    }
   }
 
   /** Notes that a blocked call may now be able to complete. */
@@ -151,6 +177,14 @@ public final class Kernel implements AutoCloseable {
     runningThreadId = thread.tracee().realId();
     if (isAborted) {
       throw new KilledFromOutsideException();
+    }
+  }
+
+  /** Lets the scheduler look whether the running thread spins. Another thread calls it. */
+  public void interrupt(Libc callers) {
+    int running = runningThreadId;
+    if (running != 0) {
+      callers.syscall(Syscall.TKILL, running, Signals.SIGSTOP);
     }
   }
 

@@ -57,6 +57,9 @@ public final class ProcessTable {
   public TracedThread addProcess(Tracee tracee, int parentId) {
     TracedProcess process = new TracedProcess(kernel.libc(), tracee.realId(), nextId, parentId);
 
+    processes.stream()
+        .filter(parent -> parent.id() == parentId)
+        .forEach(parent -> process.breakpoints.putAll(parent.breakpoints));
     processes.add(process);
     if (processes.stream().filter(other -> !other.hasEnded()).count() >= MAX_PROCESSES) {
       throw new NodeEndedException(EndCause.LIMIT, "ran more than " + MAX_PROCESSES + " processes");

@@ -5,6 +5,7 @@ import dev.faultline.maelstrom.kernel.SyscallResult.Kind;
 import dev.faultline.maelstrom.kernel.TracedThread.Wait;
 import dev.faultline.maelstrom.linux.ErrnoException;
 import dev.faultline.maelstrom.linux.ProcFs;
+import dev.faultline.maelstrom.linux.Signals;
 import dev.faultline.maelstrom.linux.WaitStatus;
 import dev.faultline.maelstrom.process.EndCause;
 import java.util.ArrayList;
@@ -39,7 +40,10 @@ final class Scheduler {
     this.signalStops = new SignalStops(kernel);
     this.stopLimit =
         new RateLimit(
-            clock, 500_000, EndCause.HANG, "never came to rest: it made 500,000 system calls");
+            clock,
+            500_000,
+            EndCause.LIMIT,
+            "is in a message storm or a busy loop: it made more than 500,000 system calls");
   }
 
   /** Runs a thread until it blocks or is preempted. Returns false if none can run. */
@@ -95,22 +99,41 @@ final class Scheduler {
 
   private void resume(TracedThread thread) {
     kernel.setRunning(thread);
-    int signal = 0;
-    while (true) {
+    do {
       clock.publish(thread);
-      WaitStatus status = thread.tracee().resume(signal);
-      signal = 0;
-      stopLimit.add(1);
-      if (status.hasEnded()) {
-        kernel.processes().ended(thread, status);
-        return;
-      } else if (status.stopSignal() != 0) {
-        signal = signalStops.handle(thread, status.stopSignal());
-      } else if (status.isSeccompStop() && !handleCall(thread)) {
+    } while (handleStop(thread, thread.tracee().resume(thread.takeSignal())));
+  }
 
-        return;
-      }
+  /** Returns whether the thread keeps the processor. */
+  private boolean handleStop(TracedThread thread, WaitStatus status) {
+    if (status.stopSignal() == Signals.SIGSTOP) {
+      // It comes at a real time, and so must not count towards the limit.
+      return proceed(thread, SpinLoops.probe(thread));
     }
+    stopLimit.add(1);
+    if (status.hasEnded()) {
+      kernel.processes().ended(thread, status);
+      return false;
+    } else if (status.stopSignal() == 0) {
+      return !status.isSeccompStop() || handleCall(thread);
+    }
+    Optional<SpinLoops.Outcome> hit = status.isStep() ? SpinLoops.hit(thread) : Optional.empty();
+    if (hit.isPresent()) {
+      return proceed(thread, hit.get());
+    }
+    thread.deliver(signalStops.handle(thread, status.stopSignal()));
+    return true;
+  }
+
+  private boolean proceed(TracedThread thread, SpinLoops.Outcome outcome) {
+    return switch (outcome) {
+      case SpinLoops.Running running -> true;
+      case SpinLoops.Stopped(WaitStatus status) -> handleStop(thread, status);
+      case SpinLoops.Spun spun -> {
+        kernel.requireInputIsRead();
+        yield !preempt(new Call(thread, thread.tracee().registers()), Kind.EMPTY_POLL);
+      }
+    };
   }
 
   /** Returns whether the thread keeps the processor. */

@@ -11,15 +11,21 @@ import java.util.Deque;
 
 /** The pipe from which a program reads its messages, and those that do not fit into it yet. */
 final class StandardInput {
+  private final Descriptor readEnd;
   private final Descriptor writeEnd;
   private final Deque<ByteBuffer> backlog = new ArrayDeque<>();
 
   StandardInput(Libc libc, Pipe pipe) {
+    this.readEnd = new Descriptor(libc, pipe.readEnd());
     this.writeEnd = new Descriptor(libc, pipe.writeEnd());
   }
 
   void add(String line) {
     backlog.add(ByteBuffer.wrap((line + '\n').getBytes(StandardCharsets.UTF_8)));
+  }
+
+  boolean hasUnread() {
+    return readEnd.poll(Descriptor.POLLIN) != 0;
   }
 
   /** Fills the pipe, and returns whether it took anything. */

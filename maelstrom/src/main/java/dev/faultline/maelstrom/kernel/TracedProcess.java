@@ -3,6 +3,7 @@ package dev.faultline.maelstrom.kernel;
 import dev.faultline.maelstrom.linux.DescriptorTable;
 import dev.faultline.maelstrom.linux.Libc;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ public final class TracedProcess {
   private final Map<TimerId, IntervalTimer> timers = new LinkedHashMap<>();
 
   final List<TracedThread> threads = new ArrayList<>();
+  final Map<Long, SpinLoops.Breakpoint> breakpoints = new HashMap<>();
 
   private boolean hasExecuted;
 
@@ -57,6 +59,10 @@ public final class TracedProcess {
     return timers;
   }
 
+  public boolean hasSpinLoops() {
+    return !breakpoints.isEmpty();
+  }
+
   public int threadCount() {
     return threads.size();
   }
@@ -72,5 +78,6 @@ public final class TracedProcess {
 
   void executed() {
     hasExecuted = true;
+    breakpoints.clear();
   }
 }

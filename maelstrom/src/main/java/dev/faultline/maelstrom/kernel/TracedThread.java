@@ -19,6 +19,7 @@ public final class TracedThread {
   /** Whether a signal may be pending for it. */
   boolean signalled;
 
+  private int signalToDeliver;
   private long clearIdAddress;
   private boolean exitsAlone;
 
@@ -85,6 +86,17 @@ public final class TracedThread {
 
   boolean exitsAlone() {
     return exitsAlone;
+  }
+
+  /** Sets the signal with which it next resumes; zero for none. */
+  void deliver(int signal) {
+    signalToDeliver = signal;
+  }
+
+  int takeSignal() {
+    int signal = signalToDeliver;
+    signalToDeliver = 0;
+    return signal;
   }
 
   /** Ends its wait with a result. */

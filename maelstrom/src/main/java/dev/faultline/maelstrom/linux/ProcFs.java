@@ -18,7 +18,9 @@ public final class ProcFs {
   public record SignalState(long pending, long blocked, long ignored, long caught) {
     /** Returns whether a signal would interrupt a call that has this signal mask. */
     public boolean interrupts(long mask) {
-      long discarded = ignored | (Signals.IGNORED_BY_DEFAULT & ~caught);
+      // The supervisor stops a thread with SIGSTOP, at a time that must have no effect.
+      long discarded =
+          Signals.bit(Signals.SIGSTOP) | ignored | (Signals.IGNORED_BY_DEFAULT & ~caught);
       return (pending & ~mask & ~discarded) != 0;
     }
   }

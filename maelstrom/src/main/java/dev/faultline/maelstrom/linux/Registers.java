@@ -11,12 +11,14 @@ public final class Registers {
   private static final int RDX = 12;
   private static final int ORIG_RAX = 15;
   private static final int RIP = 16;
+  private static final int FLAGS = 18;
   private static final int RSP = 19;
   private static final int FS_BASE = 21;
 
   /** The registers rdi, rsi, rdx, r10, r8 and r9. */
   private static final int[] ARGUMENTS = {14, 13, RDX, 7, 9, 8};
 
+  private static final long ARITHMETIC_FLAGS = 0xcd5;
   private static final int ERESTARTSYS = 512;
   private static final int SYSCALL_INSTRUCTION_BYTES = 2;
 
@@ -95,6 +97,22 @@ public final class Registers {
       copy.values[RCX] = 0;
     }
     return copy;
+  }
+
+  /** Returns the registers before the {@code int3} that the thread has just executed. */
+  public Registers beforeBreakpoint() {
+    return with(RIP, values[RIP] - 1);
+  }
+
+  /** Compares what a program can see, and so not why Linux has stopped the thread. */
+  public boolean hasSameState(Registers other) {
+    for (int register = 0; register < COUNT; register++) {
+      long visible = register == ORIG_RAX ? 0 : register == FLAGS ? ARITHMETIC_FLAGS : -1;
+      if (((values[register] ^ other.values[register]) & visible) != 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private Registers with(int register, long value) {

@@ -4,11 +4,13 @@ import java.util.List;
 
 /** The signals of Linux. */
 public final class Signals {
+  static final int SIGTRAP = 5;
   public static final int SIGKILL = 9;
   public static final int SIGSEGV = 11;
   public static final int SIGALRM = 14;
   public static final int SIGCHLD = 17;
   public static final int SIGCONT = 18;
+  public static final int SIGSTOP = 19;
   public static final int SIGURG = 23;
   public static final int SIGWINCH = 28;
   public static final int MAX = 64;

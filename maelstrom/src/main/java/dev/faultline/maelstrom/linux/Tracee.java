@@ -7,8 +7,10 @@ public final class Tracee {
   private static final int PEEKTEXT = 1;
   private static final int POKETEXT = 4;
   private static final int CONT = 7;
+  private static final int SINGLESTEP = 9;
   private static final int GETREGS = 12;
   private static final int SETREGS = 13;
+  private static final int GETFPREGS = 14;
   private static final int SYSCALL = 24;
   private static final int GETSIGINFO = 0x4202;
   private static final int SETSIGINFO = 0x4203;
@@ -20,6 +22,8 @@ public final class Tracee {
   private static final int OPTIONS = 0x1 | 0x2 | 0x4 | 0x8 | 0x10 | 0x80 | 0x10_0000;
 
   private static final long SYSCALL_INSTRUCTION = 0x050f;
+
+  private static final int FLOATING_POINT_BYTES = 512;
 
   public static final int SIGINFO_BYTES = 128;
 
@@ -59,6 +63,28 @@ public final class Tracee {
   public WaitStatus resume(int signal) {
     ptrace(CONT, 0, signal);
     return await();
+  }
+
+  /** Runs one instruction. */
+  public WaitStatus step() {
+    ptrace(SINGLESTEP, 0, 0);
+    return await();
+  }
+
+  /** Replaces a byte of code, and returns the former one. */
+  public byte replaceCode(long address, byte value) {
+    long word = address & -Long.BYTES;
+    int offset = (int) (address - word);
+    ptrace(PEEKTEXT, word, libc.bufferAddress());
+    byte former = libc.buffer().get(offset);
+    ptrace(POKETEXT, word, libc.buffer().put(offset, value).getLong(0));
+    return former;
+  }
+
+  public ByteBuffer floatingPointRegisters() {
+    ptrace(GETFPREGS, 0, libc.bufferAddress());
+    return TraceeMemory.allocate(FLOATING_POINT_BYTES)
+        .put(0, libc.buffer(), 0, FLOATING_POINT_BYTES);
   }
 
   /** Runs the thread until it enters or leaves a system call. */

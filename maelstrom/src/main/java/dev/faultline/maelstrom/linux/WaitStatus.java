@@ -8,6 +8,13 @@ public record WaitStatus(int bits) {
   /** {@code SIGTRAP} with the bit that {@code PTRACE_O_TRACESYSGOOD} adds. */
   private static final int SYSCALL_TRAP = 0x85;
 
+  public static final WaitStatus STEP = new WaitStatus(Signals.SIGTRAP << 8 | STOPPED);
+
+  /** Returns whether the thread has stopped after a single step, or at a breakpoint. */
+  public boolean isStep() {
+    return equals(STEP);
+  }
+
   public boolean hasEnded() {
     return (bits & 0xff) != STOPPED;
   }

@@ -8,6 +8,6 @@ public enum EndCause {
   HANG,
   /** It made a system call that is not simulated. */
   UNSUPPORTED,
-  /** It exceeded a limit on its output, memory or threads. */
+  /** It exceeded a limit on its output, system calls, memory or threads. */
   LIMIT
 }

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SupervisedProcess implements NodeProcess {
 
+  /** The CPU time in one event after which a thread is first suspected of spinning. */
+  private static final Duration FIRST_PROBE = Duration.ofMillis(50);
+
   private static final ProcessOutput.Ended HANG =
       new ProcessOutput.Ended(EndCause.HANG, "never blocked: it ran for longer than --hang-after");
 
@@ -92,6 +95,7 @@ final class SupervisedProcess implements NodeProcess {
   private ProcessResponse await(Future<ProcessResponse> response)
       throws ExecutionException, InterruptedException {
     HangTimer timer = new HangTimer();
+    Duration nextProbe = FIRST_PROBE;
     while (true) {
       try {
         return response.get(HangTimer.POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
@@ -102,6 +106,9 @@ final class SupervisedProcess implements NodeProcess {
           return abort(MemoryLimit.EXCEEDED);
         } else if (spent.compareTo(HangTimeouts.current()) >= 0) {
           return abort(HANG);
+        } else if (spent.compareTo(nextProbe) >= 0) {
+          supervisor.kernel().interrupt(new Libc());
+          nextProbe = spent.multipliedBy(3).dividedBy(2);
         }
       }
     }

@@ -60,8 +60,8 @@ final class SignalCalls {
     if (target.isEmpty()) {
       return SyscallResult.error(Errno.ESRCH);
     }
-    // Go preempts goroutines with SIGURG, and also does so at their next function call.
-    if (signal != 0 && signal != Signals.SIGURG) {
+    // Go preempts goroutines with SIGURG. Unless they spin, their next function call does that too.
+    if (signal != 0 && (signal != Signals.SIGURG || target.get().process().hasSpinLoops())) {
       table.signal(target.get().process(), target, signal);
     }
     return SyscallResult.SUCCESS;

@@ -13,11 +13,14 @@ import java.util.random.RandomGenerator;
 /** Lets the nodes of a run start one after another, and tells when all have passed a step. */
 final class StartCoordinator {
 
-  /** Nodes start in different milliseconds, because programs seed generators from the time. */
-  private static final long SPACING_NANOS = 1_000_000;
+  /**
+   * Nodes that started together would fire their periodic timers in step, which slows gossip. They
+   * would also seed their generators with the same time.
+   */
+  private static final long SPACING_NANOS = 20_000_000;
 
   /** The most by which the last of many nodes is late. */
-  private static final long SPREAD_NANOS = 50_000_000;
+  private static final long SPREAD_NANOS = 1_000_000_000;
 
   private final List<NodeId> nodes;
   private final List<NodeId> order;

@@ -45,10 +45,10 @@ class NodeEndTest {
 
   @Test
   @Tag("nightly")
-  void aLoopOfSystemCallsIsAHang() {
+  void aLoopOfSystemCallsReachesTheirLimit() {
     ProcessOutput end = python("while True: os.getpid()").run().end();
 
-    assertThat(end).extracting("cause").isEqualTo(EndCause.HANG);
+    assertThat(end).extracting("cause").isEqualTo(EndCause.LIMIT);
   }
 
   @Test

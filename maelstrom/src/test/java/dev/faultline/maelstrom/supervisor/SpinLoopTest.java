@@ -1,0 +1,61 @@
+package dev.faultline.maelstrom.supervisor;
+
+import static dev.faultline.maelstrom.supervisor.ProcessRun.python;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.maelstrom.process.EndCause;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("system")
+class SpinLoopTest {
+  @Test
+  void aThreadThatSpinsLetsOthersRunAndTheRunRepeats() {
+    ProcessRun program =
+        python(
+                """
+                lines = []
+                threading.Thread(target=lambda: lines.append(input())).start()
+                while not lines: pass
+                print(lines[0], time.time_ns())
+                for _ in range(100_000): pass
+                print("done")
+                """)
+            .input(ofSeconds(1), "hello");
+
+    ProcessRun.Result result = program.run();
+
+    assertThat(result.printed().getFirst()).startsWith("hello");
+    assertThat(result.timeOf("done")).isBetween(ofSeconds(1), ofMillis(1050));
+    assertThat(program.run()).isEqualTo(result);
+  }
+
+  @Test
+  void aLoopThatChangesOnlyMemoryIsAComputation() {
+    // again: dec qword [rdi]; jz end; xor eax, eax; jmp again; end: ret
+    ProcessRun.Result result =
+        python(
+                """
+                import ctypes, mmap
+                code = mmap.mmap(-1, 4096, prot=7)
+                code.write(bytes.fromhex("48ff0f 7404 31c0 ebf7 c3"))
+                address = ctypes.addressof(ctypes.c_char.from_buffer(code))
+                count = ctypes.c_long(600_000_000)
+                ctypes.CFUNCTYPE(None, ctypes.c_void_p)(address)(ctypes.addressof(count))
+                print("done")
+                """)
+            .run();
+
+    assertThat(result.timeOf("done")).isZero();
+  }
+
+  @Test
+  void aProgramThatSpinsInsteadOfReadingItsInputHangs() {
+    ProcessRun.Result result = python("while True: pass").input(ofSeconds(1), "unread").run();
+
+    assertThat(result.end()).extracting("cause").isEqualTo(EndCause.HANG);
+    assertThat(result.outputs().getLast().time()).isBetween(ofMillis(3900), ofMillis(4100));
+  }
+}
