@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class NodeProcessLifetimeTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-  private static final String LOOP = "while :; do :; done";
+  private static final String LOOP = "while :; do i=$((i + 1)); done";
   private static final String SLEEP = "86400";
 
   /** Its children ignore the signals that usually end a process, and one makes no system call. */

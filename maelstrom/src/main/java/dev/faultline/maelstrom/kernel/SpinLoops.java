@@ -24,7 +24,12 @@ import java.util.stream.Collectors;
  * were. How many iterations came before then makes no difference.
  */
 final class SpinLoops {
-  private static final int MAX_INSTRUCTIONS = 4000;
+  private static final int FIRST_INSTRUCTION_LIMIT = 4000;
+  private static final int MAX_DOUBLINGS = 3;
+
+  /** The registers can repeat within an iteration, if an inner loop counts in memory. */
+  private static final int MAX_REPETITIONS = 32;
+
   private static final byte INT3 = (byte) 0xcc;
 
   /** An interpreter runs other code through the same instruction, and must not be slowed. */
@@ -45,30 +50,34 @@ final class SpinLoops {
   /** A breakpoint, with the byte that it replaces and the registers of its last hit. */
   record Breakpoint(byte original, Registers lastHit, int misses) {}
 
+  private record Snapshot(OptionalLong memory, ByteBuffer floatingPointRegisters) {
+    static Snapshot of(Tracee tracee) {
+      return new Snapshot(MemoryChecksum.of(tracee), tracee.floatingPointRegisters());
+    }
+  }
+
   private SpinLoops() {}
 
   /** Steps through one iteration, and sets a breakpoint if the thread turns out to spin. */
   static Outcome probe(TracedThread thread) {
     Tracee tracee = thread.tracee();
-    List<Registers> trail = new ArrayList<>();
-    WaitStatus status = stepToRepetition(thread, trail);
-    if (!status.isStep() || !isClosed(trail)) {
-      return status.isStep() ? new Running() : new Stopped(status);
+    List<Registers> trail = new ArrayList<>(List.of(tracee.registers()));
+    int limit = FIRST_INSTRUCTION_LIMIT << Math.min(thread.probes++, MAX_DOUBLINGS);
+    // Most computations never repeat their registers, which spares them the checksum.
+    Optional<Outcome> end = stepToRepetition(thread, trail, limit);
+    if (end.isPresent()) {
+      return end.get();
     }
-    OptionalLong memory = MemoryChecksum.of(tracee);
-    ByteBuffer vectors = tracee.floatingPointRegisters();
-    trail.clear();
-    status = stepToRepetition(thread, trail);
-    if (!status.isStep()) {
-      return new Stopped(status);
+    Snapshot start = Snapshot.of(tracee);
+    trail.subList(1, trail.size()).clear();
+    for (int repetition = 0; repetition < MAX_REPETITIONS && end.isEmpty(); repetition++) {
+      end = stepToRepetition(thread, trail, limit);
+      if (end.isEmpty() && start.memory().isPresent() && start.equals(Snapshot.of(tracee))) {
+        site(trail.subList(1, trail.size())).ifPresent(site -> setBreakpoint(thread, site));
+        break;
+      }
     }
-    if (isClosed(trail)
-        && vectors.equals(tracee.floatingPointRegisters())
-        && memory.isPresent()
-        && memory.equals(MemoryChecksum.of(tracee))) {
-      site(trail.subList(1, trail.size())).ifPresent(site -> setBreakpoint(thread, site));
-    }
-    return new Running();
+    return end.orElseGet(Running::new);
   }
 
   /** Returns nothing if a thread has not stopped at a breakpoint. */
@@ -97,24 +106,21 @@ final class SpinLoops {
         !status.isStep() ? new Stopped(status) : hasSpun ? new Spun() : new Running());
   }
 
-  /** Steps until the registers repeat, and stops short of a breakpoint. */
-  private static WaitStatus stepToRepetition(TracedThread thread, List<Registers> trail) {
-    trail.add(thread.tracee().registers());
-    WaitStatus status = WaitStatus.STEP;
-    while (status.isStep()
-        && !isClosed(trail)
-        && trail.size() < MAX_INSTRUCTIONS
-        && !thread.process().breakpoints.containsKey(trail.getLast().instructionPointer())) {
-      status = thread.tracee().step();
-      if (status.isStep()) {
-        trail.add(thread.tracee().registers());
+  /** Steps until the registers are the first of the trail. Returns how it ended otherwise. */
+  private static Optional<Outcome> stepToRepetition(
+      TracedThread thread, List<Registers> trail, int limit) {
+    do {
+      if (trail.size() >= limit
+          || thread.process().breakpoints.containsKey(trail.getLast().instructionPointer())) {
+        return Optional.of(new Running());
       }
-    }
-    return status;
-  }
-
-  private static boolean isClosed(List<Registers> trail) {
-    return trail.size() > 1 && trail.getLast().hasSameState(trail.getFirst());
+      WaitStatus status = thread.tracee().step();
+      if (!status.isStep()) {
+        return Optional.of(new Stopped(status));
+      }
+      trail.add(thread.tracee().registers());
+    } while (!trail.getLast().hasSameState(trail.getFirst()));
+    return Optional.empty();
   }
 
   /**

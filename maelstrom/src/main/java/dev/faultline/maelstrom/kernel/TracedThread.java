@@ -19,6 +19,9 @@ public final class TracedThread {
   /** Whether a signal may be pending for it. */
   boolean signalled;
 
+  /** How often it has been examined for a spin loop. It depends on real time. */
+  int probes;
+
   private int signalToDeliver;
   private long clearIdAddress;
   private boolean exitsAlone;
