@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Turns a loop that waits without a system call, such as a spin lock or Go's {@code select} with an
@@ -35,6 +35,9 @@ final class SpinLoops {
   /** An interpreter runs other code through the same instruction, and must not be slowed. */
   private static final int MAX_MISSES = 64;
 
+  /** The state can alternate, as when an allocator hands out two blocks in turn. */
+  private static final int REMEMBERED_HITS = 8;
+
   /** What a thread did at a breakpoint or during a probe. */
   sealed interface Outcome {}
 
@@ -47,8 +50,8 @@ final class SpinLoops {
   /** It has stopped for another reason, which the caller must handle. */
   record Stopped(WaitStatus status) implements Outcome {}
 
-  /** A breakpoint, with the byte that it replaces and the registers of its last hit. */
-  record Breakpoint(byte original, Registers lastHit, int misses) {}
+  /** A breakpoint, with the byte that it replaces and the registers of its last hits. */
+  record Breakpoint(byte original, List<Registers> lastHits, int misses) {}
 
   private record Snapshot(OptionalLong memory, ByteBuffer floatingPointRegisters) {
     static Snapshot of(Tracee tracee) {
@@ -73,8 +76,7 @@ final class SpinLoops {
     for (int repetition = 0; repetition < MAX_REPETITIONS && end.isEmpty(); repetition++) {
       end = stepToRepetition(thread, trail, limit);
       if (end.isEmpty() && start.memory().isPresent() && start.equals(Snapshot.of(tracee))) {
-        site(trail.subList(1, trail.size())).ifPresent(site -> setBreakpoint(thread, site));
-        break;
+        return setBreakpoint(thread, trail.subList(1, trail.size()));
       }
     }
     return end.orElseGet(Running::new);
@@ -92,15 +94,18 @@ final class SpinLoops {
     }
     tracee.setRegisters(registers);
     tracee.replaceCode(address, breakpoint.original());
-    boolean hasSpun = registers.hasSameState(breakpoint.lastHit());
+    boolean hasSpun = breakpoint.lastHits().stream().anyMatch(registers::hasSameState);
+    List<Registers> lastHits =
+        Stream.concat(Stream.of(registers), breakpoint.lastHits().stream())
+            .limit(REMEMBERED_HITS)
+            .toList();
     int misses = hasSpun ? 0 : breakpoint.misses() + 1;
     WaitStatus status = tracee.step();
     while (status.stopSignal() == Signals.SIGSTOP) {
       status = tracee.step();
     }
     if (misses < MAX_MISSES && !status.hasEnded()) {
-      breakpoints.put(
-          address, new Breakpoint(tracee.replaceCode(address, INT3), registers, misses));
+      breakpoints.put(address, new Breakpoint(tracee.replaceCode(address, INT3), lastHits, misses));
     }
     return Optional.of(
         !status.isStep() ? new Stopped(status) : hasSpun ? new Spun() : new Running());
@@ -124,23 +129,29 @@ final class SpinLoops {
   }
 
   /**
-   * Chooses an instruction that runs once in an iteration, wherever that began. It is in the
-   * outermost function, which is the least likely to have other callers.
+   * Steps to a state that occurs once in a period, and is the same wherever that began. It is in
+   * the outermost function, which is the least likely to have other callers.
    */
-  private static Optional<Registers> site(List<Registers> iteration) {
-    Map<Long, Long> visits =
-        iteration.stream()
-            .collect(Collectors.groupingBy(Registers::instructionPointer, Collectors.counting()));
-    return iteration.stream()
-        .filter(state -> Objects.equals(visits.get(state.instructionPointer()), 1L))
-        .max(
-            Comparator.comparingLong(Registers::stackPointer)
-                .thenComparingLong(Registers::instructionPointer));
-  }
-
-  private static void setBreakpoint(TracedThread thread, Registers site) {
-    long address = site.instructionPointer();
-    byte original = thread.tracee().replaceCode(address, INT3);
-    thread.process().breakpoints.put(address, new Breakpoint(original, site, 0));
+  private static Outcome setBreakpoint(TracedThread thread, List<Registers> period) {
+    Map<Registers, Integer> visits = new TreeMap<>(Registers.BY_STATE);
+    period.forEach(state -> visits.merge(state, 1, Integer::sum));
+    Optional<Registers> site =
+        visits.entrySet().stream()
+            .filter(state -> state.getValue() == 1)
+            .map(Map.Entry::getKey)
+            .max(
+                Comparator.comparingLong(Registers::stackPointer)
+                    .thenComparing(Registers.BY_STATE));
+    if (site.isEmpty()) {
+      return new Running();
+    }
+    Optional<Outcome> end =
+        stepToRepetition(thread, new ArrayList<>(List.of(site.get())), period.size() + 2);
+    if (end.isEmpty()) {
+      long address = site.get().instructionPointer();
+      byte original = thread.tracee().replaceCode(address, INT3);
+      thread.process().breakpoints.put(address, new Breakpoint(original, List.of(), 0));
+    }
+    return end.orElseGet(Running::new);
   }
 }

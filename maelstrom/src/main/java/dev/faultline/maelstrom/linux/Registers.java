@@ -1,9 +1,13 @@
 package dev.faultline.maelstrom.linux;
 
+import java.util.Comparator;
 import java.util.stream.IntStream;
 
 /** The registers of a stopped thread: {@code user_regs_struct} of x86-64. */
 public final class Registers {
+  /** Compares what a program can see, and so not why Linux has stopped the thread. */
+  public static final Comparator<Registers> BY_STATE = Registers::compareState;
+
   static final int COUNT = 27;
 
   private static final int RAX = 10;
@@ -104,15 +108,19 @@ public final class Registers {
     return with(RIP, values[RIP] - 1);
   }
 
-  /** Compares what a program can see, and so not why Linux has stopped the thread. */
   public boolean hasSameState(Registers other) {
+    return compareState(other) == 0;
+  }
+
+  private int compareState(Registers other) {
     for (int register = 0; register < COUNT; register++) {
       long visible = register == ORIG_RAX ? 0 : register == FLAGS ? ARITHMETIC_FLAGS : -1;
-      if (((values[register] ^ other.values[register]) & visible) != 0) {
-        return false;
+      int order = Long.compare(values[register] & visible, other.values[register] & visible);
+      if (order != 0) {
+        return order;
       }
     }
-    return true;
+    return 0;
   }
 
   private Registers with(int register, long value) {
