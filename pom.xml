@@ -56,7 +56,7 @@
     <!-- The initial sizes avoid full collections while the heap and the metaspace grow. Only Linux has huge pages. -->
     <faultline.testHeap>-XX:+UseParallelGC -Xms1g -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</faultline.testHeap>
     <!-- Tests are over before the second compiler pays; the core that it would take runs more of them. -->
-    <faultline.testJvm>${faultline.testHeap} -XX:ReservedCodeCacheSize=240m -XX:TieredStopAtLevel=1</faultline.testJvm>
+    <faultline.testJvm>${faultline.testHeap} --enable-native-access=ALL-UNNAMED -XX:ReservedCodeCacheSize=240m -XX:TieredStopAtLevel=1</faultline.testJvm>
     <argLine>${faultline.testJvm}</argLine>
     <!-- The argLine of src-test, whose system tests take minutes. -->
     <faultline.longTestJvm>${faultline.testJvm}</faultline.longTestJvm>
