@@ -11,7 +11,6 @@ import dev.faultline.maelstrom.process.LaunchSpec;
 import dev.faultline.maelstrom.process.ProcessOutput;
 import dev.faultline.maelstrom.process.ProcessRequest;
 import dev.faultline.maelstrom.process.ProcessResponse;
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -31,8 +30,8 @@ public final class Kernel implements AutoCloseable {
    */
   private static final long MAX_OUTPUT_LEAD_NANOS = 85_000;
 
-  /** For how long a program may spin while it leaves its input unread. */
-  private static final Duration MAX_SPIN_WITH_INPUT = Duration.ofSeconds(3);
+  /** For how many iterations a program may spin with unread input. They take about 3 s. */
+  private static final int MAX_SPINS_WITH_INPUT = 600;
 
   private final LaunchSpec spec;
   private final Tracer tracer;
@@ -46,7 +45,7 @@ public final class Kernel implements AutoCloseable {
   private final Scheduler scheduler;
   private long activity;
   private long progress;
-  private long inputDeadline = VirtualClock.NEVER;
+  private int spinsWithInput;
   private volatile int runningThreadId;
   private volatile boolean isAborted;
 
@@ -104,9 +103,7 @@ public final class Kernel implements AutoCloseable {
     long limit = clock.now() + MAX_EVENT_NANOS;
     while (clock.now() < limit) {
       long nextTimer = fireTimers();
-      if (inputDeadline != VirtualClock.NEVER && !input.hasUnread()) {
-        inputDeadline = VirtualClock.NEVER;
-      }
+
       if (input.flush()) {
         noteProgress();
       }
@@ -133,19 +130,19 @@ public final class Kernel implements AutoCloseable {
     return next;
   }
 
-  /** Ends a program whose spinning keeps it from reading its input. */
-  void requireInputIsRead() {
-    inputDeadline =
-        input.hasUnread()
-            ? Math.min(inputDeadline, clock.after(MAX_SPIN_WITH_INPUT.toNanos()))
-            : VirtualClock.NEVER;
-    if (inputDeadline <= clock.now()) {
+  /** Counts an iteration of a spin loop, and ends a program that does nothing else with input. */
+  void noteSpin() {
+    spinsWithInput = input.hasUnread() ? spinsWithInput + 1 : 0;
+    if (spinsWithInput > MAX_SPINS_WITH_INPUT) {
       throw new NodeEndedException(
-          EndCause.HANG,
-          "never blocked: it spun in an endless loop, and did not read its input for "
-              + MAX_SPIN_WITH_INPUT.toSeconds()
-              + " s");
+          EndCause.HANG, "never blocked: it spun in an endless loop instead of reading its input");
     }
+  }
+
+  /** Notes that a thread has read from a pipe or written to one. */
+  public void noteTransfer() {
+    spinsWithInput = 0;
+    noteProgress();
   }
 
   /** Notes that a blocked call may now be able to complete. */

@@ -59,7 +59,9 @@ public final class ProcessTable {
 
     processes.stream()
         .filter(parent -> parent.id() == parentId)
-        .forEach(parent -> process.breakpoints.putAll(parent.breakpoints));
+        .flatMap(parent -> parent.breakpoints.entrySet().stream())
+        .forEach(site ->
+            process.breakpoints.put(site.getKey(), new SpinBreakpoint(site.getValue().original())));
     processes.add(process);
     if (processes.stream().filter(other -> !other.hasEnded()).count() >= MAX_PROCESSES) {
       throw new NodeEndedException(EndCause.LIMIT, "ran more than " + MAX_PROCESSES + " processes");

@@ -130,7 +130,7 @@ final class Scheduler {
       case SpinLoops.Running running -> true;
       case SpinLoops.Stopped(WaitStatus status) -> handleStop(thread, status);
       case SpinLoops.Spun spun -> {
-        kernel.requireInputIsRead();
+        kernel.noteSpin();
         yield !preempt(new Call(thread, thread.tracee().registers()), Kind.EMPTY_POLL);
       }
     };

@@ -1,19 +1,16 @@
 package dev.faultline.maelstrom.kernel;
 
-import dev.faultline.maelstrom.linux.MemoryChecksum;
+import dev.faultline.maelstrom.linux.ErrnoException;
 import dev.faultline.maelstrom.linux.Registers;
-import dev.faultline.maelstrom.linux.Signals;
+import dev.faultline.maelstrom.linux.SystemCallException;
 import dev.faultline.maelstrom.linux.Tracee;
 import dev.faultline.maelstrom.linux.WaitStatus;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Turns a loop that waits without a system call, such as a spin lock or Go's {@code select} with an
@@ -32,11 +29,8 @@ final class SpinLoops {
 
   private static final byte INT3 = (byte) 0xcc;
 
-  /** An interpreter runs other code through the same instruction, and must not be slowed. */
-  private static final int MAX_MISSES = 64;
-
-  /** The state can alternate, as when an allocator hands out two blocks in turn. */
-  private static final int REMEMBERED_HITS = 8;
+  /** A step over it would leave the trap flag on the stack, for the program to restore. */
+  private static final byte PUSHF = (byte) 0x9c;
 
   /** What a thread did at a breakpoint or during a probe. */
   sealed interface Outcome {}
@@ -44,20 +38,11 @@ final class SpinLoops {
   /** It goes on running. */
   record Running() implements Outcome {}
 
-  /** It has completed an iteration that changed no register. */
+  /** It has completed an iteration without an effect. */
   record Spun() implements Outcome {}
 
   /** It has stopped for another reason, which the caller must handle. */
   record Stopped(WaitStatus status) implements Outcome {}
-
-  /** A breakpoint, with the byte that it replaces and the registers of its last hits. */
-  record Breakpoint(byte original, List<Registers> lastHits, int misses) {}
-
-  private record Snapshot(OptionalLong memory, ByteBuffer floatingPointRegisters) {
-    static Snapshot of(Tracee tracee) {
-      return new Snapshot(MemoryChecksum.of(tracee), tracee.floatingPointRegisters());
-    }
-  }
 
   private SpinLoops() {}
 
@@ -71,11 +56,11 @@ final class SpinLoops {
     if (end.isPresent()) {
       return end.get();
     }
-    Snapshot start = Snapshot.of(tracee);
+    ProcessSnapshot start = ProcessSnapshot.of(tracee);
     trail.subList(1, trail.size()).clear();
     for (int repetition = 0; repetition < MAX_REPETITIONS && end.isEmpty(); repetition++) {
       end = stepToRepetition(thread, trail, limit);
-      if (end.isEmpty() && start.memory().isPresent() && start.equals(Snapshot.of(tracee))) {
+      if (end.isEmpty() && start.isCurrent(tracee)) {
         return setBreakpoint(thread, trail.subList(1, trail.size()));
       }
     }
@@ -85,38 +70,36 @@ final class SpinLoops {
   /** Returns nothing if a thread has not stopped at a breakpoint. */
   static Optional<Outcome> hit(TracedThread thread) {
     Tracee tracee = thread.tracee();
-    Map<Long, Breakpoint> breakpoints = thread.process().breakpoints;
+    Map<Long, SpinBreakpoint> breakpoints = thread.process().breakpoints;
     Registers registers = tracee.registers().beforeBreakpoint();
     long address = registers.instructionPointer();
-    Breakpoint breakpoint = breakpoints.remove(address);
+    SpinBreakpoint breakpoint = breakpoints.get(address);
     if (breakpoint == null) {
       return Optional.empty();
     }
     tracee.setRegisters(registers);
+    SpinBreakpoint.Verdict verdict = breakpoint.judge(tracee, registers);
     tracee.replaceCode(address, breakpoint.original());
-    boolean hasSpun = breakpoint.lastHits().stream().anyMatch(registers::hasSameState);
-    List<Registers> lastHits =
-        Stream.concat(Stream.of(registers), breakpoint.lastHits().stream())
-            .limit(REMEMBERED_HITS)
-            .toList();
-    int misses = hasSpun ? 0 : breakpoint.misses() + 1;
-    WaitStatus status = tracee.step();
-    while (status.stopSignal() == Signals.SIGSTOP) {
-      status = tracee.step();
+    if (verdict == SpinBreakpoint.Verdict.OBSOLETE) {
+      breakpoints.remove(address);
+      return Optional.of(new Running());
     }
-    if (misses < MAX_MISSES && !status.hasEnded()) {
-      breakpoints.put(address, new Breakpoint(tracee.replaceCode(address, INT3), lastHits, misses));
+    WaitStatus status = tracee.step();
+
+    if (!status.hasEnded()) {
+      tracee.replaceCode(address, INT3);
     }
     return Optional.of(
-        !status.isStep() ? new Stopped(status) : hasSpun ? new Spun() : new Running());
+        !status.isStep()
+            ? new Stopped(status)
+            : verdict == SpinBreakpoint.Verdict.SPUN ? new Spun() : new Running());
   }
 
   /** Steps until the registers are the first of the trail. Returns how it ended otherwise. */
   private static Optional<Outcome> stepToRepetition(
       TracedThread thread, List<Registers> trail, int limit) {
     do {
-      if (trail.size() >= limit
-          || thread.process().breakpoints.containsKey(trail.getLast().instructionPointer())) {
+      if (trail.size() >= limit || !canStep(thread)) {
         return Optional.of(new Running());
       }
       WaitStatus status = thread.tracee().step();
@@ -126,6 +109,16 @@ final class SpinLoops {
       trail.add(thread.tracee().registers());
     } while (!trail.getLast().hasSameState(trail.getFirst()));
     return Optional.empty();
+  }
+
+  private static boolean canStep(TracedThread thread) {
+    Tracee tracee = thread.tracee();
+    try {
+      byte opcode = tracee.memory().readBytes(tracee.registers().instructionPointer(), 1)[0];
+      return opcode != INT3 && opcode != PUSHF;
+    } catch (ErrnoException unreadable) {
+      return false;
+    }
   }
 
   /**
@@ -149,8 +142,12 @@ final class SpinLoops {
         stepToRepetition(thread, new ArrayList<>(List.of(site.get())), period.size() + 2);
     if (end.isEmpty()) {
       long address = site.get().instructionPointer();
-      byte original = thread.tracee().replaceCode(address, INT3);
-      thread.process().breakpoints.put(address, new Breakpoint(original, List.of(), 0));
+      try {
+        byte original = thread.tracee().replaceCode(address, INT3);
+        thread.process().breakpoints.put(address, new SpinBreakpoint(original));
+      } catch (SystemCallException sharedCode) {
+        return new Running();
+      }
     }
     return end.orElseGet(Running::new);
   }

@@ -17,7 +17,7 @@ public final class TracedProcess {
   private final Map<TimerId, IntervalTimer> timers = new LinkedHashMap<>();
 
   final List<TracedThread> threads = new ArrayList<>();
-  final Map<Long, SpinLoops.Breakpoint> breakpoints = new HashMap<>();
+  final Map<Long, SpinBreakpoint> breakpoints = new HashMap<>();
 
   private boolean hasExecuted;
 

@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
@@ -13,6 +14,10 @@ import java.util.zip.CRC32C;
 public final class MemoryChecksum {
   private static final int PAGE_BYTES = SupportMemory.PAGE_BYTES;
   private static final int PAGES_PER_READ = 4096;
+  private static final byte[] ZEROS = new byte[PAGE_BYTES];
+
+  /** Looking through a larger mapping, such as a sanitizer's, would take minutes. */
+  private static final long MAX_PAGES = (16L << 30) / PAGE_BYTES;
 
   /** The bits of an entry of {@code pagemap} for a page that is present or swapped. */
   private static final long IN_USE = 3L << 62;
@@ -28,9 +33,11 @@ public final class MemoryChecksum {
         String[] fields = line.split("[- ]", 4);
         if (fields[2].startsWith("rw")) {
           long end = Long.parseLong(fields[1], 16) / PAGE_BYTES;
-          for (long page = Long.parseLong(fields[0], 16) / PAGE_BYTES;
-              page < end;
-              page += PAGES_PER_READ) {
+          long first = Long.parseLong(fields[0], 16) / PAGE_BYTES;
+          if (end - first > MAX_PAGES) {
+            return OptionalLong.empty();
+          }
+          for (long page = first; page < end; page += PAGES_PER_READ) {
             ByteBuffer entries =
                 TraceeMemory.allocate((int) Math.min(end - page, PAGES_PER_READ) * Long.BYTES);
             pagemap.read(entries, page * Long.BYTES);
@@ -48,7 +55,11 @@ public final class MemoryChecksum {
       CRC32C checksum, TraceeMemory memory, long firstPage, ByteBuffer entries) {
     for (long page = firstPage; entries.hasRemaining(); page++) {
       if ((entries.getLong() & IN_USE) != 0) {
-        checksum.update(memory.readBytes(page * PAGE_BYTES, PAGE_BYTES));
+        byte[] bytes = memory.readBytes(page * PAGE_BYTES, PAGE_BYTES);
+        // Whether a page of zeros is present is up to Linux.
+        if (!Arrays.equals(bytes, ZEROS)) {
+          checksum.update(bytes);
+        }
       }
     }
   }

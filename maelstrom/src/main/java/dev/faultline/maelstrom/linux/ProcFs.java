@@ -18,9 +18,7 @@ public final class ProcFs {
   public record SignalState(long pending, long blocked, long ignored, long caught) {
     /** Returns whether a signal would interrupt a call that has this signal mask. */
     public boolean interrupts(long mask) {
-      // The supervisor stops a thread with SIGSTOP, at a time that must have no effect.
-      long discarded =
-          Signals.bit(Signals.SIGSTOP) | ignored | (Signals.IGNORED_BY_DEFAULT & ~caught);
+      long discarded = ignored | (Signals.IGNORED_BY_DEFAULT & ~caught);
       return (pending & ~mask & ~discarded) != 0;
     }
   }
@@ -28,8 +26,9 @@ public final class ProcFs {
   public static SignalState signals(int threadId) {
     Map<String, String> status = status(threadId);
     Function<String, Long> set = key -> Long.parseUnsignedLong(status.getOrDefault(key, "0"), 16);
+    // The supervisor stops a thread with SIGSTOP, at a time that must have no effect.
     return new SignalState(
-        set.apply("SigPnd") | set.apply("ShdPnd"),
+        (set.apply("SigPnd") | set.apply("ShdPnd")) & ~Signals.bit(Signals.SIGSTOP),
         set.apply("SigBlk"),
         set.apply("SigIgn"),
         set.apply("SigCgt"));

@@ -65,10 +65,14 @@ public final class Tracee {
     return await();
   }
 
-  /** Runs one instruction. */
+  /** Runs one instruction, and discards any SIGSTOP before it. */
   public WaitStatus step() {
-    ptrace(SINGLESTEP, 0, 0);
-    return await();
+    WaitStatus status;
+    do {
+      ptrace(SINGLESTEP, 0, 0);
+      status = await();
+    } while (status.stopSignal() == Signals.SIGSTOP);
+    return status;
   }
 
   /** Replaces a byte of code, and returns the former one. */

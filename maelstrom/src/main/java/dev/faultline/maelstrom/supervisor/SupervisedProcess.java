@@ -107,11 +107,16 @@ final class SupervisedProcess implements NodeProcess {
         } else if (spent.compareTo(HangTimeouts.current()) >= 0) {
           return abort(HANG);
         } else if (spent.compareTo(nextProbe) >= 0) {
-          supervisor.kernel().interrupt(new Libc());
+          probe();
           nextProbe = spent.multipliedBy(3).dividedBy(2);
         }
       }
     }
+  }
+
+  /** Has the running thread examined for a spin loop. It may be called at any time. */
+  void probe() {
+    supervisor.kernel().interrupt(new Libc());
   }
 
   private ProcessResponse abort(ProcessOutput.Ended reason) {

@@ -157,7 +157,7 @@ final class DescriptorCalls {
 
   private Optional<SyscallResult> transfer(Descriptor file, int event, int flags) {
     if (file.poll(event) != 0) {
-      kernel.noteProgress();
+      kernel.noteTransfer();
       return EXECUTE;
     }
     return (flags & MSG_DONTWAIT) != 0 || file.isNonBlocking()

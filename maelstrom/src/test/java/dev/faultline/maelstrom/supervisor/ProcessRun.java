@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.maelstrom.process.EndCause;
 import dev.faultline.maelstrom.process.LaunchSpec;
-import dev.faultline.maelstrom.process.NodeProcess;
 import dev.faultline.maelstrom.process.ProcessOutput;
 import dev.faultline.maelstrom.process.ProcessRequest;
 import dev.faultline.maelstrom.process.ProcessResponse;
@@ -18,6 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Runs one program under the supervisor, with lines of input at given times. */
@@ -35,6 +37,7 @@ final class ProcessRun {
   private int processNumber;
   private Share preemption = Share.NONE;
   private long seed = 1;
+  private boolean isProbed;
 
   /** An output, and the time of the event that returned it. */
   record Timed(Duration time, ProcessOutput output) {}
@@ -114,6 +117,12 @@ final class ProcessRun {
     return this;
   }
 
+  /** Has the supervisor look for spin loops all the time, from the second event on. */
+  ProcessRun probed() {
+    isProbed = true;
+    return this;
+  }
+
   LaunchSpec spec() {
     return new LaunchSpec(
         command, directory, environment, processNumber, 3, preemption, Duration.ofMillis(5));
@@ -125,8 +134,13 @@ final class ProcessRun {
     TreeMap<Long, String> pending = new TreeMap<>(inputs);
     List<Timed> outputs = new ArrayList<>();
     int events = 0;
-    try (NodeProcess process = new PtraceLauncher().launch(spec())) {
+    try (SupervisedProcess process = new SupervisedProcess(spec());
+        ScheduledExecutorService prober = Executors.newSingleThreadScheduledExecutor()) {
+
       for (long now = 0; now < Duration.ofDays(1).toNanos(); events++) {
+        if (isProbed && events == 1) {
+          var unused = prober.scheduleWithFixedDelay(process::probe, 0, 5, TimeUnit.MILLISECONDS);
+        }
         long wallClock = Duration.ofSeconds(EPOCH_SECONDS, now).toNanos();
         Optional<String> line = Optional.ofNullable(pending.remove(now));
         ProcessResponse response =

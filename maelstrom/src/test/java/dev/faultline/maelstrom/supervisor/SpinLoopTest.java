@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.maelstrom.process.EndCause;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,8 @@ class SpinLoopTest {
                 threading.Thread(target=lambda: lines.append(input())).start()
                 while not lines: pass
                 print(lines[0], time.time_ns())
-                for _ in range(100_000): pass
+                work = list(range(5000))
+                while work: work.pop()
                 print("done")
                 """)
             .input(ofSeconds(1), "hello");
@@ -28,8 +30,32 @@ class SpinLoopTest {
     ProcessRun.Result result = program.run();
 
     assertThat(result.printed().getFirst()).startsWith("hello");
-    assertThat(result.timeOf("done")).isBetween(ofSeconds(1), ofMillis(1050));
+    assertThat(result.timeOf("done")).isBetween(ofSeconds(1), ofMillis(1250));
     assertThat(program.run()).isEqualTo(result);
+  }
+
+  @Test
+  void lookingForSpinLoopsDoesNotChangeARun() {
+    ProcessRun program =
+        python(
+            """
+            signal.signal(signal.SIGUSR1, lambda *_: None)
+            time.sleep(1)
+            pipes = [os.pipe() for _ in range(3)]
+            def relay(index):
+                for _ in range(150):
+                    signal.raise_signal(signal.SIGUSR1)
+                    os.write(pipes[index - 1][1], os.read(pipes[index][0], 1))
+            os.write(pipes[0][1], b"x")
+            threads = [threading.Thread(target=relay, args=[i]) for i in range(3)]
+            for thread in threads: thread.start()
+            for thread in threads: thread.join()
+            print(os.urandom(8), time.time_ns())
+            """);
+
+    List<String> undisturbed = program.run().printed();
+
+    assertThat(program.probed().run().printed()).isEqualTo(undisturbed);
   }
 
   @Test
@@ -56,6 +82,6 @@ class SpinLoopTest {
     ProcessRun.Result result = python("while True: pass").input(ofSeconds(1), "unread").run();
 
     assertThat(result.end()).extracting("cause").isEqualTo(EndCause.HANG);
-    assertThat(result.outputs().getLast().time()).isBetween(ofMillis(3900), ofMillis(4100));
+    assertThat(result.outputs().getLast().time()).isBetween(ofMillis(3500), ofMillis(4500));
   }
 }

@@ -47,8 +47,11 @@ public class RecurringFaultGenerator {
     injector.at(
         time,
         () -> {
-          regularly(rule, every, number + 1, engine.now() + period);
-          injector.begin(action(rule, number), period, null);
+          // The set-up of the nodes can have postponed it.
+          if (engine.now() < until(every)) {
+            regularly(rule, every, number + 1, engine.now() + period);
+            injector.begin(action(rule, number), period, null);
+          }
         });
   }
 
