@@ -44,7 +44,7 @@ class BreachTest {
           Sometimes.class);
 
   /** Without these there is no scenario that could be run. */
-  private static final Set<String> NEEDED_TO_READ = Set.of("name", "defaults");
+  private static final Set<String> NEEDED_TO_READ = Set.of("name", "defaults", "firstServerNumber");
 
   /** One method that does what it must not. */
   record Breach(Method method, boolean returnsNull) {
