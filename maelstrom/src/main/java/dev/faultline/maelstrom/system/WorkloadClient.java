@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A client, which sends one request at a time to its node, and never retries. */
-final class WorkloadClient implements Client<Message, Record, Object> {
+final class WorkloadClient implements Client<Message, Object, Object> {
   record View(NodeId node) {}
 
   /** An operation, and the nanoseconds that each of its requests may take. */
@@ -55,18 +55,19 @@ final class WorkloadClient implements Client<Message, Record, Object> {
   public void start() {}
 
   @Override
-  public void invoke(Record operation, Consumer<Outcome<Object>> done) {
+  public void invoke(Object operation, Consumer<Outcome<Object>> done) {
     invoke(operation, workload.timedRequests() * workload.defaultTimeout().toNanos(), done);
   }
 
   @Override
-  public void invoke(Record operation, long timeoutNanos, Consumer<Outcome<Object>> done) {
+  public void invoke(Object operation, long timeoutNanos, Consumer<Outcome<Object>> done) {
     invoke(operation, timeoutNanos, new OperationLabels(), done);
   }
 
   @Override
   public void invoke(
-      Record operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Object>> done) {
+      Object request, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Object>> done) {
+    Record operation = (Record) request;
     if (pending != null) {
       pending = null;
       session = workload.newSession();
