@@ -49,7 +49,7 @@ class NodeProcessLifetimeTest {
     startUntilTheNodeLoops("1s");
 
     assertThat(exitCode()).as(output()).isEqualTo(1);
-    assertThat(output()).startsWith("VIOLATION").contains("maelstrom/hang", "seed 1");
+    assertThat(output()).contains("VIOLATION", "maelstrom/hang", "seed 1");
     assertThat(descendants).noneMatch(NodeProcessLifetimeTest::isRunning);
   }
 

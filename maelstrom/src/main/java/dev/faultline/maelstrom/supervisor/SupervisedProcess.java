@@ -108,7 +108,7 @@ final class SupervisedProcess implements NodeProcess {
           return abort(HANG);
         } else if (spent.compareTo(nextProbe) >= 0) {
           probe();
-          nextProbe = spent.multipliedBy(3).dividedBy(2);
+          nextProbe = spent.multipliedBy(2);
         }
       }
     }
