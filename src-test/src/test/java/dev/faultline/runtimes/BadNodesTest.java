@@ -82,14 +82,23 @@ class BadNodesTest {
         argumentSet("only sleeps", "sleep 1000", "init", "did not answer init"),
         argumentSet("logs to stdout", "echo Starting up; sleep 1000", "output", "Starting up"),
         argumentSet("prints bytes", "printf '\\377\\000\\n'; sleep 1000", "output", "not JSON"),
-        argumentSet("floods stdout with text", "yes", "output", "not JSON"),
+        argumentSet("floods stdout with text", "yes", "output", "not JSON"));
+  }
+
+  @ParameterizedTest
+  @MethodSource
+  void aFloodIsUndecided(String script, String cause) throws IOException {
+    assertEnds(test(executable(SHELL + script + "\n")), 2, "UNDECIDED", cause);
+  }
+
+  static Stream<Arguments> aFloodIsUndecided() {
+    return Stream.of(
         argumentSet(
             "floods stdout with messages",
             "yes '{\"src\":\"n0\",\"dest\":\"n0\",\"body\":{}}'",
-            "limit",
             "more than 100,000 lines"),
-        argumentSet("floods stderr", "yes >&2", "limit", "more than 100,000 lines"),
-        argumentSet("never ends a line", "cat /dev/zero", "limit", "a line of more than 16 MiB"));
+        argumentSet("floods stderr", "yes >&2", "more than 100,000 lines"),
+        argumentSet("never ends a line", "cat /dev/zero", "a line of more than 16 MiB"));
   }
 
   @Test
@@ -118,11 +127,15 @@ class BadNodesTest {
   }
 
   private static void assertFinding(Done done, String check, String cause) {
+    assertEnds(done, 1, "maelstrom/" + check, cause);
+  }
+
+  private static void assertEnds(Done done, int exit, String verdict, String cause) {
     // Messages are wrapped, so a phrase may span two lines.
     assertThat(done.output().replaceAll("\\s+", " "))
-        .contains("maelstrom/" + check, cause, "seed 7")
+        .contains(verdict, cause, "seed 7")
         .doesNotContain("Exception", "\0");
     assertThat(done.output().lines()).hasSizeLessThan(100);
-    assertThat(done.exit()).isEqualTo(1);
+    assertThat(done.exit()).isEqualTo(exit);
   }
 }

@@ -26,6 +26,7 @@ import dev.faultline.campaign.swarm.ValueRangeSampler;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.system.MaelstromDeployment;
+import dev.faultline.maelstrom.system.MaelstromProtocol;
 import dev.faultline.maelstrom.workload.MaelstromWorkload;
 import dev.faultline.maelstrom.workload.TopologyKind;
 import dev.faultline.maelstrom.workload.txn.ElleModels;
@@ -49,7 +50,7 @@ import tools.jackson.databind.node.StringNode;
  * Writes the scenario that Maelstrom's options describe. A single run of it is Maelstrom's test.
  */
 final class OptionTranslator {
-  private static final int DEFAULT_NODES = 5;
+
   private static final double DAY_SECONDS = 86_400;
   private static final String SECONDS = "a number of seconds from 0.001 to 86400";
   private static final List<String> FAULTS = List.of("partition", "kill", "pause", "none");
@@ -69,7 +70,8 @@ final class OptionTranslator {
         values.word(WORKLOAD, all.stream().map(Service::name).sorted().toList()).orElse("lin-kv");
     this.workload = MaelstromWorkload.named(name);
     this.fuzz = new FuzzSectionBuilder(values, workload);
-    this.nodes = values.count(NODE_COUNT).or(this::listedNodes).orElse(DEFAULT_NODES);
+    this.nodes =
+        values.count(NODE_COUNT).or(this::listedNodes).orElse(MaelstromProtocol.DEFAULT_NODES);
   }
 
   private Optional<Integer> listedNodes() {
@@ -151,11 +153,17 @@ final class OptionTranslator {
     }
     String latency =
         switch (shape.orElse("constant")) {
-          case "uniform" -> "0ms.." + Durations.format(mean.multipliedBy(2));
+          case "uniform" -> uniform(mean);
           case "exponential" -> "{ exponential: { mean: " + Durations.format(mean) + " } }";
           default -> Durations.format(mean);
         };
     add(LATENCY, "network: { latency: " + latency + " }");
+  }
+
+  /** Maelstrom's range begins at zero. This one is narrower at both ends, to keep the mean. */
+  private static String uniform(Duration mean) {
+    Duration least = MaelstromDeployment.MIN_LATENCY;
+    return Durations.format(least) + ".." + Durations.format(mean.multipliedBy(2).minus(least));
   }
 
   private Duration latency() {

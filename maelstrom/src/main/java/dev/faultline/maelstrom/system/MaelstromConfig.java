@@ -46,6 +46,9 @@ public record MaelstromConfig(
     @About(
             "Regular expressions for the lines of standard error that become facts, by name; leader and follower track leadership.")
         SortedMap<String, String> facts,
+    @About(
+            "The messages that servers and services may send in a simulated second, besides 500 for each request of a client. Above it, a run ends as undecided.")
+        int messageLimit,
     @Inline WorkloadOptions options)
     implements ExternalProcessConfig {
   private static final int MAX_PROCESSORS = 64;
@@ -59,6 +62,7 @@ public record MaelstromConfig(
           Share.NONE,
           Duration.ZERO,
           Collections.emptySortedMap(),
+          20_000,
           WorkloadOptions.DEFAULT);
 
   public MaelstromConfig {
@@ -73,6 +77,7 @@ public record MaelstromConfig(
     }
     Require.withinADay("preemptionDelay", preemptionDelay);
     LogLineFactExtractor.check(facts);
+    Require.atLeast(1, "messageLimit", messageLimit);
   }
 
   private static void requireVariable(String name, String value) {
@@ -86,7 +91,15 @@ public record MaelstromConfig(
 
   public MaelstromConfig withPreemption(Share probability, Duration delay) {
     return new MaelstromConfig(
-        command, directory, environment, processors, probability, delay, facts, options);
+        command,
+        directory,
+        environment,
+        processors,
+        probability,
+        delay,
+        facts,
+        messageLimit,
+        options);
   }
 
   public LaunchSpec launchSpec(int processNumber) {

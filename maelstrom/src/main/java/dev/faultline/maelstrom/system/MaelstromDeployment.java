@@ -80,6 +80,10 @@ public record MaelstromDeployment(
     return new MessageRouter(
         context,
         RunScopedState.of(context, NodeDirectory.class, this::directory),
+        RunScopedState.of(
+            context,
+            MessageStormDetector.class,
+            () -> new MessageStormDetector(config.messageLimit())),
         run.map(settings -> settings.network().link().latency())
             .orElseGet(() -> new Distribution.Constant(MIN_LATENCY)));
   }

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 public final class MaelstromProtocol implements Protocol<MaelstromConfig> {
   public static final String NAME = MaelstromWorkload.PROTOCOL;
 
+  /** Maelstrom has five nodes unless it is told otherwise. */
+  public static final int DEFAULT_NODES = 5;
+
   private static final String DEFAULT_WORKLOAD = "lin-kv";
 
   private final ProcessLauncher launcher;
@@ -59,10 +62,9 @@ public final class MaelstromProtocol implements Protocol<MaelstromConfig> {
         .toList();
   }
 
-  /** Maelstrom has five nodes unless it is told otherwise. */
   @Override
   public List<Tier> tiers() {
-    return List.of(new Tier(Tier.SERVERS.name(), Tier.SERVERS.letter(), 5, 1));
+    return List.of(new Tier(Tier.SERVERS.name(), Tier.SERVERS.letter(), DEFAULT_NODES, 1));
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.faultline.maelstrom.system;
 
 import dev.faultline.maelstrom.message.Message;
+import dev.faultline.maelstrom.workload.LimitExceeded;
 import dev.faultline.node.Context;
+import dev.faultline.node.RunScopedState;
 import dev.faultline.node.Timer;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.NodeId;
@@ -20,6 +22,7 @@ final class MessageRouter {
 
   private final Context<Message> context;
   private final NodeDirectory directory;
+  private final MessageStormDetector storms;
   private final Distribution latency;
   private final Timer loopback;
 
@@ -29,9 +32,14 @@ final class MessageRouter {
           Comparator.comparingLong(Delayed::due)
               .thenComparingLong(delayed -> delayed.message().id()));
 
-  MessageRouter(Context<Message> context, NodeDirectory directory, Distribution latency) {
+  MessageRouter(
+      Context<Message> context,
+      NodeDirectory directory,
+      MessageStormDetector storms,
+      Distribution latency) {
     this.context = context;
     this.directory = directory;
+    this.storms = storms;
     this.latency = latency;
     this.loopback = context.timer("loopback", this::sendToSelf);
   }
@@ -48,6 +56,9 @@ final class MessageRouter {
   Message create(String src, String dest, ObjectNode body) {
     Message message = Message.of(directory.nextMessageId(), src, dest, body);
     context.report(new TrafficCollector.Sent(message.involvesClient()));
+    storms
+        .count(context.self(), message, RunScopedState.virtualNanos(context))
+        .ifPresent(storm -> LimitExceeded.report(context, storm));
     return message;
   }
 

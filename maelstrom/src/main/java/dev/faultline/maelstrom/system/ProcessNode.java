@@ -8,6 +8,7 @@ import dev.faultline.maelstrom.process.NodeProcess;
 import dev.faultline.maelstrom.process.ProcessOutput;
 import dev.faultline.maelstrom.process.ProcessRequest;
 import dev.faultline.maelstrom.process.ProcessResponse;
+import dev.faultline.maelstrom.workload.LimitExceeded;
 import dev.faultline.maelstrom.workload.NodeFailed;
 import dev.faultline.node.Context;
 import dev.faultline.node.ExternalResourceOwner;
@@ -157,8 +158,20 @@ final class ProcessNode
     switch (output) {
       case ProcessOutput.Stdout(String line) -> send(line);
       case ProcessOutput.Stderr(String line) -> log(line);
-      case ProcessOutput.Ended(EndCause cause, String reason) ->
-          throw failure(NodeFailure.of(cause), reason, Optional.empty());
+      case ProcessOutput.Ended(EndCause cause, String reason) -> end(cause, reason);
+    }
+  }
+
+  private void end(EndCause cause, String reason) {
+    switch (cause) {
+      case EXIT -> throw failure(NodeFailure.EXIT, reason, Optional.empty());
+      case HANG -> throw failure(NodeFailure.HANG, reason, Optional.empty());
+      case UNSUPPORTED -> throw failure(NodeFailure.UNSUPPORTED, reason, Optional.empty());
+
+      case LIMIT -> {
+        context.report(new LogMark(reason));
+        LimitExceeded.report(context, context.self() + " " + reason);
+      }
     }
   }
 

@@ -5,13 +5,14 @@ import dev.faultline.check.FactObserver;
 import dev.faultline.check.Validation;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import java.util.Optional;
 
-/** A check that is undecided after a node has failed, because that explains any missing reply. */
-final class CompleteRunCheck implements Validation, FactObserver {
+/** A check that is undecided in a run that ended early, because that explains any missing reply. */
+public final class CompleteRunCheck implements Validation, FactObserver {
   private final Validation check;
-  private boolean hasNodeFailed;
+  private Optional<String> earlyEnd = Optional.empty();
 
-  CompleteRunCheck(Validation check) {
+  public CompleteRunCheck(Validation check) {
     this.check = check;
   }
 
@@ -22,7 +23,11 @@ final class CompleteRunCheck implements Validation, FactObserver {
 
   @Override
   public void on(Fact fact, NodeId node, long time, long event) {
-    hasNodeFailed |= fact instanceof NodeFailed;
+    if (fact instanceof NodeFailed) {
+      earlyEnd = Optional.of("a node failed");
+    } else if (fact instanceof LimitExceeded) {
+      earlyEnd = Optional.of("the run exceeded a limit");
+    }
     if (check instanceof FactObserver observer) {
       observer.on(fact, node, time, event);
     }
@@ -30,6 +35,6 @@ final class CompleteRunCheck implements Validation, FactObserver {
 
   @Override
   public Judgement judge(Ending ending) {
-    return hasNodeFailed ? Judgements.undecided(0, "a node failed") : check.judge(ending);
+    return earlyEnd.map(why -> Judgements.undecided(0, why)).orElseGet(() -> check.judge(ending));
   }
 }

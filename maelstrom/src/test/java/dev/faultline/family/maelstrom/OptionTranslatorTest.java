@@ -11,6 +11,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.values.DurationRange;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.Pacing;
 import java.io.IOException;
@@ -93,6 +94,16 @@ class OptionTranslatorTest {
             Check.of(ConsistencyModel.READ_COMMITTED), Check.of(ConsistencyModel.SERIALIZABLE))
         .doesNotContain(Check.of(ConsistencyModel.STRICT_SERIALIZABLE));
     assertThat(scenario.thresholds()).singleElement().asString().contains("okFraction", "99.5%");
+  }
+
+  @Test
+  void aUniformLatencyKeepsItsMeanAndIsNeverBelowTheLeast() {
+    assertThat(load("-w echo --latency 10 --latency-dist uniform").network().latency())
+        .isEqualTo(
+            new Distribution.Uniform(
+                new DurationRange(Duration.ofNanos(100_000), Duration.ofNanos(19_900_000))));
+    assertThat(load("-w echo --latency 0.1 --latency-dist uniform").network().latency().sample(7))
+        .isEqualTo(100_000);
   }
 
   @Test

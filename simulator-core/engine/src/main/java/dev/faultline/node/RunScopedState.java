@@ -32,6 +32,11 @@ public final class RunScopedState {
     world(context).recorder().add(virtualNanos(context), record);
   }
 
+  /** Ends the run as undecided after this event, because it has exceeded the described limit. */
+  public static void exceedLimit(Context<?> context, String description) {
+    world(context).recorder().exceed(description);
+  }
+
   private static World world(Context<?> context) {
     return context instanceof EmbeddedProtocolContext<?, ?> embedded
         ? world(embedded.outer())

@@ -4,6 +4,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.maelstrom.workload.CompleteRunCheck;
 import dev.faultline.maelstrom.workload.Judgements;
 import dev.faultline.maelstrom.workload.MaelstromWorkload;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Poll;
@@ -65,7 +66,13 @@ final class KafkaCheck implements Validation {
   /** Creates the checks of one run. */
   static List<Validation> all() {
     Index index = new Index();
-    return Stream.of(Rule.values()).<Validation>map(rule -> new KafkaCheck(rule, index)).toList();
+    return Stream.of(Rule.values()).map(rule -> of(rule, index)).toList();
+  }
+
+  private static Validation of(Rule rule, Index index) {
+    KafkaCheck check = new KafkaCheck(rule, index);
+    boolean needsFinalPolls = rule == Rule.FINAL_POLLS || rule == Rule.NO_LOST_WRITES;
+    return needsFinalPolls ? new CompleteRunCheck(check) : check;
   }
 
   @Override

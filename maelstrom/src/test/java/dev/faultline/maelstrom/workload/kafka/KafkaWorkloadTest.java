@@ -11,6 +11,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.maelstrom.message.ErrorCode;
 import dev.faultline.maelstrom.message.Json;
+import dev.faultline.maelstrom.process.EndCause;
 import dev.faultline.maelstrom.testing.FakeCluster;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Assign;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Crash;
@@ -307,6 +308,25 @@ class KafkaWorkloadTest {
             },
         "final-polls",
         "acknowledged messages were never polled, because no poll succeeded after the recovery; c2's last one failed with the error not-supported");
+  }
+
+  @Test
+  void aLimitDuringTheFinalPollsViolatesNothing() {
+    FakeCluster cluster =
+        new FakeCluster(node -> {
+          new LogNode().install(node);
+          node.after(
+              Duration.ofSeconds(15),
+              () -> node.on("poll", in -> node.end(EndCause.LIMIT, "used too much")));
+        });
+
+    RunResult result =
+        cluster.run(
+            "workload: { service: kafka, clients: 1 }\noperations: [{ at: 1s, client: c1, send: { key: 9, msg: 11 } }]",
+            "system.nodes=1");
+
+    assertThat(result.violations()).isEmpty();
+    assertThat(result.undecided()).containsExactly("n0 used too much");
   }
 
   @Test
