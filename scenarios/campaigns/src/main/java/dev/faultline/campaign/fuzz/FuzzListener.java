@@ -5,6 +5,7 @@ import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.CampaignWatcher;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ProgressMonitor;
+import dev.faultline.campaign.run.SeedRun;
 import java.io.IOException;
 import java.util.List;
 
@@ -47,6 +48,11 @@ public interface FuzzListener extends CampaignWatcher, ProgressMonitor {
 
   /** Is called when the runs could not be compared with those of a second JVM. */
   default void canaryFailed(IOException cause) {}
+
+  @Override
+  default void firstUndecided(SeedRun run) {
+    note("seed " + run.seed() + " is undecided: " + UndecidedReason.of(run));
+  }
 
   @Override
   default boolean interrupts() {

@@ -88,18 +88,10 @@ final class RegressionCorpusRunner {
     if (violation.isPresent()) {
       regressions.add(new RegressionFailure.Violated(file, violation.get()));
     } else if (run.outcome() == SeedOutcome.UNDECIDED) {
-      listener.note("regression corpus: " + file + " is undecided: " + undecidedReason(run));
+      listener.note("regression corpus: " + file + " is undecided: " + UndecidedReason.of(run));
     } else {
       fixed++;
     }
-  }
-
-  private static String undecidedReason(SeedRun run) {
-    return run.result().checks().stream()
-        .filter(SeedRun::gaveUp)
-        .flatMap(check -> check.why().stream())
-        .findFirst()
-        .orElseGet(() -> String.join(", ", run.result().undecided()));
   }
 
   List<RegressionFailure> regressions() {

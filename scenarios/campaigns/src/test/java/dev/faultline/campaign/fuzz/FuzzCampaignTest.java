@@ -18,6 +18,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.simulation.RunSettings.Bounds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -127,6 +128,16 @@ class FuzzCampaignTest {
     assertThat(result.asExpected()).isTrue();
     assertThat(result.search().counts().total()).isEqualTo(20);
     assertThat(log.calls).containsExactly("search", "searched", "0 ready");
+  }
+
+  @Test
+  void theFirstUndecidedSeedIsNamedWithItsReason() {
+    Scenario bounded = CORRECT.edited(draft -> draft.bounds = new Bounds(30, 30));
+
+    FuzzResult result = run(bounded, 3, List.of(), Optional.empty());
+
+    assertThat(result.search().counts().undecided()).isEqualTo(3);
+    assertThat(log.notes).containsExactly("seed 1 is undecided: more than 30 events");
   }
 
   @Test
