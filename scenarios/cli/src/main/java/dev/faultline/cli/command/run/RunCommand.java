@@ -1,42 +1,23 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.campaign.HangException;
-import dev.faultline.check.Verdict;
-import dev.faultline.cli.record.PartialLogWriter;
-import dev.faultline.cli.record.ResultJson;
-import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FamilyOptions;
-import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.ForegroundRunner;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.OptimizingJvmLauncher;
 import dev.faultline.cli.support.RealSystemPlugin;
 import dev.faultline.cli.support.RunOptions;
-import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TranslatedScenario;
-import dev.faultline.cli.terminal.ClientLoadWarnings;
-import dev.faultline.cli.terminal.ClientSessionCountFormatter;
-import dev.faultline.cli.terminal.DelayedProgressBar;
-import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.RunSummaryFormatter;
 import dev.faultline.cli.watch.WatchOption;
-import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
-import dev.faultline.execution.FirstRun;
-import dev.faultline.reports.ChartFiles;
-import dev.faultline.reports.ParallelTasks;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.PluginLoader;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -68,7 +49,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public sealed class RunCommand implements Callable<Integer> permits TestCommand {
 
   private final CliEnvironment environment;
-  private final ForegroundRunner runner;
 
   @Parameters(
       index = "0",
@@ -136,7 +116,6 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
 
   public RunCommand(CliEnvironment environment) {
     this.environment = environment;
-    this.runner = new ForegroundRunner(environment);
   }
 
   @Override
@@ -176,76 +155,25 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
   }
 
   private int runSeeds(ScenarioOptions options, SelectedScenario first) {
-    int code = run(options, first);
+    SingleSeedRunner runner =
+        new SingleSeedRunner(
+            environment,
+            new SingleSeedRunner.Settings(
+                hangTimeout.duration(),
+                out,
+                noFiles,
+                trace,
+                open && !watch.isSet(),
+                json,
+                verify,
+                keepGoing));
+    int code = runner.run(options, first);
     for (long i = 1; i < testCount && code == ExitCode.AS_EXPECTED; i++) {
       ScenarioOptions next = options.withSeed(first.scenario().seed() + i);
       environment.print("\n");
-      code = run(next, new SelectedScenario(environment, next, hangTimeout.duration()));
+      code = runner.run(next, new SelectedScenario(environment, next, hangTimeout.duration()));
     }
     return code;
-  }
-
-  private int run(ScenarioOptions options, SelectedScenario selected) {
-    try (ParallelTasks tasks = new ParallelTasks()) {
-      if (!noFiles) {
-        ChartFiles.loadFonts(tasks);
-      }
-      return run(options, selected, tasks);
-    }
-  }
-
-  private int run(ScenarioOptions options, SelectedScenario selected, ParallelTasks tasks) {
-    Execution execution = selected.execution(keepGoing);
-    Optional<PartialLogWriter> logs = partialLogs(selected.scenario());
-    FirstRun first;
-    try {
-      first = execute(execution, logs);
-    } catch (HangException stuck) {
-      return new HungRunReporter(environment, execution.protocols(), options.classPath())
-          .report(stuck, noFiles ? Optional.empty() : Optional.of(out));
-    }
-    CompletedRun run = first.run();
-    String replay =
-        ShellCommand.run(environment.command(), options, run.result().seed(), keepGoing);
-    printResult(run, replay);
-    environment.listener().onFigures(() -> MainFigures.of(run));
-    List<Integer> codes = new ArrayList<>(List.of(ExitCode.of(run)));
-    Rows rows = new Rows(environment.ink());
-    if (verify) {
-      codes.add(
-          new RunDeterminismVerifier(environment, rows)
-              .verify(execution, selected.file(), options, keepGoing));
-    }
-    if (!noFiles) {
-      Optional<ChartFiles> charts = RunOutputFiles.startCharts(run, tasks);
-      RunFolder.Contents contents = record(first, execution, replay);
-      int code =
-          new RunOutputFiles(environment, rows, open && !watch.isSet())
-              .write(contents, charts, out);
-      codes.add(code);
-      if (code == ExitCode.AS_EXPECTED && !contents.logs().isEmpty()) {
-        logs.ifPresent(PartialLogWriter::delete);
-      }
-      if (code == ExitCode.AS_EXPECTED) {
-        options.translated().ifPresent(scenario -> codes.add(write(scenario, rows)));
-      }
-    }
-    if (!json) {
-      OutdatedReproducerHint.row(
-          run.result(), environment, options.scenario(), options.classPath(), rows);
-      environment.print(rows.whole("replay", replay).toString());
-    }
-    return ExitCode.mostSevere(codes);
-  }
-
-  private int write(TranslatedScenario scenario, Rows rows) {
-    try {
-      rows.whole("scenario", scenario.writeTo(out).toString());
-      return ExitCode.AS_EXPECTED;
-    } catch (IOException e) {
-      environment.complain("faultline: " + FileErrors.explain(e));
-      return ExitCode.INTERNAL_ERROR;
-    }
   }
 
   private int runOnRealSystem(
@@ -283,49 +211,6 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
     return code;
   }
 
-  private Optional<PartialLogWriter> partialLogs(Scenario scenario) {
-    if (noFiles || !scenario.system().hasExternalProcesses()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new PartialLogWriter(
-            new RunFolder(out, scenario.name(), scenario.seed()),
-            e ->
-                environment.warn("cannot write the logs during the run: " + FileErrors.reason(e))));
-  }
-
-  private FirstRun execute(Execution execution, Optional<PartialLogWriter> logs) {
-    if (!execution.scenario().system().hasExternalProcesses()) {
-      return runner.runProtocol(
-          "running",
-          execution,
-          hangTimeout.duration(),
-          FirstRun.runner(!noFiles, 1),
-          this::printVerdict);
-    }
-    try {
-      return runner.runPrograms(execution, hangTimeout.duration(), logs, this::printVerdict);
-    } catch (RuntimeException e) {
-      logs.map(PartialLogWriter::folder)
-          .filter(Files::exists)
-          .ifPresent(folder -> environment.remark("the logs so far are in " + folder));
-      throw e;
-    }
-  }
-
-  private void printVerdict(CompletedRun run) {
-    if (printsVerdictEarly(run)) {
-      environment.print(RunSummaryFormatter.verdict(run, environment.ink()));
-    } else {
-      runner.announce(run);
-    }
-  }
-
-  /** The first line of any other verdict also says how the run compares with one without faults. */
-  private boolean printsVerdictEarly(CompletedRun run) {
-    return !json && run.result().verdict() == Verdict.VIOLATION;
-  }
-
   private void checkOptions() {
     if (testCount < 1) {
       throw new ParameterException(
@@ -348,24 +233,6 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
       throw new ParameterException(
           spec.commandLine(),
           "--open cannot be combined with --no-files, because it opens a written file");
-    }
-  }
-
-  private RunFolder.Contents record(FirstRun run, Execution execution, String replay) {
-    try (DelayedProgressBar bar = environment.startTask("recording")) {
-      return RunRecorder.record(run, execution, trace, environment.version(), replay, bar);
-    }
-  }
-
-  private void printResult(CompletedRun run, String replay) {
-    if (json) {
-      environment.print(ResultJson.of(run, environment.version(), replay));
-      ClientSessionCountFormatter.warning(run.result()).ifPresent(environment::warn);
-      ClientLoadWarnings.warning(run.result()).ifPresent(environment::warn);
-    } else if (printsVerdictEarly(run)) {
-      environment.print(RunSummaryFormatter.details(run, environment.ink()));
-    } else {
-      environment.print(RunSummaryFormatter.of(run, environment.ink()));
     }
   }
 }

@@ -1,0 +1,185 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.campaign.HangException;
+import dev.faultline.check.Verdict;
+import dev.faultline.cli.record.PartialLogWriter;
+import dev.faultline.cli.record.ResultJson;
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.ForegroundRunner;
+import dev.faultline.cli.support.RunRecorder;
+import dev.faultline.cli.support.ScenarioOptions;
+import dev.faultline.cli.support.SelectedScenario;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.support.TranslatedScenario;
+import dev.faultline.cli.terminal.ClientLoadWarnings;
+import dev.faultline.cli.terminal.ClientSessionCountFormatter;
+import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.MainFigures;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.FirstRun;
+import dev.faultline.reports.ChartFiles;
+import dev.faultline.reports.ParallelTasks;
+import dev.faultline.scenario.Scenario;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs one seed of a scenario, prints its result and writes its files. */
+final class SingleSeedRunner {
+  /** The options of {@code run} that apply to each seed. */
+  record Settings(
+      Duration hangTimeout,
+      Path out,
+      boolean noFiles,
+      boolean trace,
+      boolean opensReport,
+      boolean json,
+      boolean verify,
+      boolean keepGoing) {}
+
+  private final CliEnvironment environment;
+  private final ForegroundRunner runner;
+  private final Settings settings;
+
+  SingleSeedRunner(CliEnvironment environment, Settings settings) {
+    this.environment = environment;
+    this.runner = new ForegroundRunner(environment);
+    this.settings = settings;
+  }
+
+  /** Returns the exit code. */
+  int run(ScenarioOptions options, SelectedScenario selected) {
+    try (ParallelTasks tasks = new ParallelTasks()) {
+      if (!settings.noFiles()) {
+        ChartFiles.loadFonts(tasks);
+      }
+      return run(options, selected, tasks);
+    }
+  }
+
+  private int run(ScenarioOptions options, SelectedScenario selected, ParallelTasks tasks) {
+    Execution execution = selected.execution(settings.keepGoing());
+    Optional<PartialLogWriter> logs = partialLogs(selected.scenario());
+    FirstRun first;
+    try {
+      first = execute(execution, logs);
+    } catch (HangException stuck) {
+      return new HungRunReporter(environment, execution.protocols(), options.classPath())
+          .report(stuck, settings.noFiles() ? Optional.empty() : Optional.of(settings.out()));
+    }
+    CompletedRun run = first.run();
+    String replay =
+        ShellCommand.run(environment.command(), options, run.result().seed(), settings.keepGoing());
+    printResult(run, replay);
+    environment.listener().onFigures(() -> MainFigures.of(run));
+    List<Integer> codes = new ArrayList<>(List.of(ExitCode.of(run)));
+    Rows rows = new Rows(environment.ink());
+    if (settings.verify()) {
+      codes.add(
+          new RunDeterminismVerifier(environment, rows)
+              .verify(execution, selected.file(), options, settings.keepGoing()));
+    }
+    if (!settings.noFiles()) {
+      Optional<ChartFiles> charts = RunOutputFiles.startCharts(run, tasks);
+      RunFolder.Contents contents = record(first, execution, replay);
+      int code =
+          new RunOutputFiles(environment, rows, settings.opensReport())
+              .write(contents, charts, settings.out());
+      codes.add(code);
+      if (code == ExitCode.AS_EXPECTED && !contents.logs().isEmpty()) {
+        logs.ifPresent(PartialLogWriter::delete);
+      }
+      if (code == ExitCode.AS_EXPECTED) {
+        options.translated().ifPresent(scenario -> codes.add(write(scenario, rows)));
+      }
+    }
+    if (!settings.json()) {
+      OutdatedReproducerHint.row(
+          run.result(), environment, options.scenario(), options.classPath(), rows);
+      environment.print(rows.whole("replay", replay).toString());
+    }
+    return ExitCode.mostSevere(codes);
+  }
+
+  private int write(TranslatedScenario scenario, Rows rows) {
+    try {
+      rows.whole("scenario", scenario.writeTo(settings.out()).toString());
+      return ExitCode.AS_EXPECTED;
+    } catch (IOException e) {
+      environment.complain("faultline: " + FileErrors.explain(e));
+      return ExitCode.INTERNAL_ERROR;
+    }
+  }
+
+  private Optional<PartialLogWriter> partialLogs(Scenario scenario) {
+    if (settings.noFiles() || !scenario.system().hasExternalProcesses()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new PartialLogWriter(
+            new RunFolder(settings.out(), scenario.name(), scenario.seed()),
+            e ->
+                environment.warn("cannot write the logs during the run: " + FileErrors.reason(e))));
+  }
+
+  private FirstRun execute(Execution execution, Optional<PartialLogWriter> logs) {
+    if (!execution.scenario().system().hasExternalProcesses()) {
+      return runner.runProtocol(
+          "running",
+          execution,
+          settings.hangTimeout(),
+          FirstRun.runner(!settings.noFiles(), 1),
+          this::printVerdict);
+    }
+    try {
+      return runner.runPrograms(execution, settings.hangTimeout(), logs, this::printVerdict);
+    } catch (RuntimeException e) {
+      logs.map(PartialLogWriter::folder)
+          .filter(Files::exists)
+          .ifPresent(folder -> environment.remark("the logs so far are in " + folder));
+      throw e;
+    }
+  }
+
+  private void printVerdict(CompletedRun run) {
+    if (printsVerdictEarly(run)) {
+      environment.print(RunSummaryFormatter.verdict(run, environment.ink()));
+    } else {
+      runner.announce(run);
+    }
+  }
+
+  /** The first line of any other verdict also says how the run compares with one without faults. */
+  private boolean printsVerdictEarly(CompletedRun run) {
+    return !settings.json() && run.result().verdict() == Verdict.VIOLATION;
+  }
+
+  private RunFolder.Contents record(FirstRun run, Execution execution, String replay) {
+    try (DelayedProgressBar bar = environment.startTask("recording")) {
+      return RunRecorder.record(
+          run, execution, settings.trace(), environment.version(), replay, bar);
+    }
+  }
+
+  private void printResult(CompletedRun run, String replay) {
+    if (settings.json()) {
+      environment.print(ResultJson.of(run, environment.version(), replay));
+      ClientSessionCountFormatter.warning(run.result()).ifPresent(environment::warn);
+      ClientLoadWarnings.warning(run.result()).ifPresent(environment::warn);
+    } else if (printsVerdictEarly(run)) {
+      environment.print(RunSummaryFormatter.details(run, environment.ink()));
+    } else {
+      environment.print(RunSummaryFormatter.of(run, environment.ink()));
+    }
+  }
+}
