@@ -1,12 +1,9 @@
 package dev.faultline.maelstrom.kernel;
 
 import dev.faultline.maelstrom.linux.Libc;
-import dev.faultline.maelstrom.linux.Signals;
 import dev.faultline.maelstrom.linux.StandardPipes;
-import dev.faultline.maelstrom.linux.Syscall;
 import dev.faultline.maelstrom.linux.Tracee;
 import dev.faultline.maelstrom.linux.Tracer;
-import dev.faultline.maelstrom.process.EndCause;
 import dev.faultline.maelstrom.process.LaunchSpec;
 import dev.faultline.maelstrom.process.ProcessOutput;
 import dev.faultline.maelstrom.process.ProcessRequest;
@@ -30,24 +27,20 @@ public final class Kernel implements AutoCloseable {
    */
   private static final long MAX_OUTPUT_LEAD_NANOS = 85_000;
 
-  /** For how many iterations a program may spin with unread input. They take about 3 s. */
-  private static final int MAX_SPINS_WITH_INPUT = 600;
-
   private final LaunchSpec spec;
   private final Tracer tracer;
 
   private final VirtualClock clock = new VirtualClock();
   private final SeededRandom random = new SeededRandom();
   private final FutexTable futexes = new FutexTable();
+  private final SpinLimit spinLimit = new SpinLimit();
+  private final RunningThread running = new RunningThread();
   private final ProcessTable processes;
   private final StandardInput input;
   private final StandardOutputs outputs;
   private final Scheduler scheduler;
   private long activity;
   private long progress;
-  private int spinsWithInput;
-  private volatile int runningThreadId;
-  private volatile boolean isAborted;
 
   /**
    * @param handlers creates the handler of this kernel's system calls
@@ -59,7 +52,6 @@ public final class Kernel implements AutoCloseable {
       Function<Kernel, SyscallHandler> handlers) {
     this.spec = spec;
     this.tracer = tracer;
-
     this.processes = new ProcessTable(this, spec.processNumber());
     this.input = new StandardInput(tracer.libc(), pipes.input());
     this.outputs = new StandardOutputs(clock, pipes.output(), pipes.error());
@@ -86,7 +78,7 @@ public final class Kernel implements AutoCloseable {
     } catch (NodeEndedException e) {
       return end(e.toOutput());
     } finally {
-      runningThreadId = 0;
+      running.clear();
     }
   }
 
@@ -103,7 +95,6 @@ public final class Kernel implements AutoCloseable {
     long limit = clock.now() + MAX_EVENT_NANOS;
     while (clock.now() < limit) {
       long nextTimer = fireTimers();
-
       if (input.flush()) {
         noteProgress();
       }
@@ -130,18 +121,14 @@ public final class Kernel implements AutoCloseable {
     return next;
   }
 
-  /** Counts an iteration of a spin loop, and ends a program that does nothing else with input. */
+  /** Notes an iteration of a spin loop. */
   void noteSpin() {
-    spinsWithInput = input.hasUnread() ? spinsWithInput + 1 : 0;
-    if (spinsWithInput > MAX_SPINS_WITH_INPUT) {
-      throw new NodeEndedException(
-          EndCause.HANG, "never blocked: it spun in an endless loop instead of reading its input");
-    }
+    spinLimit.add(input.hasUnread());
   }
 
   /** Notes that a thread has read from a pipe or written to one. */
   public void noteTransfer() {
-    spinsWithInput = 0;
+    spinLimit.reset();
     noteProgress();
   }
 
@@ -170,33 +157,8 @@ public final class Kernel implements AutoCloseable {
     return progress;
   }
 
-  void setRunning(TracedThread thread) {
-    runningThreadId = thread.tracee().realId();
-    if (isAborted) {
-      throw new KilledFromOutsideException();
-    }
-  }
-
-  /** Lets the scheduler look whether the running thread spins. Another thread calls it. */
-  public void interrupt(Libc callers) {
-    int running = runningThreadId;
-    if (running != 0) {
-      callers.syscall(Syscall.TKILL, running, Signals.SIGSTOP);
-    }
-  }
-
-  /** Makes the current request fail soon. Another thread calls it, with its own library. */
-  public void abort(Libc callers) {
-    isAborted = true;
-    int running = runningThreadId;
-    if (running != 0) {
-      callers.kill(running);
-    }
-  }
-
-  /** Returns the real id of the running thread; zero between requests. Any thread may ask. */
-  public int runningThreadId() {
-    return runningThreadId;
+  public RunningThread running() {
+    return running;
   }
 
   public LaunchSpec spec() {

@@ -43,7 +43,7 @@ final class Scheduler {
             clock,
             500_000,
             EndCause.LIMIT,
-            "is in a message storm or a busy loop: it made more than 500,000 system calls");
+            "is probably in a busy loop: it made more than 500,000 system calls");
   }
 
   /** Runs a thread until it blocks or is preempted. Returns false if none can run. */
@@ -86,7 +86,6 @@ final class Scheduler {
         return;
       }
       thread.wait = null;
-
       if (!wait.isDescheduled) {
         thread.backoff.waited(clock.now() - wait.since);
       }
@@ -98,7 +97,7 @@ final class Scheduler {
   }
 
   private void resume(TracedThread thread) {
-    kernel.setRunning(thread);
+    kernel.running().set(thread);
     do {
       clock.publish(thread);
     } while (handleStop(thread, thread.tracee().resume(thread.takeSignal())));
@@ -139,7 +138,6 @@ final class Scheduler {
   /** Returns whether the thread keeps the processor. */
   private boolean handleCall(TracedThread thread) {
     Call call = new Call(thread, thread.tracee().registers());
-
     SyscallResult result;
     try {
       result = handler.handle(call);

@@ -85,7 +85,6 @@ final class SpinLoops {
       return Optional.of(new Running());
     }
     WaitStatus status = tracee.step();
-
     if (!status.hasEnded()) {
       tracee.replaceCode(address, INT3);
     }
@@ -98,23 +97,24 @@ final class SpinLoops {
   /** Steps until the registers are the first of the trail. Returns how it ended otherwise. */
   private static Optional<Outcome> stepToRepetition(
       TracedThread thread, List<Registers> trail, int limit) {
+    Registers current = thread.tracee().registers();
     do {
-      if (trail.size() >= limit || !canStep(thread)) {
+      if (trail.size() >= limit || !canStep(thread.tracee(), current)) {
         return Optional.of(new Running());
       }
       WaitStatus status = thread.tracee().step();
       if (!status.isStep()) {
         return Optional.of(new Stopped(status));
       }
-      trail.add(thread.tracee().registers());
-    } while (!trail.getLast().hasSameState(trail.getFirst()));
+      current = thread.tracee().registers();
+      trail.add(current);
+    } while (!current.hasSameState(trail.getFirst()));
     return Optional.empty();
   }
 
-  private static boolean canStep(TracedThread thread) {
-    Tracee tracee = thread.tracee();
+  private static boolean canStep(Tracee tracee, Registers registers) {
     try {
-      byte opcode = tracee.memory().readBytes(tracee.registers().instructionPointer(), 1)[0];
+      byte opcode = tracee.memory().readBytes(registers.instructionPointer(), 1)[0];
       return opcode != INT3 && opcode != PUSHF;
     } catch (ErrnoException unreadable) {
       return false;

@@ -11,13 +11,16 @@ import java.util.Optional;
  * because release 21, for which this project is compiled, has that package only as a preview.
  */
 final class ForeignFunctions {
+  /** All functions get one signature, because each further one costs the JVM a generated class. */
+  private static final int ARGUMENTS = 7;
+
   private ForeignFunctions() {}
 
   /**
    * Binds a function whose arguments and result are integers or pointers. The handle takes a
-   * {@linkplain #segment segment} that receives {@code errno}, and then the arguments as longs.
+   * {@linkplain #segment segment} that receives {@code errno}, and then seven longs.
    */
-  static MethodHandle bind(String name, int arguments) {
+  static MethodHandle bind(String name) {
     try {
       Object linker = type("Linker").getMethod("nativeLinker").invoke(null);
       Object library = type("Linker").getMethod("defaultLookup").invoke(linker);
@@ -39,7 +42,7 @@ final class ForeignFunctions {
                   .invoke(
                       linker,
                       function.orElseThrow(),
-                      descriptor(arguments),
+                      descriptor(),
                       repeated(option, captureErrno, 1));
       return handle.asType(handle.type().changeParameterType(0, Object.class));
     } catch (ReflectiveOperationException e) {
@@ -66,12 +69,12 @@ final class ForeignFunctions {
     }
   }
 
-  private static Object descriptor(int arguments) throws ReflectiveOperationException {
+  private static Object descriptor() throws ReflectiveOperationException {
     Class<?> layout = type("MemoryLayout");
     Object word = type("ValueLayout").getField("JAVA_LONG").get(null);
     return type("FunctionDescriptor")
         .getMethod("of", layout, layout.arrayType())
-        .invoke(null, word, repeated(layout, word, arguments));
+        .invoke(null, word, repeated(layout, word, ARGUMENTS));
   }
 
   private static Object repeated(Class<?> type, Object element, int count) {

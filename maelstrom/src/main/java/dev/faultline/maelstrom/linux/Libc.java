@@ -12,7 +12,7 @@ public final class Libc {
   /** The size of {@link #buffer}. */
   public static final int BUFFER_BYTES = 1 << 16;
 
-  private static final MethodHandle SYSCALL = ForeignFunctions.bind("syscall", 7);
+  private static final MethodHandle SYSCALL = ForeignFunctions.bind("syscall");
   private static final Map<String, MethodHandle> FUNCTIONS = new ConcurrentHashMap<>();
 
   // The native memory holds errno, two iovec structures, and the buffer.
@@ -52,11 +52,7 @@ public final class Libc {
   private long syscall(Syscall call, long a, long b, long c, long d, long e, long f) {
     long result;
     do {
-      try {
-        result = (long) SYSCALL.invokeExact(segment, (long) call.number(), a, b, c, d, e, f);
-      } catch (Throwable t) {
-        throw new LinkageError("cannot call " + call, t);
-      }
+      result = invoke(SYSCALL, call.number(), a, b, c, d, e, f);
       result = result == -1 ? -memory.getInt(0) : result;
     } while (result == -Errno.EINTR);
     return result;
@@ -71,19 +67,28 @@ public final class Libc {
     return syscall(direction, pid, address + LOCAL_VECTOR, 1, address + REMOTE_VECTOR, 1, 0);
   }
 
-  /** Calls a function that has up to six arguments, and returns an error number or zero. */
+  /**
+   * Calls a function that has up to six arguments and returns an error number.
+   *
+   * @throws SystemCallException unless that is zero
+   */
   void call(String function, long... arguments) {
     long[] all = Arrays.copyOf(arguments, 6);
-    // All functions have one signature, because each further one costs the JVM a generated class.
-    MethodHandle handle = FUNCTIONS.computeIfAbsent(function, f -> ForeignFunctions.bind(f, 7));
-    long error;
-    try {
-      error =
-          (long) handle.invokeExact(segment, all[0], all[1], all[2], all[3], all[4], all[5], 0L);
-    } catch (Throwable t) {
-      throw new LinkageError("cannot call " + function, t);
-    }
+
+    MethodHandle handle = FUNCTIONS.computeIfAbsent(function, ForeignFunctions::bind);
+    long error = invoke(handle, all[0], all[1], all[2], all[3], all[4], all[5], 0);
     Errno.check(-(int) error, function);
+  }
+
+  private long invoke(
+      MethodHandle function, long a, long b, long c, long d, long e, long f, long g) {
+    try {
+      return (long) function.invokeExact(segment, a, b, c, d, e, f, g);
+    } catch (RuntimeException | Error unchecked) {
+      throw unchecked;
+    } catch (Throwable checked) {
+      throw new IllegalStateException("a C function cannot throw a checked exception", checked);
+    }
   }
 
   /** Kills the process of a thread. */

@@ -22,7 +22,6 @@ public final class HangTimeouts implements ExternalProcessSupervisor {
   }
 
   static void beginWait() {
-
     WAITING.put(Thread.currentThread().threadId(), FALLBACK.get().duration());
   }
 

@@ -2,7 +2,6 @@ package dev.faultline.maelstrom.supervisor;
 
 import dev.faultline.maelstrom.kernel.KilledFromOutsideException;
 import dev.faultline.maelstrom.linux.Errno;
-import dev.faultline.maelstrom.linux.Libc;
 import dev.faultline.maelstrom.linux.ProcFs;
 import dev.faultline.maelstrom.linux.SystemCallException;
 import dev.faultline.maelstrom.process.EndCause;
@@ -31,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * only one thread. The run's thread meanwhile watches for a hang.
  */
 final class SupervisedProcess implements NodeProcess {
-
   /** The CPU time in one event after which a thread is first suspected of spinning. */
   private static final Duration FIRST_PROBE = Duration.ofMillis(50);
 
@@ -49,7 +47,6 @@ final class SupervisedProcess implements NodeProcess {
   private final Supervisor supervisor;
 
   SupervisedProcess(LaunchSpec spec) {
-
     try {
       this.supervisor = onTracer(() -> new Supervisor(spec)).join();
     } catch (CompletionException e) {
@@ -72,7 +69,6 @@ final class SupervisedProcess implements NodeProcess {
 
   @Override
   public ProcessResponse handle(ProcessRequest request) {
-
     HangTimeouts.beginWait();
     try {
       return await(onTracer(() -> supervisor.handle(request)));
@@ -100,7 +96,7 @@ final class SupervisedProcess implements NodeProcess {
       try {
         return response.get(HangTimer.POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
       } catch (TimeoutException stillRunning) {
-        int thread = supervisor.kernel().runningThreadId();
+        int thread = supervisor.kernel().running().realId();
         Duration spent = timer.poll(ProcFs.cpuNanos(thread), () -> ProcFs.isAsleep(thread));
         if (MemoryLimit.isExceededBy(thread)) {
           return abort(MemoryLimit.EXCEEDED);
@@ -116,7 +112,7 @@ final class SupervisedProcess implements NodeProcess {
 
   /** Has the running thread examined for a spin loop. It may be called at any time. */
   void probe() {
-    supervisor.kernel().interrupt(new Libc());
+    supervisor.kernel().running().interrupt();
   }
 
   private ProcessResponse abort(ProcessOutput.Ended reason) {
@@ -126,7 +122,7 @@ final class SupervisedProcess implements NodeProcess {
 
   /** Makes the tracer return from a request. */
   private void killRunningProcess() {
-    supervisor.kernel().abort(new Libc());
+    supervisor.kernel().running().abort();
   }
 
   @Override

@@ -54,7 +54,6 @@ final class Supervisor implements AutoCloseable {
    * @throws IllegalArgumentException if the program or this machine does not allow that
    */
   void start(long seed) {
-
     NodeEnvironment environment = new NodeEnvironment(spec.environment());
     List<String> command =
         Executable.resolve(spec.command(), spec.directory(), environment.searchPath());
@@ -76,7 +75,6 @@ final class Supervisor implements AutoCloseable {
     } finally {
       kernel.close();
       pipes.close(tracer.libc());
-
       files.close();
     }
   }
