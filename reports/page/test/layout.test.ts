@@ -109,6 +109,11 @@ test('a partition has its field over the smaller side and a wall between the sid
   );
 });
 
+test('an isolated node has the field even if the other side is as small', () => {
+  const lanes = [0, 1].map((node) => ({ name: '', nodes: [node], across: node }));
+  assert.deepEqual(cutOf([[0], [1]], lanes).fields, [{ from: 0, to: 0 }]);
+});
+
 test('a label takes the first place that is free and on the canvas', () => {
   const space = new Occupancy(100, 100);
   const box = (x: number) => ({ x, y: 0, width: 30, height: 10 });

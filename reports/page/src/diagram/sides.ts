@@ -12,9 +12,12 @@ export interface Cut {
   dividers: number[];
 }
 
-/** Treats the largest side as the main network, and all other sides as isolated from it. */
+/**
+ * Treats the largest side as the main network, and all other sides as isolated from it. Of equal
+ * sides it is the last, because a fault that isolates nodes lists them first.
+ */
 export function cutOf(sides: number[][], lanes: Lane[]): Cut {
-  const largest = sides.reduce((a, b) => (b.length > a.length ? b : a), []);
+  const largest = sides.reduce((a, b) => (b.length >= a.length ? b : a), []);
   const sideOf = lanes.map((lane) =>
     sides.findIndex((side) => lane.nodes.some((node) => side.includes(node))),
   );

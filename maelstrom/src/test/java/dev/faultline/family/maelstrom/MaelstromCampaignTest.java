@@ -7,6 +7,7 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.Shrinker;
+import dev.faultline.campaign.shrink.Step;
 import dev.faultline.campaign.swarm.CampaignPlanDescriber;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.fault.Effect;
@@ -183,6 +184,7 @@ class MaelstromCampaignTest {
     assertThat(small.workload().orElseThrow().clients()).isEqualTo(small.system().nodes().size());
     assertThat(small.extensions().values()).isEmpty();
     assertThat(minimal.runs()).isLessThan(60);
+    assertThat(minimal.steps()).hasSize(3).map(Step::who).startsWith("fault");
     assertThat(new SeedRunner(GOSSIPS.protocols()).run(small).outcome())
         .isEqualTo(SeedOutcome.PASSED);
   }

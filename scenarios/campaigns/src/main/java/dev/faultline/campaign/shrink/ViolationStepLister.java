@@ -8,6 +8,7 @@ import dev.faultline.service.CustomOperation;
 import dev.faultline.service.CustomService;
 import dev.faultline.service.DescribedService;
 import dev.faultline.service.Service;
+import dev.faultline.simulation.SetUpPhase;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.KernelHandlerNames;
 import dev.faultline.trace.TraceEntry.Handled;
@@ -33,6 +34,9 @@ final class ViolationStepLister {
   private final RunTrace trace;
   private final long end;
 
+  /** The event that completed the system's set-up, whose timers fire in every run; or zero. */
+  private final long setUpEnd;
+
   /** The facts that each event reported, as text. No hash collection of this class is iterated. */
   private final Map<Long, List<String>> facts = new HashMap<>();
 
@@ -56,6 +60,12 @@ final class ViolationStepLister {
     this.service = service;
     this.trace = trace;
     this.end = sample.stepsEnd();
+    this.setUpEnd =
+        trace.facts().stream()
+            .filter(each -> each.fact() instanceof SetUpPhase.SetUpCompleted)
+            .mapToLong(Reported::event)
+            .findFirst()
+            .orElse(0);
     this.faults = new FaultsByStartEvent(sample, trace.events());
     for (Reported fact : trace.facts()) {
       facts.computeIfAbsent(fact.event(), event -> new ArrayList<>()).add(fact.fact().inWords());
@@ -127,7 +137,7 @@ final class ViolationStepLister {
     return event.time() <= end
         && switch (event.kind()) {
           case MESSAGE -> !isToItself(event) || consequential.contains(event.id());
-          case TIMER -> consequential.contains(event.id());
+          case TIMER -> event.id() > setUpEnd && consequential.contains(event.id());
           case OPERATION ->
               event.time() < end; // An operation that starts at the very end cannot contribute.
           case FAULT -> faults.words(event).isPresent();
