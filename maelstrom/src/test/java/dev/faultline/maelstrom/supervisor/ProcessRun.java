@@ -2,6 +2,11 @@ package dev.faultline.maelstrom.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.maelstrom.kernel.Kernel;
+import dev.faultline.maelstrom.kernel.TracedThread;
+import dev.faultline.maelstrom.linux.Errno;
+import dev.faultline.maelstrom.linux.Signals;
+import dev.faultline.maelstrom.linux.Syscall;
 import dev.faultline.maelstrom.process.EndCause;
 import dev.faultline.maelstrom.process.LaunchSpec;
 import dev.faultline.maelstrom.process.ProcessOutput;
@@ -20,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Runs one program under the supervisor, with lines of input at given times. */
@@ -37,7 +43,6 @@ final class ProcessRun {
   private int processNumber;
   private Share preemption = Share.NONE;
   private long seed = 1;
-  private boolean isProbed;
 
   /** An output, and the time of the event that returned it. */
   record Timed(Duration time, ProcessOutput output) {}
@@ -117,12 +122,6 @@ final class ProcessRun {
     return this;
   }
 
-  /** Has the supervisor look for spin loops all the time, from the second event on. */
-  ProcessRun probed() {
-    isProbed = true;
-    return this;
-  }
-
   LaunchSpec spec() {
     return new LaunchSpec(
         command, directory, environment, processNumber, 3, preemption, Duration.ofMillis(5));
@@ -130,30 +129,62 @@ final class ProcessRun {
 
   /** Runs until the program has ended or waits for input that never comes, for up to a day. */
   Result run() {
+    try (SupervisedProcess process = new SupervisedProcess(spec())) {
+      return run(process::handle);
+    }
+  }
+
+  /** Runs while the supervisor looks for spin loops all the time. */
+  Result runProbed() {
+    try (SupervisedProcess process = new SupervisedProcess(spec());
+        ScheduledExecutorService prober = Executors.newSingleThreadScheduledExecutor()) {
+      return run(request -> {
+        ProcessResponse response = process.handle(request);
+        // Probing the start of a runtime would take long.
+        if (request.nanoTime() == 0) {
+          var unused = prober.scheduleWithFixedDelay(process::probe, 0, 5, TimeUnit.MILLISECONDS);
+        }
+        return response;
+      });
+    }
+  }
+
+  /**
+   * Runs with a probe pending for each thread at the start of each event, as if it had come just
+   * after the thread blocked. A real probe rarely hits that moment.
+   */
+  Result runWithPendingProbes() {
+    try (Supervisor supervisor = new Supervisor(spec())) {
+      Kernel kernel = supervisor.kernel();
+      return run(request -> {
+        for (TracedThread thread : kernel.processes().threads()) {
+          Errno.check(
+              kernel.libc().syscall(Syscall.TKILL, thread.tracee().realId(), Signals.SIGSTOP),
+              "tkill");
+        }
+        return supervisor.handle(request);
+      });
+    }
+  }
+
+  private Result run(Function<ProcessRequest, ProcessResponse> process) {
     SplittableRandom seeds = new SplittableRandom(seed);
     TreeMap<Long, String> pending = new TreeMap<>(inputs);
     List<Timed> outputs = new ArrayList<>();
     int events = 0;
-    try (SupervisedProcess process = new SupervisedProcess(spec());
-        ScheduledExecutorService prober = Executors.newSingleThreadScheduledExecutor()) {
-
-      for (long now = 0; now < Duration.ofDays(1).toNanos(); events++) {
-        if (isProbed && events == 1) {
-          var unused = prober.scheduleWithFixedDelay(process::probe, 0, 5, TimeUnit.MILLISECONDS);
+    for (long now = 0; now < Duration.ofDays(1).toNanos(); events++) {
+      long wallClock = Duration.ofSeconds(EPOCH_SECONDS, now).toNanos();
+      Optional<String> line = Optional.ofNullable(pending.remove(now));
+      ProcessResponse response =
+          process.apply(new ProcessRequest(now, wallClock, seeds.nextLong(), line));
+      for (ProcessOutput output : response.outputs()) {
+        outputs.add(new Timed(Duration.ofNanos(now), output));
+        if (output instanceof ProcessOutput.Ended) {
+          return new Result(outputs, events);
         }
-        long wallClock = Duration.ofSeconds(EPOCH_SECONDS, now).toNanos();
-        Optional<String> line = Optional.ofNullable(pending.remove(now));
-        ProcessResponse response =
-            process.handle(new ProcessRequest(now, wallClock, seeds.nextLong(), line));
-        for (ProcessOutput output : response.outputs()) {
-          outputs.add(new Timed(Duration.ofNanos(now), output));
-          if (output instanceof ProcessOutput.Ended) {
-            return new Result(outputs, events);
-          }
-        }
-        long nextInput = pending.isEmpty() ? Long.MAX_VALUE : pending.firstKey();
-        now = Math.min(nextInput, response.wakeAt().orElse(Long.MAX_VALUE));
       }
+      long nextInput = pending.isEmpty() ? Long.MAX_VALUE : pending.firstKey();
+      now = Math.min(nextInput, response.wakeAt().orElse(Long.MAX_VALUE));
     }
     return new Result(outputs, events);
   }

@@ -55,7 +55,36 @@ class SpinLoopTest {
 
     List<String> undisturbed = program.run().printed();
 
-    assertThat(program.probed().run().printed()).isEqualTo(undisturbed);
+    assertThat(program.runProbed().printed()).isEqualTo(undisturbed);
+  }
+
+  @Test
+  void aProbeOfABlockedThreadDoesNotCountAsASignal() {
+    // After a signal, the scheduler prefers each thread for which one is still pending.
+    ProcessRun program =
+        python(
+                """
+                signal.signal(signal.SIGUSR1, lambda *_: None)
+                reader, writer = os.pipe()
+                order = []
+                def take(index):
+                    os.read(reader, 1)
+                    order.append(index)
+                threads = [threading.Thread(target=take, args=[i]) for i in range(8)]
+                for thread in threads: thread.start()
+                input()
+                signal.raise_signal(signal.SIGUSR1)
+                input()
+                os.write(writer, bytes(len(threads)))
+                for thread in threads: thread.join()
+                print(order)
+                """)
+            .input(ofSeconds(1), "signal")
+            .input(ofSeconds(2), "write");
+
+    List<String> undisturbed = program.run().printed();
+
+    assertThat(program.runWithPendingProbes().printed()).isEqualTo(undisturbed);
   }
 
   @Test
