@@ -6,6 +6,7 @@ import dev.faultline.maelstrom.linux.SystemCallException;
 import dev.faultline.maelstrom.linux.Tracee;
 import dev.faultline.maelstrom.linux.WaitStatus;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +30,11 @@ final class SpinLoops {
 
   private static final byte INT3 = (byte) 0xcc;
 
-  /** A step over it would leave the trap flag on the stack, for the program to restore. */
+  // A step over these would show the trap flag to the program: on its stack, in its flags or in
+  // r11.
   private static final byte PUSHF = (byte) 0x9c;
+  private static final byte POPF = (byte) 0x9d;
+  private static final byte[] SYSCALL = {0x0f, 0x05};
 
   /** What a thread did at a breakpoint or during a probe. */
   sealed interface Outcome {}
@@ -114,8 +118,11 @@ final class SpinLoops {
 
   private static boolean canStep(Tracee tracee, Registers registers) {
     try {
-      byte opcode = tracee.memory().readBytes(registers.instructionPointer(), 1)[0];
-      return opcode != INT3 && opcode != PUSHF;
+      byte[] code = tracee.memory().readBytes(registers.instructionPointer(), SYSCALL.length);
+      return code[0] != INT3
+          && code[0] != PUSHF
+          && code[0] != POPF
+          && !Arrays.equals(code, SYSCALL);
     } catch (ErrnoException unreadable) {
       return false;
     }

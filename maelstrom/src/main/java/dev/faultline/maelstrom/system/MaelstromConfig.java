@@ -47,7 +47,7 @@ public record MaelstromConfig(
             "Regular expressions for the lines of standard error that become facts, by name; leader and follower track leadership.")
         SortedMap<String, String> facts,
     @About(
-            "The messages that servers and services may send in a simulated second, besides 500 for each request of a client. Above it, a run ends as undecided.")
+            "The messages between nodes in a simulated second, for each node, besides 100 for each request of a client. Above it, a run ends as undecided.")
         int messageLimit,
     @Inline WorkloadOptions options)
     implements ExternalProcessConfig {
@@ -62,7 +62,7 @@ public record MaelstromConfig(
           Share.NONE,
           Duration.ZERO,
           Collections.emptySortedMap(),
-          20_000,
+          5_000,
           WorkloadOptions.DEFAULT);
 
   public MaelstromConfig {

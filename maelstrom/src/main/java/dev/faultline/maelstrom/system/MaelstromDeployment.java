@@ -83,7 +83,7 @@ public record MaelstromDeployment(
         RunScopedState.of(
             context,
             MessageStormDetector.class,
-            () -> new MessageStormDetector(config.messageLimit())),
+            () -> new MessageStormDetector(nodes.size(), config.messageLimit())),
         run.map(settings -> settings.network().link().latency())
             .orElseGet(() -> new Distribution.Constant(MIN_LATENCY)));
   }

@@ -1,6 +1,7 @@
 package dev.faultline.maelstrom.system;
 
 import dev.faultline.maelstrom.message.Message;
+import dev.faultline.maelstrom.services.BuiltInService;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import java.util.Collections;
@@ -11,13 +12,15 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Detects servers that send far more messages than their clients' requests explain. In Maelstrom
- * the processors limit such a storm; in virtual time nothing does, and a run could take hours.
+ * Detects nodes that send each other far more messages than their clients' requests explain. In
+ * Maelstrom the processors limit such a storm; in virtual time nothing does, and a run could take
+ * hours.
  */
 final class MessageStormDetector {
-  /** More than any design needs: flooding a grid of 25 nodes takes about 110. */
-  private static final int MESSAGES_PER_REQUEST = 500;
+  /** For each node. Flooding all links of 25 nodes, with acknowledgements, takes 46. */
+  private static final int MESSAGES_PER_REQUEST = 100;
 
+  private final int nodes;
   private final int limit;
   private final SortedMap<String, Long> sentByType = new TreeMap<>();
   private long second;
@@ -25,9 +28,10 @@ final class MessageStormDetector {
   private long requests;
 
   /**
-   * @param limit the messages in a second that need no request
+   * @param limit the messages for each node and second that need no request
    */
-  MessageStormDetector(int limit) {
+  MessageStormDetector(int nodes, int limit) {
+    this.nodes = nodes;
     this.limit = limit;
   }
 
@@ -44,21 +48,30 @@ final class MessageStormDetector {
       requests++;
       return Optional.empty();
     }
+    // One request may rightly read thousands of keys, and a service amplifies nothing.
+    if (isService(sender.name()) || isService(message.dest()) || Message.isClient(message.dest())) {
+      return Optional.empty();
+    }
     sentByType.merge(message.typeName(), 1L, Long::sum);
-    return ++sent == limit + MESSAGES_PER_REQUEST * requests + 1
+    return ++sent == nodes * (limit + MESSAGES_PER_REQUEST * requests) + 1
         ? Optional.of(describe())
         : Optional.empty();
+  }
+
+  private static boolean isService(String name) {
+    return BuiltInService.NAMES.contains(name);
   }
 
   private String describe() {
     Map.Entry<String, Long> commonest =
         Collections.max(sentByType.entrySet(), Map.Entry.comparingByValue());
-    return "a message storm: servers sent "
+    return "a message storm: the nodes sent each other "
         + NumberFormats.count(sent, "message")
         + " for "
         + NumberFormats.count(requests, "request")
         + " within one simulated second, most often '"
         + commonest.getKey()
-        + "'; to go on, raise system.config.messageLimit";
+        + "'; to go on, raise the limit with --set system.config.messageLimit="
+        + 10L * limit;
   }
 }

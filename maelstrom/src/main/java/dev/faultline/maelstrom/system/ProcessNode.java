@@ -26,7 +26,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -140,16 +139,18 @@ final class ProcessNode
   }
 
   private void run(Optional<String> line) {
+    NodeProcess running = process;
+    if (running == null) {
+      return; // It has exceeded a limit earlier in this event.
+    }
     Instant now = context.clock().instant();
     long wallClock =
         Math.clamp(now.getEpochSecond(), 0, LAST_SECOND) * 1_000_000_000
             + now.getNano()
             + skewNanos;
     ProcessResponse response =
-        Objects.requireNonNull(process)
-            .handle(
-                new ProcessRequest(
-                    context.nanoTime(), wallClock, context.random().nextLong(), line));
+        running.handle(
+            new ProcessRequest(context.nanoTime(), wallClock, context.random().nextLong(), line));
     response.wakeAt().ifPresentOrElse(wake::setTo, wake::cancel);
     response.outputs().forEach(this::apply);
   }
@@ -169,6 +170,7 @@ final class ProcessNode
       case UNSUPPORTED -> throw failure(NodeFailure.UNSUPPORTED, reason, Optional.empty());
 
       case LIMIT -> {
+        release();
         context.report(new LogMark(reason));
         LimitExceeded.report(context, context.self() + " " + reason);
       }

@@ -6,6 +6,7 @@ import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
+import dev.faultline.maelstrom.workload.LimitExceeded;
 import dev.faultline.maelstrom.workload.MalformedReply;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.SilentFact;
@@ -56,6 +57,7 @@ final class TrafficCollector implements MetricCollector {
   private long invoked;
   private long succeeded;
   private long malformed;
+  private boolean hasExceededLimit;
   private @Nullable MalformedReply firstMalformed;
 
   @Override
@@ -66,7 +68,12 @@ final class TrafficCollector implements MetricCollector {
   @Override
   public List<Class<? extends Fact>> observes() {
     return List.of(
-        Sent.class, Received.class, Invoked.class, Succeeded.class, MalformedReply.class);
+        Sent.class,
+        Received.class,
+        Invoked.class,
+        Succeeded.class,
+        MalformedReply.class,
+        LimitExceeded.class);
   }
 
   @Override
@@ -86,17 +93,14 @@ final class TrafficCollector implements MetricCollector {
         malformed++;
         firstMalformed = Objects.requireNonNullElse(firstMalformed, reply);
       }
+      case LimitExceeded exceeded -> hasExceededLimit = true;
       default -> {}
     }
   }
 
   private List<MetricValue> values() {
     List<MetricValue> values = new ArrayList<>();
-    // Not a ratio(), whose gate would need more operations than Maelstrom asks for.
-    values.add(
-        invoked == 0
-            ? OK_FRACTION.unmeasured(NO_OPERATIONS)
-            : OK_FRACTION.exactly((double) succeeded / invoked));
+    values.add(okFraction());
     values.add(MALFORMED.exactly(malformed));
     for (Counts counts : List.of(all, clients, servers)) {
       values.add(SENT.about(counts.subject).exactly(counts.sent));
@@ -104,6 +108,16 @@ final class TrafficCollector implements MetricCollector {
       values.add(PER_OPERATION.about(counts.subject).ratio(counts.sent, invoked, NO_OPERATIONS));
     }
     return values;
+  }
+
+  private MetricValue okFraction() {
+    if (hasExceededLimit) {
+      return OK_FRACTION.unmeasured("the run exceeded a limit, which cut operations off");
+    }
+    // Not a ratio(), whose gate would need more operations than Maelstrom asks for.
+    return invoked == 0
+        ? OK_FRACTION.unmeasured(NO_OPERATIONS)
+        : OK_FRACTION.exactly((double) succeeded / invoked);
   }
 
   @Override

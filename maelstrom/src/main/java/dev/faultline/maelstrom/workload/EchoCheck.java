@@ -1,12 +1,14 @@
 package dev.faultline.maelstrom.workload;
 
 import dev.faultline.check.Ending;
+import dev.faultline.check.FactObserver;
 import dev.faultline.check.Validation;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.maelstrom.message.Json;
+import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +19,19 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * Requires each text to come back, unless a fault of the client, its node or their link explains
  * it.
  */
-record EchoCheck(List<NodeId> nodes) implements Validation {
+final class EchoCheck implements Validation, FactObserver {
+  private final List<NodeId> nodes;
+  private boolean endedEarly;
+
+  EchoCheck(List<NodeId> nodes) {
+    this.nodes = nodes;
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, long time, long event) {
+    endedEarly |= fact instanceof NodeFailed || fact instanceof LimitExceeded;
+  }
+
   @Override
   public String name() {
     return "echo/same-text";
@@ -50,7 +64,7 @@ record EchoCheck(List<NodeId> nodes) implements Validation {
                   .withDetails(", " + Json.excerpt(json) + ", in reply" + details));
     }
     // Without a recovery phase, the run does not wait for the last replies.
-    boolean wasCutOff = operation.completed() == ending.duration();
+    boolean wasCutOff = operation.completed() == (endedEarly ? ending.end() : ending.duration());
     if (wasCutOff || ending.faults().stream().anyMatch(fault -> explains(fault, operation))) {
       return Optional.empty();
     }

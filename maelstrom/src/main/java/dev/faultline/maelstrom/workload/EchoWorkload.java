@@ -72,6 +72,6 @@ public final class EchoWorkload implements MaelstromWorkload {
 
   @Override
   public List<Validation> checks() {
-    return List.of(new CompleteRunCheck(new EchoCheck(nodes)));
+    return List.of(new EchoCheck(nodes));
   }
 }

@@ -9,6 +9,8 @@ import dev.faultline.maelstrom.process.EndCause;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("system")
 class SpinLoopTest {
@@ -85,6 +87,29 @@ class SpinLoopTest {
     List<String> undisturbed = program.run().printed();
 
     assertThat(program.runWithPendingProbes().printed()).isEqualTo(undisturbed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // again: pushf; mov ecx, 1000; inner: dec ecx; jnz inner; popf; dec rdi; jnz again; return 0
+    "9c b9e8030000 ffc9 75fc 9d 48ffcf 75f0 31c0 c3, 200000",
+    // edx = 0; again: getuid; or edx, r11d; dec rdi; jnz again; return edx & the trap flag
+    "31d2 b866000000 0f05 4409da 48ffcf 75f1 89d0 2500010000 c3, 400000"
+  })
+  void aProbeHidesTheTrapFlag(String machineCode, int iterations) {
+    ProcessRun program =
+        python(
+            """
+            import ctypes, mmap
+            code = mmap.mmap(-1, 4096, prot=7)
+            code.write(bytes.fromhex("%s"))
+            address = ctypes.addressof(ctypes.c_char.from_buffer(code))
+            time.sleep(1)
+            print(ctypes.CFUNCTYPE(ctypes.c_int, ctypes.c_long)(address)(%d))
+            """
+                .formatted(machineCode, iterations));
+
+    assertThat(program.runProbed().printed()).containsExactly("0");
   }
 
   @Test
