@@ -69,8 +69,10 @@ class EchoWorkloadTest {
           at: 1s, drop: { from: c1, to: n0, count: 9 }  | true
           """)
   void onlyAFaultOfTheClientOrItsNodeExplainsAMissingReply(String fault, boolean explains) {
+    // Without a message to n1, a fault of that link would be skipped.
     RunResult result =
-        new FakeCluster(node -> node.on("echo", in -> {}))
+        new FakeCluster(node ->
+            node.on("echo", in -> node.send("n1", Json.body("note"))).on("note", in -> {}))
             .run(
                 ECHO
                     + "\noperations: [{ at: 3s, client: c1, echo: { text: a } }]\nfaults: [{ "

@@ -175,9 +175,26 @@ class CounterWorkloadsTest {
     }
   }
 
-  private static boolean accepts(List<Operation> adds, long value) {
-    List<Operation> history = new ArrayList<>(adds);
-    history.add(operation(200, new Read(), new Outcome.Ok<>(new Count(NODE, value))));
+  @Test
+  void checksEveryFinalRead() {
+    assertThat(accepts(List.of(), 0, 0, 0)).isTrue();
+    assertThat(accepts(List.of(), 0, 1, 0)).isFalse();
+  }
+
+  @Test
+  void aReadThatOutlastsTheFaultPhaseIsNotFinal() {
+    Operation slowRead =
+        new Operation(
+            0, NodeId.of("c1"), 0, new Read(), new Outcome.Ok<>(new Count(NODE, 7)), 90, 90, 110);
+
+    assertThat(accepts(List.of(slowRead), 0)).isTrue();
+  }
+
+  private static boolean accepts(List<Operation> earlier, long... finalReads) {
+    List<Operation> history = new ArrayList<>(earlier);
+    for (long value : finalReads) {
+      history.add(operation(200, new Read(), new Outcome.Ok<>(new Count(NODE, value))));
+    }
     return new FinalSumCheck("final-sum").judge(new Ending(history, 100, 200, 0, 0)).verdict()
         == Verdict.PASS;
   }

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.testing.FakeCluster;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +65,34 @@ class UniqueIdsWorkloadTest {
         .containsExactly(result.history().get(0), result.history().get(2));
     assertThat(figure(result, "attemptedCount")).isEqualTo(5);
     assertThat(figure(result, "duplicatedCount")).isEqualTo(2);
+  }
+
+  @Test
+  void reportsANodeThatRepeatsItsOwnId() {
+    RunResult result =
+        new FakeCluster(node ->
+            node.answer("generate", in -> Json.body("generate_ok").put("id", node.id())))
+            .run(IDS);
+
+    assertThat(result.violations())
+        .extracting(Violation::check)
+        .containsExactly("unique-ids/no-duplicates");
+  }
+
+  @Test
+  void aRequestThatWasNeverSentIsNoAttempt() {
+    Operation queued =
+        new Operation(
+            0,
+            NodeId.of("c1"),
+            0,
+            new UniqueIdsWorkload.Generate(),
+            new Outcome.Failed<>(Operation.WAITED_TOO_LONG),
+            1,
+            1,
+            2);
+
+    assertThat(IdAnalysis.of(List.of(queued)).attempted()).isZero();
   }
 
   @Test

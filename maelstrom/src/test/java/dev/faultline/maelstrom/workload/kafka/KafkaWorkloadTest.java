@@ -146,6 +146,17 @@ class KafkaWorkloadTest {
   }
 
   @Test
+  void eachClientCrashesAboutEveryThirtySeconds() {
+    RunResult result =
+        run(LogNode::new, "workload: { service: kafka, clients: 10 }\nduration: 120s");
+
+    assertThat(result.history())
+        .filteredOn(each -> each.operation() instanceof Crash)
+        .as("40 under load, and 10 before the final polls")
+        .hasSizeBetween(40, 60);
+  }
+
+  @Test
   void reportsTwoMessagesAtOneOffset() {
     assertReports(
         () ->

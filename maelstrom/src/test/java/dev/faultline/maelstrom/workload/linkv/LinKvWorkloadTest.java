@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
 import dev.faultline.maelstrom.message.ErrorCode;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.testing.FakeCluster;
@@ -124,14 +125,30 @@ class LinKvWorkloadTest {
                   proxy(node);
                   node.answer("cas", in -> ErrorCode.CRASH.body("unknown"));
                 })
-            .run(LOAD);
+            .run(LOAD, "system.nodes=1");
 
     Map<Long, Long> unknownByKey =
         result.history().stream()
             .filter(each -> each.operation() instanceof LinKvOperation.Cas)
             .collect(Collectors.groupingBy(LinKvWorkloadTest::key, Collectors.counting()));
     assertThat(unknownByKey).hasSizeGreaterThan(3);
-    // Six processes and fifteen new ones exceed twenty; the other two writers may be under way.
-    assertThat(unknownByKey.get(0L)).isBetween(15L, 17L);
+    // Two processes and nineteen new ones exceed twenty.
+    assertThat(unknownByKey).containsEntry(0L, 19L).containsEntry(1L, 19L);
+  }
+
+  @Test
+  void unknownReadsDoNotRetireAKey() {
+    RunResult result =
+        new FakeCluster(
+                node -> {
+                  proxy(node);
+                  node.answer("read", in -> Json.body("read_ok"));
+                })
+            .run(LOAD);
+
+    assertThat(result.history())
+        .filteredOn(each -> each.outcome() instanceof Outcome.Unknown)
+        .hasSizeGreaterThan(20)
+        .allMatch(each -> key(each) == 0);
   }
 }

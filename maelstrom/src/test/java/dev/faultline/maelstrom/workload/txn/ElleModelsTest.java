@@ -12,7 +12,18 @@ class ElleModelsTest {
   @ParameterizedTest
   @CsvSource({
     "read-committed, read-committed",
+    "PL-1, read-uncommitted",
     "PL-2, read-committed",
+    "PL-CS, cursor-stability",
+    "PL-2+, consistent-view",
+    "PL-2.99, repeatable-read",
+    "PL-SI, snapshot-isolation",
+    "PL-3, serializable",
+    "PL-SS, strict-serializable",
+    "strong-session-PL-1, strong-session-read-uncommitted",
+    "strong-session-PL-2, strong-session-read-committed",
+    "strong-PL-1, strong-read-uncommitted",
+    "strong-PL-2, strong-read-committed",
     "conflict-serializable, serializable",
     "strong-serializable, strict-serializable"
   })
