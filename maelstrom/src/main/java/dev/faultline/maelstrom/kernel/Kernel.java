@@ -68,7 +68,10 @@ public final class Kernel implements AutoCloseable {
   public ProcessResponse handle(ProcessRequest request) {
     clock.synchronize(request.nanoTime(), request.wallClockNanos());
     random.reseed(request.seed());
-    request.line().ifPresent(input::add);
+    if (request.line().isPresent()) {
+      input.add(request.line().get());
+      scheduler.noteInput();
+    }
     try {
       long wakeAt = runUntilBlocked();
       List<ProcessOutput> lines = outputs.takeUntil(request.nanoTime() + MAX_OUTPUT_LEAD_NANOS);

@@ -21,6 +21,11 @@ final class RateLimit {
     this.excess = excess;
   }
 
+  /** Allows that much more in the current second, at most what has been used. */
+  void refund(long amount) {
+    used = Math.max(0, used - amount);
+  }
+
   void add(long amount) {
     if (clock.now() >= windowEnd) {
       windowEnd = clock.now() + WINDOW_NANOS;

@@ -21,6 +21,9 @@ final class Scheduler {
   /** A call takes up to this long. It varies, so that two nodes do not read the same times. */
   private static final int MAX_CALL_NANOS = 200;
 
+  /** Several times what a runtime needs to handle a message, and to send a few. */
+  private static final int CALLS_PER_MESSAGE = 200;
+
   private static final double SWITCH_PROBABILITY = 0.5;
   private static final double MIN_PREEMPTION_NANOS = 50_000;
 
@@ -44,6 +47,11 @@ final class Scheduler {
             500_000,
             EndCause.LIMIT,
             "is probably in a busy loop: it made more than 500,000 system calls");
+  }
+
+  /** Notes a message for the node, whose handling is no busy loop. */
+  void noteInput() {
+    stopLimit.refund(CALLS_PER_MESSAGE);
   }
 
   /** Runs a thread until it blocks or is preempted. Returns false if none can run. */
