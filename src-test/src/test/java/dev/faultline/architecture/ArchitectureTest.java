@@ -57,6 +57,7 @@ class ArchitectureTest {
                       ROOT + ".comparison..",
                       ROOT + ".sweep..",
                       ROOT + ".campaign..",
+                      ROOT + ".explore..",
                       ROOT + ".cli..",
                       ROOT + ".family..",
                       ROOT + ".junit..")))

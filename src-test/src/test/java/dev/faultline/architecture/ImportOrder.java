@@ -56,6 +56,7 @@ record ImportOrder(String root, List<Rank> ranks) {
             core("service"),
             core("servicelevel"),
             core("workload", "metrics"),
+            core("schedule"),
             core("simulation"),
             new Rank(List.of("protocols"), PROTOCOL_LIBRARIES),
             new Rank(List.of("reports"), REPORT_LIBRARIES),
@@ -64,7 +65,7 @@ record ImportOrder(String root, List<Rank> ranks) {
             tools("outside"),
             tools("scenario"),
             tools("execution"),
-            tools("comparison", "campaign", "sweep"),
+            tools("comparison", "campaign", "sweep", "explore"),
             tools("cli"),
             tools("family"),
             tools("junit")));

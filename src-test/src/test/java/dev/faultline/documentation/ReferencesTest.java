@@ -28,6 +28,8 @@ class ReferencesTest {
       List.of(
           "reference/scenarios",
           "reference/workloads",
+          "reference/schedules",
+          "reference/explore",
           "reference/data-files",
           "reference/maelstrom-workloads",
           "reference/maelstrom-transactions",

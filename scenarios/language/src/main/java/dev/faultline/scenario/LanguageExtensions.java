@@ -12,6 +12,7 @@ import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.tree.Tree;
+import dev.faultline.schedule.Schedule;
 import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.values.About;
@@ -53,6 +54,8 @@ public final class LanguageExtensions {
         new LanguageExtensions(List.of(), List.of(), List.of())
             .withSection(SloSectionValidator.KEY, ServiceLevelObjective.class)
             .withSection(Pacing.KEY, Pacing.class)
+            .withSection(ExploreSection.KEY, ExploreSection.class)
+            .withSection(Schedule.KEY, Schedule.class, ScheduleCodec::of)
             .withFault(AddPartitions.KEY, AddPartitions.class)
             .withFault(PartitionNemesis.KEY, PartitionNemesis.class);
     for (ScenarioLanguagePlugin plugin : PluginLoader.providers(ScenarioLanguagePlugin.class)) {
@@ -63,8 +66,14 @@ public final class LanguageExtensions {
 
   /** Returns a copy with an optional top-level section, read into {@link Scenario#extensions}. */
   public <R extends Record> LanguageExtensions withSection(String key, Class<R> type) {
+    return withSection(key, type, codecs -> codecs.record(type));
+  }
+
+  /** Returns a copy with a section that has a notation of its own. */
+  public <R extends Record> LanguageExtensions withSection(
+      String key, Class<R> type, Function<Codecs, Codec<R>> codec) {
     Entry<Record> section =
-        new Entry<>(key, type, codecs -> codecs.record(type).as(read -> read, type::cast));
+        new Entry<>(key, type, codecs -> codec.apply(codecs).as(read -> read, type::cast));
     return new LanguageExtensions(append(sections, section), faults, gates);
   }
 

@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -42,6 +43,9 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   private record SyncResult(Waiter waiter, boolean success) {}
 
+  /** A sync that covers the first {@code writes} of all, and completes when a schedule says so. */
+  private record HeldSync(Waiter waiter, long writes) {}
+
   private final DiskHost host;
   private final Engine engine;
   private final Choices choices;
@@ -57,6 +61,12 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   /** The sync results that are still to be delivered, each in an event of its own. */
   private final Deque<SyncResult> results = new ArrayDeque<>();
+
+  /** Null unless a schedule completes the syncs. */
+  private @Nullable Deque<HeldSync> heldSyncs;
+
+  /** Null unless a schedule has decided what the next crash leaves. */
+  private @Nullable CrashOutcome nextCrash;
 
   private boolean busy;
 
@@ -141,7 +151,36 @@ public final class SimulatedDisk implements Disk, Receiver {
     return type.cast(volumes.computeIfAbsent(name, first -> format.apply(settings, engine::now)));
   }
 
+  /** Makes syncs wait for {@link #completeHeldSync} from now on. */
+  public void holdSyncs() {
+    heldSyncs = new ArrayDeque<>();
+  }
+
+  public boolean hasHeldSync() {
+    return heldSyncs != null && !heldSyncs.isEmpty();
+  }
+
+  /** Completes the oldest held sync, and runs its callback. */
+  public void completeHeldSync() {
+    HeldSync sync = Objects.requireNonNull(heldSyncs).remove();
+    while (writes - unsyncedWrites.size() < sync.writes()) {
+      UnsyncedWrite write = unsyncedWrites.removeFirst();
+      write.store().persist(write);
+    }
+    syncs++;
+    host.runCallback(sync.waiter().durable(), true, sync.waiter().cause());
+  }
+
+  /** Replaces the random outcome of the next crash. */
+  public void decideNextCrash(CrashOutcome outcome) {
+    nextCrash = outcome;
+  }
+
   private void waitFor(Waiter waiter) {
+    if (heldSyncs != null) {
+      heldSyncs.add(new HeldSync(waiter, writes));
+      return;
+    }
     if (waiter.durable() instanceof BackgroundSync background) {
       lastBackgroundSync = background;
       background.onAwaited(this::countWait);
@@ -363,10 +402,14 @@ public final class SimulatedDisk implements Disk, Receiver {
     waiting.clear();
     currentWaiters.clear();
     results.clear();
+    if (heldSyncs != null) {
+      heldSyncs.clear();
+    }
     List<UnsyncedWrite> lost = new ArrayList<>(unsyncedWrites);
     unsyncedWrites.clear();
     requested = 0;
-    int survivors = persistRandomly(lost, settings.holes());
+    int survivors = persistRandomly(lost, settings.holes() && nextCrash == null);
+    nextCrash = null;
     stores.values().forEach(NamedDiskRegion::reopen);
     return lost.size() - survivors;
   }
@@ -416,7 +459,9 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   private int persistRandomPrefix(NamedDiskRegion<?> store, List<UnsyncedWrite> writes) {
     int survivors =
-        RandomValues.below(draw(Decision.CRASHED_WRITE, store.key()), writes.size() + 1);
+        nextCrash != null
+            ? Math.min(nextCrash.kept(store.name()), writes.size())
+            : RandomValues.below(draw(Decision.CRASHED_WRITE, store.key()), writes.size() + 1);
     for (UnsyncedWrite write : writes.subList(0, survivors)) {
       store.persist(write);
     }
@@ -440,6 +485,9 @@ public final class SimulatedDisk implements Disk, Receiver {
   }
 
   private boolean tears(NamedDiskRegion<?> store) {
+    if (nextCrash != null) {
+      return nextCrash.tear().contains(store.name());
+    }
     return RandomValues.chance(
         draw(Decision.CRASHED_WRITE, store.key() ^ 1), settings.damage().value());
   }

@@ -66,6 +66,9 @@ public final class Network implements Receiver {
   /** Null until the first link is degraded. */
   private @Nullable LinkDegradations degradations;
 
+  /** Null unless a schedule delivers the messages. */
+  private @Nullable HeldMessages heldMessages;
+
   private long sent;
   private long lastQueuedArrival;
   private boolean hasLimitedTransfer;
@@ -150,6 +153,11 @@ public final class Network implements Receiver {
   /** Returns whether a bandwidth limit is configured but has not applied to any traffic so far. */
   public boolean hasIdleBandwidth() {
     return lastQueuedArrival == 0 && !hasLimitedTransfer && settings.hasBandwidth();
+  }
+
+  /** Returns the locations of the nodes in a network with these settings. */
+  public static Topology topology(NetworkSettings settings, Placement placement) {
+    return new RoutingTable(settings, placement).topology();
   }
 
   /** Returns the locations of the nodes. */
@@ -260,6 +268,8 @@ public final class Network implements Receiver {
     }
     if (receiver == null) {
       lost(from.id(), to, message, "unknown", sent);
+    } else if (heldMessages != null) {
+      heldMessages.add(new HeldMessages.Held(from, receiver, message, sent, recorder.current()));
     } else if (receiver == from) {
       dispatch(from, receiver, message, localArrival(from, receiver, message), INTACT, 0);
     } else if (isHostAndContainer(from, receiver)) {
@@ -708,6 +718,12 @@ public final class Network implements Receiver {
 
   public ResponseRules responseRules() {
     return responseRules;
+  }
+
+  /** Keeps all messages in flight from now on, whatever the settings of their links. */
+  public HeldMessages holdMessages() {
+    heldMessages = new HeldMessages(engine, this);
+    return heldMessages;
   }
 
   /** Delivers an in-flight message immediately, before all other events. */

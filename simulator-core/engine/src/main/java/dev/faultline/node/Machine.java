@@ -413,6 +413,11 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
   }
 
+  /** Runs an action as the handler of a timer that the node keeps outside the event queue. */
+  public void runTimer(String name, long cause, Runnable action) {
+    HandlerRunner.run(this, EventKind.TIMER, world.names().of(name), null, cause, action);
+  }
+
   @Override
   public void workDone(Event event, Runnable handler) {
     call(event, EventKind.TIMER, WORK, null, handler);

@@ -51,7 +51,7 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
     if (context instanceof NodeIncarnationContext<M> incarnation) {
       return incarnation;
     }
-    throw new IllegalArgumentException(
+    throw new UnsupportedContextException(
         "expected the context that the simulator passed to the node, got a wrapper around it");
   }
 

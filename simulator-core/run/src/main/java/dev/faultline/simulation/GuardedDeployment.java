@@ -113,7 +113,7 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
   }
 
   /** Returns the guard that confines the nodes of a new run to the simulation thread. */
-  static ThreadConfinementGuard threadOf(Deployment<?> deployment) {
+  public static ThreadConfinementGuard threadOf(Deployment<?> deployment) {
     return initial(deployment) instanceof GuardedDeployment<?> guarded
         ? guarded.threads.apply(guarded.system.getClass())
         : ThreadConfinementGuard.NONE;
@@ -164,7 +164,7 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
   }
 
   /** Returns the service of a workload. */
-  static Service service(WorkloadSettings workload, Deployment<?> deployment) {
+  public static Service service(WorkloadSettings workload, Deployment<?> deployment) {
     return CustomService.withMix(service(workload.service(), deployment), workload.mix().keySet());
   }
 

@@ -381,6 +381,12 @@ public final class Simulation {
     return wiring.workload != null && wiring.workload.ledger().anySucceeded();
   }
 
+  /** Returns how many operations have been due so far. */
+  @API(status = API.Status.INTERNAL)
+  public long scheduledOperations() {
+    return wiring.workload == null ? 0 : wiring.workload.ledger().scheduledCount();
+  }
+
   /** Returns whether the result will have a history, which a check may need in any case. */
   @API(status = API.Status.INTERNAL)
   public boolean keepsHistory() {

@@ -29,6 +29,8 @@ import dev.faultline.random.Choices;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.EventFork;
 import dev.faultline.random.Ordinals;
+import dev.faultline.schedule.Schedule;
+import dev.faultline.schedule.ScheduleRunner;
 import dev.faultline.service.Service;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
@@ -79,6 +81,7 @@ final class SimulationAssembler {
   private final Runnable onSetUpStep;
   private final MetricCollectorGroup collectors;
   private final Optional<ExternalResourceOwner> resource;
+  private final Optional<ScheduleRunner> schedule;
 
   /** Whether clients use session pools to keep several operations open. */
   private final boolean pooled;
@@ -108,7 +111,8 @@ final class SimulationAssembler {
       invariantRunner.detectQuiescenceWith(deployment::invariants);
     }
     this.pooled =
-        settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent()
+        settings.extensions().get(Schedule.class).isEmpty()
+            && settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent()
             && !GuardedDeployment.multiplexes(deployment);
     RequiredSimulatorFeatures needs =
         RequiredSimulatorFeatures.of(deployment, settings.semantics());
@@ -150,6 +154,12 @@ final class SimulationAssembler {
             new Hooks(),
             contract.thread());
     world.useSemantics(settings.semantics());
+    this.schedule =
+        settings
+            .extensions()
+            .get(Schedule.class)
+            .map(steps ->
+                new ScheduleRunner(steps, settings.seed(), world, cluster, invariantRunner));
     this.resource =
         deployment.capability(RunResourceProvider.class).map(each -> each.open(settings, options));
     resource.ifPresent(world::share);
@@ -237,6 +247,10 @@ final class SimulationAssembler {
   }
 
   private boolean begin() {
+    if (schedule.isPresent()) {
+      schedule.get().begin(workload, settings.operations());
+      return true;
+    }
     boolean hasSetUp = deployment.capability(SetUpPhase.class).isPresent();
     if (hasSetUp) {
       faults.hold();
@@ -468,7 +482,8 @@ final class SimulationAssembler {
     for (NodeId id : settings.clients()) {
       machines.add(addClient(deployment, id, load.service(), world));
     }
-    boolean explicit = settings.replayed() || !settings.operations().isEmpty();
+    boolean explicit =
+        schedule.isPresent() || settings.replayed() || !settings.operations().isEmpty();
     Optional<List<PlannedOperation>> operations =
         explicit ? Optional.of(settings.operations()) : Optional.empty();
     return new Workload(
@@ -506,7 +521,11 @@ final class SimulationAssembler {
       NodeId id,
       Function<Context<M>, ? extends Node<M>> program,
       Optional<Distribution> serviceTime) {
-    Machine<M> machine = new Machine<>(world, id, network.size(), program, serviceTime);
+    Machine<M> machine =
+        schedule.isPresent()
+            ? new Machine<>(
+                world, id, network.size(), schedule.get().control(program), Optional.empty())
+            : new Machine<>(world, id, network.size(), program, serviceTime);
     network.connect(machine);
     return machine;
   }

@@ -59,6 +59,10 @@ final class ClientDriver {
   private int open;
 
   private boolean starting;
+
+  /** Whether a schedule starts and abandons the operations. */
+  private boolean isScheduled;
+
   private @Nullable Event timeoutEvent;
   private @Nullable Scheduled probe;
   private long probePause;
@@ -246,7 +250,9 @@ final class ClientDriver {
     }
     link(begun);
     ledger.start(engine.now());
-    armTimeout();
+    if (!isScheduled) {
+      armTimeout();
+    }
     if (due.operation() instanceof CustomOperation custom) {
       machine.call(event, TypeName.of(custom.name()), custom, begun);
     } else {
@@ -387,13 +393,32 @@ final class ClientDriver {
     }
   }
 
+  /** Starts an operation that never times out by itself. */
+  void invokeNow(Record operation) {
+    isScheduled = true;
+    ledger.scheduled(engine.now(), machine.id(), operation);
+    Event event = engine.detached(onScheduled);
+    event.cause = 0;
+    start(new Scheduled(engine.now(), operation), event);
+    engine.release(event);
+  }
+
+  boolean hasOpenOperation() {
+    return oldest != null;
+  }
+
+  /** Ends the open operations with an unknown outcome. */
+  void abandon() {
+    while (oldest != null) {
+      complete(oldest, new Outcome.Unknown<>());
+    }
+  }
+
   /** Ends open operations with an unknown outcome, and fails the queued ones. */
   void crashed() {
     dropExpired(false);
     hasCrashed = true;
-    while (oldest != null) {
-      complete(oldest, new Outcome.Unknown<>());
-    }
+    abandon();
     while (!queue.isEmpty()) {
       complete(new OpenOperation(queue.remove()), new Outcome.Failed<>(Operation.CLIENT_DOWN));
     }

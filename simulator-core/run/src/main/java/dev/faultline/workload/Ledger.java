@@ -232,7 +232,7 @@ public final class Ledger {
   }
 
   /** Returns the number of operations scheduled so far, excluding probes. */
-  long scheduledCount() {
+  public long scheduledCount() {
     return scheduled;
   }
 

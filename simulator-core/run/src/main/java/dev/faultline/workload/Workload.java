@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -162,6 +163,24 @@ public final class Workload {
   /** Schedules the first operation of every client. */
   public void begin() {
     drivers.forEach(ClientDriver::begin);
+  }
+
+  /** Makes a client start an operation now, in place of {@link #begin}. It has no timeout. */
+  public void invokeNow(NodeId client, Record operation) {
+    driver(client).invokeNow(operation);
+  }
+
+  public boolean hasOpenOperation(NodeId node) {
+    return driverOf.containsKey(node) && driver(node).hasOpenOperation();
+  }
+
+  /** Ends the open operation of a client with an unknown outcome. */
+  public void abandon(NodeId client) {
+    driver(client).abandon();
+  }
+
+  private ClientDriver driver(NodeId client) {
+    return Objects.requireNonNull(driverOf.get(client), "not a client");
   }
 
   /** Handles a node's crash: if it is a client, its open and queued operations end. */

@@ -10,6 +10,7 @@ import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.trace.Fact;
+import dev.faultline.values.IgnoredInStateHash;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class CheckedProperty {
   private boolean required;
   private BiFunction<Fact, NodeId, Optional<Claim>> claims = (fact, node) -> Optional.empty();
   private Supplier<Optional<PropertyStatus>> status = Optional::empty;
-  private long evaluations;
+  @IgnoredInStateHash private long evaluations;
   private LongSupplier count = () -> evaluations;
   private @Nullable Finding finding;
 
@@ -182,7 +183,7 @@ public final class CheckedProperty {
   }
 
   private final class PropertyInvariant extends NamedInvariant implements CheckerBackedInvariant {
-    private long received;
+    @IgnoredInStateHash private long received;
 
     PropertyInvariant(String name, String reason, List<Class<? extends Fact>> observed) {
       super(name, reason, observed);

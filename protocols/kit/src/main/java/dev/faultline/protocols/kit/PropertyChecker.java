@@ -5,6 +5,7 @@ import dev.faultline.check.MultiInvariantChecker;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.trace.Fact;
+import dev.faultline.values.IgnoredInStateHash;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +25,9 @@ public abstract class PropertyChecker {
   private final List<CheckedProperty> properties = new ArrayList<>();
 
   /** The source of the current fact; null while the quiescent state is checked. */
-  private @Nullable Verdicts verdicts;
+  @IgnoredInStateHash private @Nullable Verdicts verdicts;
 
-  private long facts;
+  @IgnoredInStateHash private long facts;
   private boolean hasFindings;
 
   /** The number of facts at the latest check of the quiescent state; -1 before the first. */
@@ -147,7 +148,7 @@ public abstract class PropertyChecker {
 
   /** A separate class, because a stable type cannot implement an internal interface. */
   final class Dispatcher implements MultiInvariantChecker {
-    private long received;
+    @IgnoredInStateHash private long received;
 
     @Override
     public List<Class<? extends Fact>> observes() {

@@ -1,0 +1,238 @@
+package dev.faultline.schedule;
+
+import dev.faultline.check.InvariantRunner;
+import dev.faultline.check.Violation;
+import dev.faultline.check.ViolationMessage;
+import dev.faultline.disk.CrashOutcome;
+import dev.faultline.engine.Engine;
+import dev.faultline.fault.Cluster;
+import dev.faultline.network.HeldMessages;
+import dev.faultline.node.Context;
+import dev.faultline.node.Machine;
+import dev.faultline.node.Node;
+import dev.faultline.node.World;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.PlannedOperation;
+import dev.faultline.workload.Workload;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the engine take the steps of a schedule, and nothing else. */
+public final class ScheduleRunner {
+  /** The violation of a run that ends with an open operation, and in which nothing can happen. */
+  public static final String DEADLOCK = "deadlock";
+
+  private final Schedule schedule;
+  private final List<Duration> times;
+  private final long seed;
+  private final World world;
+  private final Cluster cluster;
+  private final InvariantRunner invariants;
+  private final HeldMessages messages;
+  private final SortedMap<NodeId, ScheduledClock> clocks = new TreeMap<>();
+
+  /** The operations that each client has yet to invoke. */
+  private final SortedMap<NodeId, Queue<Record>> operations = new TreeMap<>();
+
+  private @Nullable Workload workload;
+  private HandlerInputs inputs = HandlerInputs.NONE;
+  private @Nullable RandomGenerator random;
+
+  public ScheduleRunner(
+      Schedule schedule, long seed, World world, Cluster cluster, InvariantRunner invariants) {
+    this.schedule = schedule;
+    this.times = schedule.times();
+    this.seed = seed;
+    this.world = world;
+    this.cluster = cluster;
+    this.invariants = invariants;
+    this.messages = world.network().holdMessages();
+  }
+
+  /** Returns the program with the clocks, timers and random values of the schedule. */
+  public <M> Function<Context<M>, Node<M>> control(
+      Function<Context<M>, ? extends Node<M>> program) {
+    return context -> {
+      NodeId node = context.self();
+      ScheduledClock clock =
+          new ScheduledClock(cluster.get(node).incarnation() - 1, world.recorder()::current);
+      clock.set(inputs);
+      clocks.put(node, clock);
+      return program.apply(new ScheduledEngineContext<>(context, world, clock, () -> random(node)));
+    };
+  }
+
+  private RandomGenerator random(NodeId node) {
+    if (random == null) {
+      random =
+          new ScheduledRandom(
+              ScheduledRandom.baseKey(seed, node) + inputs.random(),
+              ScheduledRandom.Chooser.of(inputs.choices()));
+    }
+    return random;
+  }
+
+  /** Starts the nodes that no step starts, and schedules the first step. */
+  public void begin(@Nullable Workload clients, List<PlannedOperation> listed) {
+    workload = clients;
+    for (PlannedOperation each :
+        listed.stream().sorted(Comparator.comparing(PlannedOperation::at)).toList()) {
+      operations.computeIfAbsent(each.client(), first -> new ArrayDeque<>()).add(each.operation());
+    }
+    for (Machine<?> machine : cluster.all()) {
+      machine.disk().holdSyncs();
+      if (schedule.startsAtOnce(machine.id())) {
+        take(new ScheduleStep(new Action.Start(machine.id())));
+      }
+    }
+    scheduleStep(0);
+  }
+
+  private void scheduleStep(int index) {
+    Engine engine = world.engine();
+    if (index == times.size()) {
+      engine.schedule(engine.now(), event -> checkEnd());
+      return;
+    }
+    engine.schedule(
+        Math.max(engine.now(), times.get(index).toNanos()),
+        event -> {
+          try {
+            take(schedule.steps().get(index));
+            scheduleStep(index + 1);
+          } catch (ImpossibleStepException e) {
+            world.recorder().exceed(e.describe(index));
+          }
+        });
+  }
+
+  private void take(ScheduleStep step) {
+    Action action = step.action();
+    Machine<?> machine = cluster.get(action.node());
+    inputs = step.inputs();
+    random = null;
+    boolean needsNode =
+        !(action instanceof Action.Transmit transmit && transmit.fate() == Action.Fate.DROP);
+    if (needsNode && machine.isUp() == action instanceof Action.Start) {
+      throw new ImpossibleStepException(
+          machine.id() + (machine.isUp() ? " is already up" : " is down"));
+    }
+    clock(machine).ifPresent(clock -> clock.set(inputs));
+    switch (action) {
+      case Action.Start start -> machine.start(0);
+      case Action.Invoke invoke -> invoke(machine.id());
+      case Action.Abandon abandon -> abandon(machine.id());
+      case Action.Sync sync -> sync(machine);
+      case Action.Pause pause -> clock(machine).orElseThrow().pause();
+      case Action.Fire fire -> fire(machine, fire);
+      case Action.Crash crash -> crash(machine, crash.outcome());
+      case Action.Transmit transmit -> transmit(transmit.fate(), transmit.message());
+    }
+    clock(machine).ifPresent(ScheduledClock::endHandler);
+  }
+
+  private Optional<ScheduledClock> clock(Machine<?> machine) {
+    return Optional.ofNullable(clocks.get(machine.id())).filter(any -> machine.isUp());
+  }
+
+  private void invoke(NodeId client) {
+    Queue<Record> rest = operations.getOrDefault(client, new ArrayDeque<>());
+    if (workload == null || rest.isEmpty()) {
+      throw new ImpossibleStepException(client + " has no further operation");
+    } else if (workload.hasOpenOperation(client)) {
+      throw new ImpossibleStepException(client + " still has an open operation");
+    }
+    workload.invokeNow(client, rest.remove());
+  }
+
+  private void abandon(NodeId client) {
+    if (workload == null || !workload.hasOpenOperation(client)) {
+      throw new ImpossibleStepException(client + " has no open operation");
+    }
+    workload.abandon(client);
+  }
+
+  private static void sync(Machine<?> machine) {
+    if (!machine.disk().hasHeldSync()) {
+      throw new ImpossibleStepException(machine.id() + " has no pending sync");
+    }
+    machine.disk().completeHeldSync();
+  }
+
+  private void fire(Machine<?> machine, Action.Fire fire) {
+    ScheduledClock.ScheduledTimer timer =
+        clock(machine)
+            .flatMap(clock -> clock.find(fire))
+            .orElseThrow(() ->
+                new ImpossibleStepException(
+                    "the timer '" + fire.timer() + "' of " + machine.id() + " is not running"));
+    machine.runTimer(timer.name(), timer.cause(), timer.expire());
+  }
+
+  private static void crash(Machine<?> machine, CrashOutcome outcome) {
+    machine.disk().decideNextCrash(outcome);
+    machine.crash();
+  }
+
+  private void transmit(Action.Fate fate, MessageSelector selector) {
+    HeldMessages.Held message =
+        messages.all().stream()
+            .filter(each -> selector.matches(each.from().id(), each.to().id(), each.content()))
+            .skip(selector.nth() - 1L)
+            .findFirst()
+            .orElseThrow(() -> new ImpossibleStepException("no " + selector + " is in flight"));
+    switch (fate) {
+      case DELIVER -> {
+        messages.remove(message);
+        messages.deliver(message);
+      }
+      case DUPLICATE -> messages.deliver(message);
+      case DROP -> messages.drop(message);
+    }
+  }
+
+  /** If nothing can happen any more, the run is either deadlocked or quiescent. */
+  private void checkEnd() {
+    boolean isOver = messages.all().isEmpty();
+    for (Machine<?> machine : cluster.all()) {
+      isOver &= isPassive(machine);
+    }
+    if (!isOver) {
+      return;
+    }
+    long now = world.engine().now();
+    long event = world.recorder().events();
+    Optional<NodeId> waiting = operations.keySet().stream().filter(this::isWaiting).findFirst();
+    if (waiting.isEmpty()) {
+      invariants.atRest(now, event);
+      return;
+    }
+    ViolationMessage message =
+        ViolationMessage.of(
+            "%s waits for its operation, but no message is in flight, no timer is running and no sync is pending",
+            waiting.get());
+    invariants.add(
+        new Violation(DEADLOCK, message.text(), now, event, List.of(), Optional.empty())
+            .withMessage(message));
+  }
+
+  private boolean isPassive(Machine<?> machine) {
+    Queue<Record> rest = operations.get(machine.id());
+    return clock(machine).filter(clock -> clock.running().isEmpty()).isPresent()
+        && !machine.disk().hasHeldSync()
+        && (rest == null || rest.isEmpty() || isWaiting(machine.id()));
+  }
+
+  private boolean isWaiting(NodeId client) {
+    return workload != null && workload.hasOpenOperation(client);
+  }
+}
