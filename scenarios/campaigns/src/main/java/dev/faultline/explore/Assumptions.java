@@ -1,0 +1,73 @@
+package dev.faultline.explore;
+
+import dev.faultline.explore.search.SearchBounds;
+import dev.faultline.explore.search.StepCoverage;
+import dev.faultline.schedule.ScheduledRandom;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** States what a search has left out, as far as that matters for the system that it ran. */
+final class Assumptions {
+  private Assumptions() {}
+
+  static List<String> of(SearchBounds bounds, RunSettings settings, StepCoverage steps) {
+    List<String> all = new ArrayList<>();
+    all.add(
+        bounds.isFifo()
+            ? "links keep their order, and lose messages only in a crash"
+            : "messages arrive in any order or never, except that a node's own arrive at once");
+    if (!steps.firedTimers().isEmpty()) {
+      all.add("timers fire in any order, whatever their delays");
+    }
+    List<String> unfired =
+        steps.runningTimers().stream()
+            .filter(timer -> !steps.firedTimers().contains(timer))
+            .map(timer -> "'" + timer + "'")
+            .toList();
+    if (!unfired.isEmpty()) {
+      all.add("these timers never fire: " + String.join(", ", unfired));
+    }
+    if (!steps.clockReaders().isEmpty()) {
+      all.add(
+          "the clocks that "
+              + names(steps.clockReaders())
+              + " read advance only when a timer fires"
+              + (bounds.pauses() > 0 ? ", and in a pause" : ""));
+    }
+    if (steps.hasChoices()) {
+      all.add(
+          "a random choice among up to "
+              + ScheduledRandom.MAX_CHOICES
+              + " values takes each of them");
+    }
+    if (!steps.withFixedDraws().isEmpty()) {
+      all.add(
+          (steps.hasChoices() ? "other random draws of " : "the random draws of ")
+              + names(steps.withFixedDraws())
+              + " are fixed by seed "
+              + settings.seed());
+    }
+    List<NodeId> fast =
+        settings.servers().stream().filter(server -> !bounds.slowDisks().contains(server)).toList();
+    if (!fast.isEmpty()) {
+      all.add("the syncs of " + names(fast) + " complete at once");
+    }
+    if (bounds.crashes() > 0) {
+      all.add(
+          "a crash keeps any prefix of each file's unsynced writes"
+              + (settings.disk().damage().isNone() ? "" : ", and may tear the next")
+              + "; synced data stays intact");
+    }
+    if (!settings.operations().isEmpty()) {
+      all.add("a client invokes its operations in turn, at any time, and never gives one up");
+    }
+    return all;
+  }
+
+  private static String names(List<NodeId> nodes) {
+    return nodes.stream().map(NodeId::name).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,183 @@
+package dev.faultline.explore;
+
+import dev.faultline.explore.model.NotExplorableException;
+import dev.faultline.explore.search.SearchBounds;
+import dev.faultline.scenario.Check;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.ExploreSection;
+import dev.faultline.scenario.PreparedRun;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.schedule.Schedule;
+import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Simulation;
+import dev.faultline.values.Capacity;
+import dev.faultline.values.RecordExtensions;
+import dev.faultline.workload.PlannedOperation;
+import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A scenario reduced to what a search explores: its system, a few operations, and no faults.
+ *
+ * @param section the bounds as stated
+ */
+record BoundedScenario(Scenario scenario, ExploreSection section) {
+  /** How long a run may take to draw the operations. */
+  private static final Duration MAX_DRAWING_TIME = Duration.ofMinutes(1);
+
+  static BoundedScenario of(Scenario written, Protocols protocols) {
+    ExploreSection section =
+        written
+            .extensions()
+            .get(ExploreSection.class)
+            .orElseThrow(() ->
+                new NotExplorableException(
+                    "expected bounds, such as '--operations 2 --crashes 1' or the section 'explore: { operations: 2, crashes: 1 }'"));
+    List<PlannedOperation> operations = operations(written, section, protocols);
+    Scenario reduced =
+        written.edited(draft -> {
+          draft.operations = operations;
+          draft.workload =
+              written
+                  .workload()
+                  .filter(any -> !operations.isEmpty())
+                  .map(load -> load.withClients(clients(operations)).withOpen(Capacity.ONE));
+          draft.checks =
+              operations.isEmpty()
+                  ? written.checks().stream()
+                      .filter(check -> check instanceof Check.Rules || check instanceof Check.Rule)
+                      .toList()
+                  : written.checks();
+          draft.faults = List.of();
+          draft.recorded = Optional.empty();
+          draft.found = Optional.empty();
+          draft.fuzz = Optional.empty();
+          draft.measure = Optional.empty();
+          draft.history = Optional.empty();
+          draft.system = written.system().withServiceTime(Optional.empty());
+          draft.extensions =
+              new RecordExtensions(
+                  written.extensions().all(Schedule.class).stream()
+                      .map(Record.class::cast)
+                      .toList());
+          // It selects the invariants of the quiescent state.
+          draft.recovery = Healing.ALL;
+        });
+    return new BoundedScenario(reduced, section);
+  }
+
+  private static List<PlannedOperation> operations(
+      Scenario written, ExploreSection section, Protocols protocols) {
+    if (written.operations().isEmpty()
+        && written.workload().isPresent()
+        && section.operations().isEmpty()) {
+      throw new NotExplorableException(
+          "expected a bound on the workload, such as '--operations 2', or a list of 'operations' in the scenario");
+    }
+    int count = section.operations().orElse(written.operations().size());
+    List<PlannedOperation> available =
+        written.operations().isEmpty() && written.workload().isPresent() && count > 0
+            ? draw(written, count, protocols)
+            : written.operations();
+    if (count > available.size()) {
+      throw new NotExplorableException(
+          "explore.operations: expected at most "
+              + available.size()
+              + ", which is all that the scenario has, got "
+              + count);
+    }
+    return available.stream()
+        .sorted(Comparator.comparing(PlannedOperation::at))
+        .limit(count)
+        .toList();
+  }
+
+  /** Draws operations on one key, because those on different keys do not conflict. */
+  private static List<PlannedOperation> draw(Scenario written, int count, Protocols protocols) {
+    WorkloadSettings load = written.workload().orElseThrow();
+    WorkloadSettings oneKey =
+        new WorkloadSettings(
+            load.service(),
+            Math.min(count, load.clients()),
+            Optional.empty(),
+            new WorkloadSettings.Keys(1, load.keys().distribution()),
+            load.mix(),
+            load.timeout(),
+            Capacity.ONE,
+            Optional.empty(),
+            Optional.empty(),
+            load.work());
+    PreparedRun run =
+        written
+            .edited(draft -> {
+              draft.workload = Optional.of(oneKey);
+              draft.faults = List.of();
+              draft.recorded = Optional.empty();
+              draft.duration = MAX_DRAWING_TIME;
+              draft.extensions = RecordExtensions.NONE;
+              draft.history = Optional.empty();
+            })
+            .prepareWithoutChecks(protocols);
+    Simulation simulation = new Simulation(run.deployment(), run.settings(), run.options());
+    simulation.runFaultPhaseWhile(() -> simulation.scheduledOperations() < count);
+    return simulation.finish().operations();
+  }
+
+  private static int clients(List<PlannedOperation> operations) {
+    return operations.stream()
+        .mapToInt(each -> Integer.parseInt(each.client().name().substring(1)))
+        .max()
+        .orElse(1);
+  }
+
+  SearchBounds bounds(RunSettings settings, boolean skipsIdleSteps) {
+    return new SearchBounds(
+        section.timeouts().orElse(0),
+        section.timers().orElseGet(TreeMap::new),
+        section.crashes().orElse(0),
+        section.mayCrash().orElseGet(settings::servers),
+        section.duplicates().orElse(0),
+        section.pauses().orElse(0),
+        section
+            .slowDisks()
+            .orElseGet(() ->
+                Stream.concat(settings.servers().stream(), settings.clients().stream()).toList()),
+        !section.fixedChoices().orElse(false),
+        section.deadlock().orElse(true),
+        settings.network().link().fifo(),
+        skipsIdleSteps);
+  }
+
+  /** Returns the scenario that takes these steps, and checks only what they violate. */
+  Scenario counterexample(Schedule schedule, Optional<Check> violated) {
+    return scenario.edited(draft -> {
+      String suffix = "-counterexample";
+      String name = scenario.name();
+      draft.name =
+          name.endsWith(suffix)
+              ? name
+              : name.substring(
+                      0, Math.min(name.length(), ScenarioLoader.MAX_NAME_LENGTH - suffix.length()))
+                  + suffix;
+      draft.about = "";
+      draft.duration = schedule.duration();
+      draft.operations =
+          scenario.operations().stream()
+              .map(each -> new PlannedOperation(Duration.ZERO, each.client(), each.operation()))
+              .toList();
+      draft.extensions = RecordExtensions.NONE.with(schedule);
+      draft.recovery = Healing.NONE;
+      draft.expect = new Expectation.Pass();
+      draft.checks =
+          List.of(violated.orElseGet(() -> new Check.Rules(scenario.system().protocol())));
+    });
+  }
+}

@@ -1,0 +1,37 @@
+package dev.faultline.explore;
+
+import dev.faultline.check.Verdict;
+import dev.faultline.explore.search.SearchBounds;
+import dev.faultline.explore.search.SearchResult;
+import dev.faultline.scenario.Scenario;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The outcome of {@link Explorer}.
+ *
+ * @param scenario what was searched: its operations are those that the clients invoke
+ * @param doubts why it is undecided; empty otherwise
+ * @param evaluated the checks that held wherever they applied, and applied somewhere
+ * @param neverEvaluated the checks that applied in no state
+ * @param skipped the checks that a search cannot evaluate
+ * @param assumptions what a pass depends on, apart from the bounds
+ */
+public record Exploration(
+    Scenario scenario,
+    SearchBounds bounds,
+    SearchResult search,
+    Optional<Counterexample> counterexample,
+    List<String> doubts,
+    List<String> evaluated,
+    List<String> neverEvaluated,
+    List<String> skipped,
+    List<String> reachedGoals,
+    List<String> missedGoals,
+    List<String> assumptions) {
+  public Verdict verdict() {
+    return counterexample.isPresent()
+        ? Verdict.VIOLATION
+        : doubts.isEmpty() ? Verdict.PASS : Verdict.UNDECIDED;
+  }
+}

@@ -1,0 +1,50 @@
+package dev.faultline.explore.monitor;
+
+import dev.faultline.check.Invariant;
+import dev.faultline.check.InvariantRunner;
+import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
+import dev.faultline.explore.model.OperationFact;
+import dev.faultline.trace.Fact;
+import dev.faultline.trace.FaultStarted;
+import dev.faultline.values.IgnoredInStateHash;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/** One invariant, or all that share a checker. They see every fact at time 0, in event 0. */
+final class InvariantMonitor implements Monitor {
+  private final List<Invariant> invariants;
+  @IgnoredInStateHash private final InvariantRunner runner;
+
+  InvariantMonitor(List<Invariant> invariants) {
+    this.invariants = invariants;
+    this.runner = new InvariantRunner(invariants);
+  }
+
+  @Override
+  public boolean observes(Fact fact) {
+    return invariants.stream()
+        .flatMap(invariant -> invariant.observes().stream())
+        .anyMatch(wanted ->
+            !(fact instanceof OperationFact) && FaultStarted.isObserved(wanted, fact.getClass()));
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node) {
+    runner.on(fact, node, 0, 0);
+  }
+
+  @Override
+  public void atRest() {
+    runner.atRest(0, 0);
+  }
+
+  @Override
+  public Optional<String> judge(SearchCoverage coverage) {
+    runner.results().stream()
+        .filter(result -> result.verdict() != Verdict.UNDECIDED)
+        .forEach(result -> coverage.noteEvaluated(result.name()));
+    return runner.violations().stream().findFirst().map(Violation::check);
+  }
+}

@@ -1,0 +1,210 @@
+package dev.faultline.explore.search;
+
+import dev.faultline.schedule.Action;
+import dev.faultline.schedule.ScheduleRunner;
+import java.util.Arrays;
+import java.util.List;
+
+/** Generates the successors of global states. Each thread has its own. */
+final class Expander {
+  /** Receives successors. The array is reused. */
+  interface Sink {
+    /**
+     * @param ordinal its number among the successors of its parent
+     */
+    void accept(int[] state, int length, int ordinal, Transition transition, boolean isDuplicate);
+  }
+
+  private static final int NO_MESSAGE = -1;
+
+  private final StateSpace space;
+  private final NodeTable nodes;
+  private final boolean mayLearn;
+  private final boolean skipsIdle;
+  private final int firstMessage;
+  private final Sink sink;
+  private int[] state = {};
+  private int[] next = new int[64];
+  private int length;
+  private int ordinal;
+
+  /**
+   * @param mayLearn whether it may run handlers and checks, which only one thread at a time may
+   */
+  Expander(StateSpace space, boolean mayLearn, Sink sink) {
+    this.space = space;
+    this.nodes = space.nodes;
+    this.mayLearn = mayLearn;
+    this.sink = sink;
+    this.skipsIdle = space.bounds.skipsIdleSteps();
+    this.firstMessage = space.firstMessage;
+  }
+
+  /**
+   * Passes on the successors of a state, and returns their number; or -1 if it had to stop, because
+   * it may not learn what it needs.
+   *
+   * @throws ViolationException if it learns of a violation
+   */
+  int expand(int[] source, int from, int count) {
+    if (state.length < count) {
+      state = new int[2 * count];
+    }
+    System.arraycopy(source, from, state, 0, count);
+    length = count;
+    ordinal = 0;
+    boolean isPassive = true;
+    for (int i = GlobalState.FIRST_NODE; i < firstMessage; i++) {
+      NodeState node = nodes.state(state[i]);
+      if (!node.hasStarted()) {
+        return take(node.inputs().getFirst(), NO_MESSAGE, false) ? ordinal : -1;
+      }
+      isPassive &= node.isPassive();
+    }
+    if (!deliverMessages()) {
+      return -1;
+    }
+    boolean isOver = isPassive && ordinal == 0;
+    return takeOwnSteps() && (!isOver || checkEnd()) ? ordinal : -1;
+  }
+
+  private boolean deliverMessages() {
+    boolean mayDuplicate = space.budgets.duplicates.allows(state[GlobalState.USED]);
+    int previous = -1;
+    for (int i = firstMessage; i < length; i++) {
+      Input message = nodes.input(state[i]);
+      if (message.order() != previous
+          && !(take(message, i, false) && (!mayDuplicate || take(message, NO_MESSAGE, true)))) {
+        return false;
+      }
+      previous = message.order();
+    }
+    return true;
+  }
+
+  private boolean takeOwnSteps() {
+    for (int i = GlobalState.FIRST_NODE; i < firstMessage; i++) {
+      List<Input> inputs = nodes.state(state[i]).inputs();
+      for (int k = 0; k < inputs.size(); k++) {
+        Input input = inputs.get(k);
+        if (input.budget().allows(state[GlobalState.USED]) && !take(input, NO_MESSAGE, false)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** In a state in which nothing can happen, the system is either deadlocked or quiescent. */
+  private boolean checkEnd() {
+    boolean isWaiting =
+        Arrays.stream(state, GlobalState.FIRST_NODE, firstMessage)
+            .anyMatch(id -> nodes.state(id).isWaiting());
+    if (isWaiting
+        ? !space.bounds.checksDeadlock()
+        : space.monitors.isCheckedAtRest(state[GlobalState.MONITORS])) {
+      return true;
+    } else if (!mayLearn) {
+      return false;
+    } else if (isWaiting) {
+      throw new ViolationException(ScheduleRunner.DEADLOCK);
+    }
+    space.monitors.checkAtRest(state[GlobalState.MONITORS]);
+    return true;
+  }
+
+  /**
+   * Passes on the successors for one input, and returns false if they are not known.
+   *
+   * @param removed the position of the message that leaves the network
+   */
+  private boolean take(Input input, int removed, boolean isDuplicate) {
+    int from = state[GlobalState.FIRST_NODE + input.node()];
+    Transition[] transitions = nodes.transitions(from, input);
+    if (transitions == null) {
+      if (!mayLearn) {
+        return false;
+      }
+      transitions = nodes.learn(from, input);
+    }
+    for (Transition transition : transitions) {
+      // On an ordered link, even an idle delivery or crash lets other messages through.
+      if (transition.isIdle() && skipsIdle && !space.bounds.isFifo()) {
+        continue;
+      }
+      int monitors = monitorsAfter(transition, isDuplicate);
+      if (monitors == LongIntMap.ABSENT) {
+        return false;
+      }
+      int count = successor(input, transition, removed);
+      next[GlobalState.MONITORS] = monitors;
+      next[GlobalState.USED] =
+          (isDuplicate ? space.budgets.duplicates : input.budget()).spend(state[GlobalState.USED]);
+      sink.accept(next, count, ordinal++, transition, isDuplicate);
+    }
+    return true;
+  }
+
+  private int monitorsAfter(Transition transition, boolean isDuplicate) {
+    int before = state[GlobalState.MONITORS];
+    int after =
+        transition.hasThrown()
+            ? LongIntMap.ABSENT
+            : space.monitors.next(before, transition.facts());
+    if (after != LongIntMap.ABSENT || !mayLearn) {
+      return after;
+    }
+    try {
+      if (transition.hasThrown()) {
+        throw new ViolationException("exception");
+      }
+      return space.monitors.learn(before, transition.facts());
+    } catch (ViolationException e) {
+      throw e.causedBy(new Move(transition, isDuplicate));
+    }
+  }
+
+  /** Writes the nodes and messages of a successor to {@link #next}, and returns its length. */
+  private int successor(Input input, Transition transition, int removed) {
+    IntList sends = transition.sends();
+    if (next.length < length + sends.size()) {
+      next = new int[2 * (length + sends.size())];
+    }
+    System.arraycopy(state, 0, next, 0, length);
+    next[GlobalState.FIRST_NODE + input.node()] = transition.next();
+    int count = length;
+    if (removed != NO_MESSAGE) {
+      System.arraycopy(state, removed + 1, next, removed, --count - removed);
+    } else if (space.bounds.isFifo() && input.step().action() instanceof Action.Crash) {
+      count = disconnect(input.node());
+    }
+    for (int k = 0; k < sends.size(); k++) {
+      insert(sends.array()[k], count++);
+    }
+    return count;
+  }
+
+  /** A crash drops the messages on the ordered links from and to its node. */
+  private int disconnect(int node) {
+    int count = firstMessage;
+    for (int i = firstMessage; i < length; i++) {
+      Input message = nodes.input(state[i]);
+      if (message.node() != node && message.sender() != node) {
+        next[count++] = state[i];
+      }
+    }
+    return count;
+  }
+
+  private void insert(int message, int end) {
+    boolean isFifo = space.bounds.isFifo();
+    int order = nodes.input(message).order();
+    int i = end;
+    for (;
+        i > firstMessage && (isFifo ? nodes.input(next[i - 1]).order() : next[i - 1]) > order;
+        i--) {
+      next[i] = next[i - 1];
+    }
+    next[i] = message;
+  }
+}

@@ -1,0 +1,26 @@
+package dev.faultline.explore.search;
+
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * What may happen on a path of the search.
+ *
+ * @param timeouts the firings of timers that {@code timers} does not name
+ * @param isFifo whether each link keeps the order of its messages
+ * @param skipsIdleSteps whether it leaves out steps that change nothing, which loses no state of a
+ *     node
+ */
+public record SearchBounds(
+    int timeouts,
+    SortedMap<String, Integer> timers,
+    int crashes,
+    List<NodeId> mayCrash,
+    int duplicates,
+    int pauses,
+    List<NodeId> slowDisks,
+    boolean enumeratesChoices,
+    boolean checksDeadlock,
+    boolean isFifo,
+    boolean skipsIdleSteps) {}
