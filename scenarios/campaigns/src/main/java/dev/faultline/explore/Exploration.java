@@ -3,7 +3,11 @@ package dev.faultline.explore;
 import dev.faultline.check.Verdict;
 import dev.faultline.explore.search.SearchBounds;
 import dev.faultline.explore.search.SearchResult;
+import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Scenario;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,5 +37,22 @@ public record Exploration(
     return counterexample.isPresent()
         ? Verdict.VIOLATION
         : doubts.isEmpty() ? Verdict.PASS : Verdict.UNDECIDED;
+  }
+
+  /** Returns whether it ended as the scenario expects. An interrupted search never does. */
+  public boolean asExpected() {
+    return switch (scenario.expect()) {
+      case Expectation.Pass pass -> verdict() == Verdict.PASS;
+      case Expectation.Undecided undecided ->
+          verdict() == Verdict.UNDECIDED && search.end() != SearchResult.End.INTERRUPTED;
+      case Expectation.Broken broken ->
+          counterexample.filter(found -> broken.covers(found.violation().check())).isPresent();
+    };
+  }
+
+  /** Returns the search's bound on the chance of a hash collision, rounded up to one digit. */
+  public BigDecimal collisionProbability() {
+    return BigDecimal.valueOf(Math.min(1, search.collisionProbability()))
+        .round(new MathContext(1, RoundingMode.UP));
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.cli;
 
 import dev.faultline.campaign.HangException;
 import dev.faultline.cli.command.check.CheckCommand;
+import dev.faultline.cli.command.explore.ExploreCommand;
 import dev.faultline.cli.command.find.BisectCommand;
 import dev.faultline.cli.command.find.BisectStepCommand;
 import dev.faultline.cli.command.find.CampaignRerunCommand;
@@ -143,6 +144,7 @@ public final class Faultline {
     commands.put("run", () -> new RunCommand(environment));
     commands.put("test", () -> new TestCommand(environment));
     commands.put("fuzz", () -> new FuzzCommand(environment, cluster));
+    commands.put("explore", () -> new ExploreCommand(environment));
     commands.put("merge", () -> new MergeCommand(environment));
     commands.put("replay", () -> new ReplayCommand(environment));
     commands.put("compare", () -> new CompareCommand(environment));

@@ -35,7 +35,9 @@ final class HelpLayout {
   private static Map<String, List<String>> groups() {
     Map<String, List<String>> groups = new LinkedHashMap<>();
     groups.put("Run", List.of("run", "test", "replay", "compare", "sweep"));
-    groups.put("Find", List.of("fuzz", "merge", "shrink", "bisect", "tolerates", "score", "check"));
+    groups.put(
+        "Find",
+        List.of("fuzz", "explore", "merge", "shrink", "bisect", "tolerates", "score", "check"));
     groups.put(
         "Understand",
         List.of("explain", "likelihood", "debug", "trace", "show", "validate", "list"));

@@ -40,7 +40,8 @@ class UsageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "run", "fuzz", "merge", "replay", "compare", "sweep", "tolerates"})
+  @ValueSource(
+      strings = {"", "run", "fuzz", "explore", "merge", "replay", "compare", "sweep", "tolerates"})
   void everyHelpHasAnExampleAndTheExitCodes(String command) {
     Answer answer = command.isEmpty() ? shell.run("-h") : shell.run(command, "--help");
 

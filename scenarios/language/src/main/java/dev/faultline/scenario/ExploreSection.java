@@ -35,7 +35,21 @@ public record ExploreSection(
   public static final String KEY = "explore";
 
   /** Far more than any search can exhaust. */
-  private static final int MAX_COUNT = 100;
+  public static final int MAX_COUNT = 100;
+
+  /** A section that states nothing. */
+  public static final ExploreSection EMPTY =
+      new ExploreSection(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   public ExploreSection {
     operations.ifPresent(count -> Require.between("operations", count, 0, MAX_COUNT));

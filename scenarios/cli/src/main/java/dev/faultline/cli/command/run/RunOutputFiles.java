@@ -28,10 +28,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param rows receives the list of files
  * @param openPage whether to open the report in the browser
  */
-record RunOutputFiles(CliEnvironment environment, Rows rows, boolean openPage) {
+public record RunOutputFiles(CliEnvironment environment, Rows rows, boolean openPage) {
 
   /** Starts drawing the charts, unless the run has exhausted the memory. */
-  static Optional<ChartFiles> startCharts(CompletedRun run, ParallelTasks tasks) {
+  public static Optional<ChartFiles> startCharts(CompletedRun run, ParallelTasks tasks) {
     if (OutOfMemoryReserve.isNeededAfter(run.result())) {
       return Optional.empty();
     }
@@ -41,7 +41,7 @@ record RunOutputFiles(CliEnvironment environment, Rows rows, boolean openPage) {
   }
 
   /** Writes the files below the root output folder, and returns an exit code. */
-  int write(RunFolder.Contents contents, Optional<ChartFiles> charts, Path out) {
+  public int write(RunFolder.Contents contents, Optional<ChartFiles> charts, Path out) {
     CompletedRun run = contents.run();
     RunFolder folder = new RunFolder(out, run.scenario().name(), run.result().seed());
     contents

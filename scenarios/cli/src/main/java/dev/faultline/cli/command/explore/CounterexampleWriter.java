@@ -1,0 +1,64 @@
+package dev.faultline.cli.command.explore;
+
+import dev.faultline.cli.command.run.RunOutputFiles;
+import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.RunRecorder;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.Progress;
+import dev.faultline.explore.Counterexample;
+import dev.faultline.reports.ChartFiles;
+import dev.faultline.reports.ParallelTasks;
+import dev.faultline.scenario.Protocols;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Writes a counterexample's scenario, and beside it the files that {@code run} writes for it. */
+record CounterexampleWriter(
+    CliEnvironment environment, ClassPathOption classPath, Protocols protocols, Path out) {
+  private static final String FILE = "counterexample.yaml";
+
+  Path file(Counterexample found) {
+    return RunFolder.ofScenario(out, found.scenario().name()).resolve(FILE);
+  }
+
+  String command(String name, Counterexample found) {
+    return environment.commandLine(classPath, name, file(found));
+  }
+
+  /** Writes the scenario, and returns whether it could. */
+  boolean writeScenario(Counterexample found) {
+    try {
+      AtomicFileWriter.write(file(found), found.yaml());
+      return true;
+    } catch (IOException e) {
+      environment.complain("faultline: cannot write " + file(found) + ": " + FileErrors.reason(e));
+      return false;
+    }
+  }
+
+  /** Writes the files of its run, lists them with the commands, and returns an exit code. */
+  int writeRun(Counterexample found, Rows rows) {
+    Execution execution = classPath.execution(found.scenario(), protocols, false);
+    CompletedRun run = execution.run(Progress.NONE);
+    String replay = command("run", found);
+    rows.whole("scenario", file(found).toString());
+    int code;
+    try (ParallelTasks tasks = new ParallelTasks()) {
+      Optional<ChartFiles> charts = RunOutputFiles.startCharts(run, tasks);
+      RunFolder.Contents contents =
+          RunRecorder.record(run, execution, false, environment.version(), replay, Progress.NONE);
+      code = new RunOutputFiles(environment, rows, false).write(contents, charts, out);
+    }
+    rows.whole("replay", replay);
+    rows.whole("explain", command("explain", found));
+    rows.whole("debug", command("debug", found));
+    return code;
+  }
+}

@@ -1,0 +1,142 @@
+package dev.faultline.cli.command.explore;
+
+import dev.faultline.campaign.WatchdogTaskRunner;
+import dev.faultline.check.Verdict;
+import dev.faultline.cli.record.ExplorationJson;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.ScenarioOptions;
+import dev.faultline.cli.support.SelectedScenario;
+import dev.faultline.cli.terminal.ExplorationSummary;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.SearchProgress;
+import dev.faultline.explore.Counterexample;
+import dev.faultline.explore.Exploration;
+import dev.faultline.explore.Explorer;
+import dev.faultline.explore.model.NotExplorableException;
+import dev.faultline.explore.search.SearchLimits;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code explore} command: tries every order of events of a scenario within bounds. */
+@Command(
+    name = "explore",
+    description = {
+      "Tries every order of events of a small scenario, within bounds.",
+      "It reports that no check is violated in any state, or a shortest counterexample. The bounds",
+      "come from the scenario's section 'explore' and from the options, which override it. The",
+      "scenario's faults, rates and latencies are not used. It does not replace fuzz."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  faultline explore my-protocol.yaml --classpath classes --operations 2 --crashes 1",
+      "  faultline explore raft/minority-partition --set system.nodes=3 --operations 0 \\",
+      "      --timer 'election timeout=1' --slow-disks none --time 1m"
+    })
+public final class ExploreCommand implements Callable<Integer> {
+  private final CliEnvironment environment;
+
+  @Mixin private ScenarioOptions options;
+
+  @Mixin private BoundsOptions bounds;
+
+  @Option(
+      names = "--beyond-budget",
+      description = "also searches a protocol whose safety depends on clocks or message delays")
+  private boolean beyondBudget;
+
+  @Mixin private LimitOptions limitOptions;
+
+  @Mixin private HangTimeoutOption hangTimeout;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "writes to DIR/<name>-counterexample/ (default: faultline-out)")
+  private Path out = Path.of("faultline-out");
+
+  @Option(names = "--no-files", description = "writes nothing")
+  private boolean noFiles;
+
+  @Option(names = "--json", description = "prints the result as one JSON object")
+  private boolean json;
+
+  public ExploreCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() {
+    SearchLimits limits = limitOptions.limits();
+    SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
+    Scenario scenario = bounds.applyTo(selected.scenario());
+    long began = System.nanoTime();
+    Exploration exploration = explore(scenario, selected.protocols(), limits);
+    return report(exploration, System.nanoTime() - began, selected.protocols());
+  }
+
+  private Exploration explore(Scenario scenario, Protocols protocols, SearchLimits limits) {
+    environment.interruption().listen();
+    try (SearchProgress progress =
+        new SearchProgress(
+            limits,
+            environment.ink(),
+            environment.interactive()
+                ? Optional.empty()
+                : Optional.of(CliEnvironment::printProgress),
+            environment::isCancelled)) {
+      return WatchdogTaskRunner.call(
+          hangTimeout.duration(),
+          watchdog -> new Explorer(scenario, protocols, beyondBudget).explore(limits, progress));
+    } catch (NotExplorableException e) {
+      throw new ScenarioException(options.scenario() + ": " + e.getMessage());
+    }
+  }
+
+  private int report(Exploration exploration, long nanos, Protocols protocols) {
+    List<Integer> codes = new ArrayList<>(List.of(code(exploration)));
+    if (!json) {
+      environment.print(ExplorationSummary.of(exploration, nanos, environment.ink()));
+    }
+    CounterexampleWriter writer =
+        new CounterexampleWriter(environment, options.classPath(), protocols, out);
+    Rows files = new Rows(environment.ink());
+    Optional<Counterexample> written = exploration.counterexample().filter(any -> !noFiles);
+    if (written.isPresent() && writer.writeScenario(written.get())) {
+      codes.add(writer.writeRun(written.get(), files));
+    } else if (written.isPresent()) {
+      codes.add(ExitCode.INTERNAL_ERROR);
+      written = Optional.empty();
+    }
+    environment.print(
+        json
+            ? ExplorationJson.of(
+                exploration,
+                nanos,
+                environment.version(),
+                written.map(found ->
+                    new ExplorationJson.Stored(writer.file(found), writer.command("run", found))))
+            : files.toString());
+    return ExitCode.mostSevere(codes);
+  }
+
+  private static int code(Exploration exploration) {
+    if (exploration.asExpected()) {
+      return ExitCode.AS_EXPECTED;
+    }
+    return exploration.verdict() == Verdict.UNDECIDED
+        ? ExitCode.UNDECIDED
+        : ExitCode.NOT_AS_EXPECTED;
+  }
+}
